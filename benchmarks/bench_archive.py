@@ -31,6 +31,7 @@ from mercato.engines.archive.local import local_engine
 from mercato.engines.archive.reading import Tools, shared_tools
 from mercato.engines.archive.records import Limits
 from mercato.engines.archive.shard import Course, read_shard
+from mercato.evaluation.runner import corpus_sets
 
 ROOT = Path(__file__).resolve().parents[1]
 SHARED = Path(os.environ.get("MERCATO_SHARED", ROOT.parent / "shared"))
@@ -60,6 +61,14 @@ def claim_texts() -> Iterator[tuple[str, str]]:
             known = {row["id"] for row in rows_of(annotated) if row.get("claims")}
             texts = rows_of(SHARED / "data" / f"{source}.jsonl")
             yield from ((f"shared {name}", row["text"]) for row in texts if row["id"] in known)
+
+
+def held_out_texts() -> Iterator[tuple[str, str]]:
+    """The same of texts that no word of the filter was chosen by."""
+    for annotated in corpus_sets(ROOT / "corpus" / "held_out", SHARED / "data"):
+        for text_id, claims in annotated.gold.items():
+            if claims and (document := annotated.document(text_id)) is not None:
+                yield annotated.name, document.text
 
 
 class Maker:
@@ -156,7 +165,7 @@ def loss(tools: Tools) -> dict[str, tuple[int, int]]:
     """For each origin: pages with a claim that the filter keeps, and all of them."""
     maker = Maker(SEED + 1)
     found: dict[str, tuple[int, int]] = {}
-    for where, text in claim_texts():
+    for where, text in (*claim_texts(), *held_out_texts()):
         kept, every = found.get(where, (0, 0))
         found[where] = (kept + tools.filter.passes(maker.page(text)), every + 1)
     return found

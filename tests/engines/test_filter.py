@@ -4,7 +4,7 @@ import pytest
 
 from mercato.engines.archive import filter as filters
 from mercato.engines.archive.filter import AutomatonFilter, PassAll, ScanFilter, Words, load_words, make_filter
-from mercato.engines.archive.reading import club_names
+from mercato.engines.archive.reading import telling_names
 from mercato.errors import DataFileError
 from mercato.extraction import languages
 from mercato.register import load_register
@@ -53,7 +53,7 @@ def test_two_different_words_of_one_language_one_of_them_strong(
 
 
 def test_the_shipped_table_covers_the_languages_that_are_read_and_the_filters_agree_on_it() -> None:
-    words = load_words().with_names(club_names(load_register(user=False)))
+    words = load_words().with_names(telling_names(load_register(user=False)))
     assert set(words.strong) == set(words.weak) == set(languages())
     texts = [f"{name} {word}".encode() for name in sorted(words.names)[::97] for word in ("move", "rain", "firma")]
     one, other = ScanFilter(words), AutomatonFilter(words)
@@ -74,7 +74,7 @@ def test_the_slower_filter_stands_in(monkeypatch: pytest.MonkeyPatch) -> None:
     assert isinstance(make_filter(["en"]), AutomatonFilter)
 
 
-@pytest.mark.parametrize("entry", ["Move", "prêt", "a*", "move move", "mo-ve"])
+@pytest.mark.parametrize("entry", ["Move", "Été", "a*", "move move", "mo-ve"])
 def test_a_slip_in_the_table_is_named(entry: str) -> None:
     with pytest.raises(DataFileError, match=r"filter\.yaml, en"):
         filters._checked("en", entry)

@@ -17,9 +17,11 @@ pytestmark = [
 
 from mercato.engines.archive.job import Outcome, Task, run_job, run_task  # noqa: E402
 from mercato.engines.archive.local import local_engine  # noqa: E402
+from mercato.engines.archive.reading import shared_tools  # noqa: E402
 from mercato.engines.archive.spark import spark_engine  # noqa: E402
-from tests.engines.archives import word_tools  # noqa: E402
+from tests.engines.archives import PLAIN, member, page, put, word_tools  # noqa: E402
 from tests.engines.test_job import rows, shards  # noqa: E402
+from tests.rumours.saga import SAMPLES  # noqa: E402
 
 
 def work(task: Task) -> Outcome:
@@ -42,4 +44,15 @@ def test_spark_gives_the_rows_that_the_pool_gives(tmp_path: Path, what: object) 
     totals = run_job(addresses, str(tmp_path / "spark"), engine, word_tools())
     assert totals.failed == {}
     assert (tmp_path / "killed").exists() == (what is killed_once)
+    assert rows(tmp_path / "spark") == rows(tmp_path / "pool")
+
+
+def test_with_the_real_filter_and_reader_too(tmp_path: Path) -> None:
+    texts = [path.read_text("utf-8") for path in sorted(SAMPLES.rglob("*.txt"))]
+    pages = [member(f"https://news.example/{n}", page(text)) for n, text in enumerate([*texts, *[PLAIN] * 200])]
+    addresses = [put(tmp_path, f"part-{n}.warc.gz", b"".join(pages[n::4])) for n in range(4)]
+    tools = shared_tools(None)
+    run_job(addresses, str(tmp_path / "pool"), local_engine(tools, 2), tools)
+    run_job(addresses, str(tmp_path / "spark"), spark_engine("local[2,4]"), tools)
+    assert sum(row["kind"] == "document" for row in rows(tmp_path / "pool")) > 100
     assert rows(tmp_path / "spark") == rows(tmp_path / "pool")

@@ -63,7 +63,7 @@ class Words:
         return dataclasses.replace(self, strong=strong, weak=weak)
 
     def with_names(self, names: Iterable[str]) -> Words:
-        """The table with clubs' names, but for those that are common words, short, or written with other letters."""
+        """The table with names of clubs and people, but for those that are common words or short."""
         parts = (" ".join(_NO_WORD.sub(" ", name.lower()).split()) for name in names)
         known = {n for n in parts if len(n) >= MIN_NAME and n not in self.common}
         return dataclasses.replace(self, names=self.names | known)
@@ -87,8 +87,8 @@ def _checked(code: str, entry: str) -> frozenset[str]:
     words = entry.split()
     for word in words:
         bare = word.removesuffix("*").replace("_", "")
-        if not bare.isascii() or not bare.isalnum() or bare != bare.lower():
-            raise DataFileError(f"{_FILE}, {code}, {word!r}: only small letters without accents, digits, _, then a *.")
+        if not bare.isalnum() or bare != bare.lower():
+            raise DataFileError(f"{_FILE}, {code}, {word!r}: only small letters, digits, _, then a *.")
         if len(bare) < MIN_WORD:
             raise DataFileError(f"{_FILE}, {code}, {word!r}: too short to tell anything.")
         if words.count(word) > 1:
@@ -97,7 +97,7 @@ def _checked(code: str, entry: str) -> frozenset[str]:
 
 
 def make_filter(languages: Iterable[str] | None = None, names: Iterable[str] = ()) -> Filter:
-    """The fastest filter that this machine can run: hyperscan, else Aho-Corasick. `names` are those of clubs."""
+    """The fastest filter that this machine can run: hyperscan, else Aho-Corasick. `names` count as strong words."""
     known = load_words()
     if languages is not None and not set(languages) <= set(known.strong):
         return PassAll()

@@ -16,8 +16,6 @@ from mercato.errors import DocumentSkipped
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.register import Register
 
-_LEADING = (".1", ".2")
-
 
 class Reader(Protocol):
     """Whatever turns a document into claims."""
@@ -66,7 +64,7 @@ def shared_tools(languages: tuple[str, ...] | None = None) -> Tools:
 
 def make_tools(reader: Reader, register: Register | None, languages: tuple[str, ...] | None = None) -> Tools:
     """Tools for a reader; clubs' names for the filter are those of the register."""
-    names = sorted(club_names(register)) if register else []
+    names = sorted(telling_names(register)) if register else []
     job = {
         "format": 1,
         "reader": f"{reader.version.name} {reader.version.version}",
@@ -76,12 +74,17 @@ def make_tools(reader: Reader, register: Register | None, languages: tuple[str, 
     return Tools(reader, make_filter(languages, names), frozenset(languages) if languages else None, job)
 
 
-def club_names(register: Register) -> Iterable[str]:
-    """Names of the clubs in the first two leagues of their countries."""
+def telling_names(register: Register) -> Iterable[str]:
+    """Names that tell a page on football: of the clubs and the people that are shipped.
+
+    A nickname or a person's name of one word is too often something else ("Eagles", "Pedro").
+    """
     for club in register.clubs.values():
-        if club.league.endswith(_LEADING):
+        if club.shipped and not club.national:
             yield club.name
             yield from (name.text for name in club.names)
+            yield from (name.text for name in club.nicknames if " " in name.text)
+    yield from (person.name for person in register.people.values() if person.shipped and " " in person.name)
 
 
 def _warm(tools: Tools) -> None:

@@ -1,14 +1,14 @@
 # Words by which a page is told to be worth parsing for transfer news, before anything of it is decoded.
 # A page passes with two different words of one language, one of them strong. A word ending in * is the beginning of
-# words. Names of the clubs in the leading leagues (from the register) count as strong words of every language,
+# words. Names of clubs and well-known people (from the register) count as strong words of every language,
 # but for those listed under `common`.
-# An underscore stands between two words. Small ASCII letters and digits only: accents come in several encodings, so words are cut before them.
-
+# An underscore stands between two words. Small letters and digits only. A letter beyond ASCII is found in UTF-8 alone,
+# so a word is cut before it where enough is left. No strong word may be one of markup or of another language ("bar", "che").
 
 common: >
   nice reading lens orient rangers united city athletic sporting national union progress energy palace villa forest
   county wanderers rovers albion academic academica inter racing universal olympic star dynamo fortuna victoria
-  express boys young mainz split pirates chiefs standard real ajax samp estrela central progres as_far
+  express boys young mainz split pirates chiefs standard real ajax samp estrela central progres as_far español rome will_still como
 
 names: psg juve barca inter_milan atletico bvb hsv vfb vfl fcb psv az_alkmaar bayer milan celta betis
 
@@ -43,9 +43,10 @@ it:
 es:
   strong: >
     futbol* fichaj* fichar* ficha delanter* centrocampist* portero defensa lateral mediocampist* mediapunta extremo
-    laliga liga bundesliga serie ligue premier entrenador* tecnico club clubes equipo inter che jugador* traspas*
+    laliga liga bundesliga serie ligue premier entrenador* tecnico club clubes equipo inter jugador* traspas*
     cedido cedida cede athletic fichad* fichan fichado merengue* blaugrana colchoner* azulgrana goleador* transfer*
-    sporting rojiblanc* madridista* bar bernabeu camp_nou millonari* america
+    sporting rojiblanc* madridista* barça fútbol técnico cesión cláusula bernabeu camp_nou millonari* arquero ariete guardameta
+    banquillo seleccionador* jugará vallecas canteran*
   weak: >
     oficial* contrat* cesion cesi* agenda encarrilad* flecos vuelve volver volvera negocia pide piden cerrar llegada
     sumar* tantea* sondea* gusta sue clausula oferta* ofrece* interes* renov* acuerdo millon* firma* firmar* lleg*
@@ -56,6 +57,8 @@ es:
 
 de:
   strong: >
+    fußball* kapitän* kontrakt* mainz* werder* lilien vertragsende vertragsaufl* abwehrchef* erstligist* zweitligist* drittligist*
+    stürmer* torhüter* torjäger* ablöse* königsblau* innenverteid* sportchef* cheftrainer* neuzug*
     fussball* bundesliga stuermer mittelfeldspieler* torwart keeper verteidiger* linksverteid* profis profivertrag*
     trainer* klub* verein* transfer* liga serie ligue premier leihe leihweise ausleih* nationalspieler* angreifer*
     sturm spieler* nationalelf kader stammspieler* fluegel* sportdirektor* pauli schwaben werkself rothosen fohlen
@@ -69,7 +72,8 @@ de:
 
 fr:
   strong: >
-    football* footbal* attaquant* milieu gardien defenseur* mercato ligue bundesliga liga serie premier entra* coach*
+    football* footbal* attaquant* milieu gardien defenseur* mercato ligue bundesliga liga serie premier entraîneur* entraineur* coach*
+    défenseur* latéral l_om l_ol l_asse losc sélectionneur lensois* messin* stéphanois* rennais* monégasque*
     club clubs joueur* transfert* buteur* ailier* effectif vestiaire lens nice lorient brest rennes lille monaco
     phoceen* rhodanien* dogues parisien*
   weak: >
@@ -81,7 +85,8 @@ fr:
 
 pt:
   strong: >
-    futebol* avan* guarda defesa lateral ponta atacante* goleiro* zagueiro* volante liga serie bundesliga ligue
+    futebol* avançado* guarda_redes técnico empréstimo emprestad* águias leões dragões
+    defesa lateral ponta atacante* goleiro* zagueiro* volante liga serie bundesliga ligue
     premier treinador* clube* jogador* transfer* refor* mercado equipa plantel sporting boavista inter peixe leoes
     encarnados aguias aguia flamengo palmeiras timao verdao
   weak: >
