@@ -38,7 +38,7 @@ def person_rows(entities: Iterable[bytes]) -> Iterator[tuple[str, ...]]:
             found = msgspec.json.decode(data)
             listed = found["entities"] if isinstance(found, dict) and "entities" in found else {"": found}
             rows = [_row(entity) for entity in listed.values()]
-        except (msgspec.DecodeError, AttributeError, KeyError, TypeError) as error:
+        except (msgspec.DecodeError, ValueError, AttributeError, KeyError, TypeError) as error:
             raise DataFileError(f"An answer of Wikidata can't be read ({type(error).__name__}: {error}).") from None
         yield from rows
 

@@ -126,9 +126,13 @@ def _text(data: bytes, name: str) -> str:
 
 def _rows(text: str, name: str) -> Iterable[dict[str, str]]:
     reader = csv.DictReader(io.StringIO(text))
+    try:
+        rows = list(reader)
+    except csv.Error as error:
+        raise DataFileError(f"{name}: no CSV ({error}). Give the bank's eurofxref-hist.csv.") from None
     if not reader.fieldnames or reader.fieldnames[0].strip().lower() not in ("date", "year"):
         raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
-    for row in reader:
+    for row in rows:
         yield {
             (key or "").strip(): (value or "").strip() for key, value in row.items() if isinstance(value, str | None)
         }
@@ -143,6 +147,6 @@ def _rates(row: Mapping[str, str], where: str) -> dict[str, float]:
             found[currency] = float(text)
         except ValueError:
             raise DataFileError(f"{where}: {text!r} is no rate for {currency}.") from None
-        if found[currency] <= 0:
+        if not 0 < found[currency] < float("inf"):
             raise DataFileError(f"{where}: the rate for {currency} is {text}; rates are above zero.")
     return found

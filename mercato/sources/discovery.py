@@ -9,12 +9,13 @@ from urllib.parse import urljoin, urlsplit
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.sources.canonical import canonical_address
 from mercato.sources.decoding import decode, page_charset
-from mercato.sources.entries import Listing, SourceKind
+from mercato.sources.entries import Listing, SourceKind, entry_address
 from mercato.sources.fetch import Answer
 from mercato.sources.listing import read_listing
 from mercato.sources.pages import read_section
 from mercato.sources.robots import robots_for
 from mercato.sources.watchlist import Source
+from mercato.sources.worker import Parse, here
 
 _FEED_TYPES = ("application/rss+xml", "application/atom+xml", "application/feed+json", "application/rdf+xml")
 # Where the common systems for sites put their feed.
@@ -34,7 +35,7 @@ class Found:
     tried: tuple[str, ...]
 
 
-def find_source(address: str, ask: Ask, limit: int) -> Found:
+def find_source(address: str, ask: Ask, limit: int, parse: Parse = here) -> Found:
     """What can be watched at an address or on its site; `ask` fetches, `limit` is the most bytes of one list.
 
     Looked for in this order: the address itself, the feeds that its page names, feeds in common places, sitemaps that
@@ -45,16 +46,16 @@ def find_source(address: str, ask: Ask, limit: int) -> Found:
         raise SourceUnusable(f"{address}: answered with status {first.status}. Check the address.")
     tried = [first.address]
     for kind in (SourceKind.FEED, SourceKind.SITEMAP):
-        if found := _try_listing(first, kind, limit):
+        if found := _try_listing(first, kind, limit, parse):
             return Found(*found, tuple(tried))
-    for candidate, kind in _candidates(first, ask):
+    for candidate, kind in _candidates(first, ask, parse):
         if candidate in tried:
             continue
         tried.append(candidate)
         answer = _quietly(candidate, ask)
-        if answer and (found := _try_listing(answer, kind, limit)):
+        if answer and (found := _try_listing(answer, kind, limit, parse)):
             return Found(*found, tuple(tried))
-    section = _section(first)
+    section = _section(first, parse)
     if section is None:
         raise SourceUnusable(
             f"{address}: no feed, no sitemap and no list of articles was found ({len(tried)} addresses tried). "
@@ -77,17 +78,17 @@ def feeds_named_in(data: bytes, address: str) -> list[str]:
     for link in tree.iter("link"):
         rel, type_ = (link.get("rel") or "").lower().split(), (link.get("type") or "").lower()
         if "alternate" in rel and type_ in _FEED_TYPES and link.get("href"):
-            href = canonical_address(urljoin(address, link.get("href")))
+            href = entry_address(link.get("href"), address)
             if href:
                 found.setdefault(href, "comment" in f"{href} {link.get('title') or ''}".lower())
     return sorted(found, key=lambda href: found[href])
 
 
-def _candidates(first: Answer, ask: Ask) -> Iterator[tuple[str, SourceKind]]:
+def _candidates(first: Answer, ask: Ask, parse: Parse) -> Iterator[tuple[str, SourceKind]]:
     base = first.address if first.address.endswith("/") else f"{first.address}/"
     parts = urlsplit(first.address)
     root = f"{parts.scheme}://{parts.netloc}/"
-    named = feeds_named_in(first.data, first.address)
+    named = parse(first.address, feeds_named_in, first.data, first.address)
     yield from ((address, SourceKind.FEED) for address in named)
     for place in dict.fromkeys((base, root)):
         yield from ((urljoin(place, path), SourceKind.FEED) for path in COMMON_PATHS)
@@ -108,11 +109,11 @@ def _quietly(address: str, ask: Ask) -> Answer | None:
     return answer if 200 <= answer.status < 300 else None
 
 
-def _try_listing(answer: Answer, kind: SourceKind, limit: int) -> tuple[Source, Listing] | None:
+def _try_listing(answer: Answer, kind: SourceKind, limit: int, parse: Parse) -> tuple[Source, Listing] | None:
     address = canonical_address(answer.address) or answer.address
     source = Source(address, kind=kind)
     try:
-        listing = read_listing(source, answer.address, answer.data, limit)
+        listing = parse(address, read_listing, source, answer.address, answer.data, limit)
     except DocumentSkipped:
         return None
     if not listing.entries and not listing.more:
@@ -120,9 +121,9 @@ def _try_listing(answer: Answer, kind: SourceKind, limit: int) -> tuple[Source, 
     return Source(address, name=listing.title or urlsplit(address).netloc, kind=kind), listing
 
 
-def _section(first: Answer) -> tuple[Source, Listing] | None:
+def _section(first: Answer, parse: Parse) -> tuple[Source, Listing] | None:
     try:
-        listing = read_section(first.data, first.address)
+        listing = parse(first.address, read_section, first.data, first.address)
     except DocumentSkipped:
         return None
     if len(listing.entries) < _LEAST_LINKS:

@@ -22,13 +22,16 @@ def read_feed(data: bytes, address: str) -> Listing:
     """The entries of an RSS or Atom feed; `address` is where it was found. DocumentSkipped where it is no feed."""
     import feedparser
 
-    # A stream, as a string or bytes would be tried as an address or a file name first.
-    parsed = feedparser.parse(
-        io.BytesIO(data),
-        response_headers={"content-location": address},
-        sanitize_html=False,
-        resolve_relative_uris=True,
-    )
+    try:
+        # A stream, as a string or bytes would be tried as an address or a file name first.
+        parsed = feedparser.parse(
+            io.BytesIO(data),
+            response_headers={"content-location": address},
+            sanitize_html=False,
+            resolve_relative_uris=True,
+        )
+    except (OverflowError, ValueError) as error:  # a reference to a character that there is not
+        raise skipped(address, Reason.BROKEN_FEED, str(error)) from error
     if not parsed.get("version") and not parsed.entries:
         raise skipped(address, Reason.BROKEN_FEED)
     head = parsed.feed

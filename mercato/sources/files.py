@@ -17,6 +17,7 @@ from mercato.settings import MAX_BYTES
 from mercato.sources.decoding import decode
 from mercato.sources.plain import Declared, document_from_text
 from mercato.sources.skips import Reason, skipped
+from mercato.sources.worker import Parse, here
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
@@ -33,7 +34,9 @@ def max_bytes() -> int:
     return limit
 
 
-def read_path(path: str | os.PathLike[str], declared: Declared | None = None) -> Iterator[Document | DocumentSkipped]:
+def read_path(
+    path: str | os.PathLike[str], declared: Declared | None = None, parse: Parse = here
+) -> Iterator[Document | DocumentSkipped]:
     """The documents of a file; what can't be read of it comes as a value, and the rest goes on.
 
     Raises SourceUnusable where the file as a whole can't be opened or read.
@@ -42,7 +45,7 @@ def read_path(path: str | os.PathLike[str], declared: Declared | None = None) ->
     with _opened(name) as stream:
         try:
             yield from _read(
-                stream, name, Path(name).suffix.lower(), _with_moment(declared), str(Path(name).absolute())
+                stream, name, Path(name).suffix.lower(), _with_moment(declared), str(Path(name).absolute()), parse
             )
         except OSError as error:
             raise _unusable(name, error) from error
@@ -55,27 +58,36 @@ def _opened(name: str) -> BinaryIO:
         raise _unusable(name, error) from error
 
 
-def read_stream(stream: IO[bytes] | IO[str], declared: Declared | None = None) -> Iterator[Document | DocumentSkipped]:
+def read_stream(
+    stream: IO[bytes] | IO[str], declared: Declared | None = None, parse: Parse = here
+) -> Iterator[Document | DocumentSkipped]:
     """The documents of standard input, which is read as bytes."""
     binary = getattr(stream, "buffer", stream)
     if isinstance(binary, io.TextIOBase):
         binary = io.BytesIO(binary.read().encode("utf-8", "surrogatepass"))
     try:
-        yield from _read(cast(BinaryIO, binary), "standard input", "", _with_moment(declared), None)
+        yield from _read(cast(BinaryIO, binary), "standard input", "", _with_moment(declared), None, parse)
     except OSError as error:
         raise _unusable("standard input", error) from error
 
 
 def read_bytes(
-    data: bytes, name: str, declared: Declared, *, key: str, charset: str | None = None, page: bool = False
+    data: bytes,
+    name: str,
+    declared: Declared,
+    *,
+    key: str,
+    charset: str | None = None,
+    page: bool = False,
+    parse: Parse = here,
 ) -> Document:
     """The one document that `data` is: a page or a plain text. DocumentSkipped where it is none."""
-    from mercato.sources.html import document_from_html, looks_like_page
+    from mercato.sources.html import looks_like_page
 
     if not data.strip():
         raise skipped(name, Reason.EMPTY)
     if page or looks_like_page(data):
-        return document_from_html(data, key=key, declared=declared, charset=charset, name=name)
+        return parse(name, _read_page, data, name, declared, key, charset)
     return document_from_text(
         decode(data, name, charset),
         key=declared.address or key,
@@ -90,13 +102,19 @@ def read_bytes(
     )
 
 
+def _read_page(data: bytes, name: str, declared: Declared, key: str, charset: str | None) -> Document:
+    from mercato.sources.html import document_from_html
+
+    return document_from_html(data, key=key, declared=declared, charset=charset, name=name)
+
+
 def _with_moment(declared: Declared | None) -> Declared:
     declared = declared or Declared()
     return declared if declared.fetched else dataclasses.replace(declared, fetched=datetime.now(UTC))
 
 
 def _read(
-    stream: BinaryIO, name: str, suffix: str, declared: Declared, key: str | None
+    stream: BinaryIO, name: str, suffix: str, declared: Declared, key: str | None, parse: Parse
 ) -> Iterator[Document | DocumentSkipped]:
     from mercato.sources.jsonl import looks_like_records, read_lines
 
@@ -112,7 +130,7 @@ def _read(
             raise skipped(name, Reason.TOO_LARGE, f"It is longer than {limit:,} bytes")
         # What comes without a name is known by what it says.
         key = key or f"stdin:{hashlib.sha256(data).hexdigest()[:16]}"
-        yield read_bytes(data, name, declared, key=key, page=suffix in _PAGES)
+        yield read_bytes(data, name, declared, key=key, page=suffix in _PAGES, parse=parse)
     except DocumentSkipped as skip:
         yield skip
 

@@ -12,6 +12,7 @@ from mercato.errors import DocumentSkipped
 from mercato.model import Document
 from mercato.settings import allowed_hosts
 from mercato.sources.plain import Declared
+from mercato.sources.worker import Parse, here
 
 if TYPE_CHECKING:
     import httpx2
@@ -26,26 +27,27 @@ def open_source(
     *,
     stdin: IO[bytes] | IO[str] | None = None,
     client: httpx2.Client | None = None,
+    parse: Parse = here,
 ) -> Iterator[Document | DocumentSkipped]:
     """The documents of one source, in order: `what` is a path, `-` for standard input, or an http(s) address.
 
     What can't be read as a document comes as a DocumentSkipped among them, so that it is counted and the rest goes on.
     Raises SourceUnusable, when iterated, where the source as a whole is out of reach: a missing file, no right to read,
-    a refused address. The caller then goes on with the next source.
+    a refused address. The caller then goes on with the next source. `parse` says where pages are parsed.
     """
     if what == "-":
         from mercato.sources.files import read_stream
 
-        return read_stream(stdin or sys.stdin, declared)
+        return read_stream(stdin or sys.stdin, declared, parse)
     if _ADDRESS.match(what):
-        return _read_address(what, declared or Declared(), client)
+        return _read_address(what, declared or Declared(), client, parse)
     from mercato.sources.files import read_path
 
-    return read_path(what, declared)
+    return read_path(what, declared, parse)
 
 
 def _read_address(
-    address: str, declared: Declared, client: httpx2.Client | None
+    address: str, declared: Declared, client: httpx2.Client | None, parse: Parse
 ) -> Iterator[Document | DocumentSkipped]:
     import io
 
@@ -63,6 +65,8 @@ def _read_address(
             yield from read_lines(io.BytesIO(page.data), address, declared, limit)
         else:
             is_page = "html" in page.content_type
-            yield read_bytes(page.data, address, known, key=page.address, charset=page.charset, page=is_page)
+            yield read_bytes(
+                page.data, address, known, key=page.address, charset=page.charset, page=is_page, parse=parse
+            )
     except DocumentSkipped as skip:
         yield skip

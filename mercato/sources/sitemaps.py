@@ -23,7 +23,7 @@ def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
         root = etree.fromstring(data, parser)
     except (etree.XMLSyntaxError, ValueError) as error:
         raise skipped(address, Reason.BROKEN_FEED, str(error)) from error
-    name = _name(root)
+    name = _name(root) if root is not None else ""  # nothing could be recovered
     if name == "sitemapindex":
         return Listing((), _further(root, address))
     if name != "urlset":

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from contextlib import suppress
+from typing import Any, Protocol, TypeVar
 
 from mercato.errors import DocumentSkipped
 from mercato.sources.skips import Reason, skipped
@@ -16,6 +17,18 @@ DEADLINE = 15.0
 MEMORY = 1_500_000_000
 # What parsers leak is given back when the worker is replaced.
 _DOCUMENTS_BEFORE_A_NEW_ONE = 500
+
+
+class Parse(Protocol):
+    """Where a parser is run: `ParserWorker.run`, or `here`."""
+
+    def __call__(self, name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+        """The result of `function(*arguments)`; `name` is that of the input."""
+
+
+def here(_name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+    """Parses in this process, without a deadline: for a library, which must not start processes unasked."""
+    return function(*arguments)
 
 
 class ParserWorker:
@@ -91,6 +104,8 @@ def _skip_of(arguments: tuple[Any, ...], reason: Reason, detail: str) -> tuple[s
 
 
 def _cap_memory(limit: int) -> None:
-    import resource
+    # Not every system has such a cap, or lets it be set; the deadline holds all the same.
+    with suppress(ImportError, ValueError):
+        import resource
 
-    resource.setrlimit(resource.RLIMIT_AS, (limit, limit))
+        resource.setrlimit(resource.RLIMIT_AS, (limit, limit))

@@ -158,7 +158,7 @@ def test_a_call_to_the_disk_that_fails_wherever_it_comes(tmp_path: Path) -> None
 @pytest.mark.slow
 def test_many_calls_to_the_disk_fail(tmp_path: Path, asked_for: int) -> None:
     """From some 3,000 on, every call of a run has failed once alone and once with all that come after it."""
-    tried, refused = go_through(tmp_path / "runs", asked_for)
+    tried, refused = go_through(tmp_path / "runs", 6 * asked_for)
     print(f"{tried} faults, refused in {refused}")
     assert refused > tried / 2
 

@@ -90,7 +90,7 @@ def test_a_hundred_power_cuts_lose_nothing(tmp_path: Path, recorded: list[Event]
 
 @pytest.mark.slow
 def test_many_power_cuts_lose_nothing(tmp_path: Path, recorded: list[Event], asked_for: int) -> None:
-    assert losses(tmp_path, recorded, asked_for, seed=2) == []
+    assert losses(tmp_path, recorded, 2 * asked_for, seed=2) == []
 
 
 def test_a_ledger_that_did_not_sync_would_be_caught(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import functools
 import gzip
 import io
 import json
@@ -18,9 +20,18 @@ from mercato.engines.archive.reading import Answer, PageReader
 from mercato.engines.archive.records import Bad, Fault, Limits, Page
 from mercato.engines.archive.shard import read_shard
 from mercato.engines.archive.tables import read_jsonl
+from mercato.errors import DocumentSkipped
+from mercato.interfaces.cli.main import main
+from mercato.ledger import Ledger
 from mercato.sources import Declared
+from mercato.sources.entries import SourceKind
+from mercato.sources.listing import read_listing
+from mercato.sources.watchlist import Source
+from mercato.sources.worker import ParserWorker
 from tests.engines.archives import CLAIM, jsonl, member, page, put, word_tools
+from tests.hostile.readers import LISTS, SITE
 
+at_length = pytest.mark.skipif("MERCATO_FUZZ" not in os.environ, reason="takes minutes: scripts/test-long runs it")
 SECONDS = 6.0
 MEMORY = 1 << 29
 LIMITS = Limits(page_bytes=3_000_000, seconds=SECONDS, memory=MEMORY)
@@ -46,7 +57,7 @@ CORPUS: dict[str, Callable[[], bytes]] = {
     "external entity": external,
     "a hundred thousand levels": lambda: inside("<div>" * 100_000),
     "a hundred thousand levels of formatting": lambda: inside("<b><i>" * 50_000 + "x"),
-    "a quarter of a million tags": lambda: inside("<p>a</p>" * 250_000),
+    "a million tags": lambda: inside("<p>a</p>" * 500_000),
     "unclosed tables": lambda: inside("<table><tr><td>" * 20_000),
     "a line of two million letters": lambda: inside("a" * 2_000_000),
     "a line of spaces": lambda: inside(" " * 2_000_000),
@@ -70,19 +81,7 @@ def reader() -> PageReader:
     return PageReader(shared_tools(("en",)))
 
 
-FAULTS: dict[str, str] = {}
-"""Known and not yet mended; a test says when they are."""
-
-
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(name, marks=pytest.mark.xfail(reason=FAULTS[name], raises=RuntimeError, strict=True))
-        if name in FAULTS
-        else name
-        for name in CORPUS
-    ],
-)
+@pytest.mark.parametrize("name", CORPUS)
 def test_a_hostile_page_costs_itself_alone(name: str, reader: PageReader) -> None:
     data = CORPUS[name]()
     hostile = Page("x@1", "https://news.example/x", data, Declared(address="https://news.example/x"))
@@ -98,6 +97,41 @@ def test_a_hostile_page_costs_itself_alone(name: str, reader: PageReader) -> Non
             assert "root:" not in answer.document.text
             assert len(answer.document.text) < 3 * len(data) + 10_000
         assert guard.run(plain).bad is None
+
+
+@at_length
+@pytest.mark.parametrize("kind", SourceKind)
+def test_a_hostile_list_costs_itself_alone(kind: SourceKind) -> None:
+    with ParserWorker(SECONDS) as worker:
+        for make in CORPUS.values():
+            with contextlib.suppress(DocumentSkipped):
+                assert "root:" not in repr(
+                    worker.run(SITE, read_listing, Source(SITE, kind=kind), SITE, make(), 1 << 23)
+                )
+        assert worker.run(SITE, read_listing, Source(SITE), SITE, LISTS["feed"][1], 1 << 23).entries
+
+
+@at_length
+def test_the_command_reads_or_counts_every_hostile_file(tmp_path: Path) -> None:
+    names = [put(tmp_path, f"{name}.html", make()) for name, make in CORPUS.items()]
+    line = b'{"id": 1, "text": "' + b"a" * 200_000_000 + b'"}\n'
+    names.append(put(tmp_path, "long.jsonl", line + jsonl([{"id": "good", "text": CLAIM}])))
+    assert main(["read", *names, "--ledger", str(tmp_path / "ledger.sqlite")]) == 0
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        assert ledger.counts().documents + ledger.counts().skips == len(names) + 1
+        assert any(stored.document.text == CLAIM for stored in ledger.documents())
+
+
+@pytest.mark.parametrize("command", ["read", "extract"])
+def test_a_command_ends_a_parser_that_is_over_its_time(
+    command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("MERCATO_LEDGER", str(tmp_path / "ledger.sqlite"))
+    monkeypatch.setattr("mercato.sources.worker.ParserWorker", functools.partial(ParserWorker, 0.01))
+    main([command, put(tmp_path, "slow.html", inside("<p>a</p>" * 20_000)), put(tmp_path, "next.txt", CLAIM.encode())])
+    printed = capsys.readouterr()
+    assert "more than 0.01 seconds" in printed.err
+    assert "Perin" in printed.out
 
 
 def test_a_batch_goes_on_and_counts_each_with_its_reason(tmp_path: Path) -> None:

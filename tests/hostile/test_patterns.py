@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import importlib
 import pkgutil
 import re
@@ -11,6 +12,7 @@ import time
 from collections.abc import Iterator
 from itertools import pairwise
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 import pytest
@@ -39,8 +41,21 @@ def patterns() -> dict[str, re.Pattern[Any]]:
         for name, value in vars(module).items():
             for where, pattern in _inside(value, f"{info.name}.{name}"):
                 found.setdefault(where, pattern)
+        found.update(_written_in(module))
     found.update(language_patterns())
     return {where: pattern for where, pattern in found.items() if _ours(where)}
+
+
+def _written_in(module: ModuleType) -> Iterator[tuple[str, re.Pattern[str]]]:
+    """The patterns that stand in a call: `re.sub(r"...", ...)`. For what is filled into one, a comma stands."""
+    for node in ast.walk(ast.parse(Path(str(module.__file__)).read_text(encoding="utf-8"))):
+        match node:
+            case ast.Call(ast.Attribute(ast.Name("re"), use), [ast.Constant() | ast.JoinedStr() as written, _, *_]):
+                parts = written.values if isinstance(written, ast.JoinedStr) else [written]
+                source = "".join(str(part.value) if isinstance(part, ast.Constant) else "," for part in parts)
+                if use != "compile":
+                    where = f"{module.__name__}.line {node.lineno}:{node.col_offset}"
+                    yield where, re.compile(rf"\A(?:{source})" if use in ANCHORED else source)
 
 
 def _ours(where: str) -> bool:
@@ -189,6 +204,7 @@ def is_slow(pattern: re.Pattern[Any], how: frozenset[str] = ALL) -> str | None:
 
 def test_patterns_are_found() -> None:
     assert len(PATTERNS) > 30
+    assert any(".line " in where for where in PATTERNS)
     assert any(where.startswith("mercato.sources.html") for where in PATTERNS)
 
 

@@ -11,7 +11,7 @@ from typing import IO, TYPE_CHECKING
 import click
 
 from mercato.errors import DocumentSkipped, Misused, SourceUnusable
-from mercato.interfaces.cli.options import json_option, reader_option
+from mercato.interfaces.cli.options import json_option, parse_apart, reader_option
 from mercato.interfaces.cli.output import one_line, progress, say
 
 if TYPE_CHECKING:
@@ -177,7 +177,7 @@ def _extract_documents(name: str, reader: Reader, options: Options) -> bool:
 
     failed = False
     declared = Declared(date=options.lines.date, language=options.lines.language)
-    for document in open_source(name, declared):
+    for document in open_source(name, declared, parse=parse_apart):
         if isinstance(document, DocumentSkipped):
             say(f"mercato extract: {document}")
             failed = True

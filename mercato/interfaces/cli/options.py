@@ -15,6 +15,8 @@ if TYPE_CHECKING:
     from mercato.ledger import Ledger
 
 F = TypeVar("F", bound=Callable[..., Any])
+R = TypeVar("R")
+_WORKER = "mercato.parser"
 
 
 class LedgerPlace(click.ParamType[Path | str]):
@@ -111,3 +113,14 @@ def moment(value: str) -> datetime:
     except ValueError:
         raise click.BadParameter(f"{value!r} is no moment. Write it as 2025-06-09 or 2025-06-09T18:30.") from None
     return found if found.tzinfo else found.replace(tzinfo=UTC)
+
+
+def parse_apart(name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+    """Runs a parser in a worker with a deadline and a memory cap; one serves the command, from its first page on."""
+    from mercato.sources.worker import ParserWorker
+
+    context = click.get_current_context()
+    if _WORKER not in context.meta:
+        context.meta[_WORKER] = context.with_resource(ParserWorker())
+    worker: ParserWorker = context.meta[_WORKER]
+    return worker.run(name, function, *arguments)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.options import json_option, ledger_option, open_ledger, reader_option
+from mercato.interfaces.cli.options import json_option, ledger_option, open_ledger, parse_apart, reader_option
 from mercato.interfaces.cli.output import one_line, print_json, print_lines, print_marked, progress, say
 
 if TYPE_CHECKING:
@@ -51,6 +52,7 @@ def read(
     """
     from mercato.interfaces.ingest import Ingested, ingest
     from mercato.interfaces.readers import make_reader, tally_lines
+    from mercato.sources import open_source
 
     reader = make_reader(reader_name)
     declared = _declared(language, date, outlet)
@@ -63,7 +65,8 @@ def read(
                 say(f"mercato: {event}")
             step()
 
-        report = ingest(inputs, reader, ledger, declared, watch=watch, as_published=as_published)
+        opener = partial(open_source, parse=parse_apart)
+        report = ingest(inputs, reader, ledger, declared, watch=watch, open_with=opener, as_published=as_published)
         for line in (*summary(report, ledger.place), *tally_lines(reader)):
             say(line)
     if report.failed:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from mercato.errors import DataFileError, NotFound
-from mercato.interfaces.cli.options import json_option, ledger_option, ledger_place, open_ledger
+from mercato.interfaces.cli.options import json_option, ledger_option, ledger_place, open_ledger, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.cli.watch import list_option, state_option
 from mercato.settings import sources_path, watch_path
@@ -69,7 +69,7 @@ def add(
     limit = max_bytes()
     ask, close = asker(limit)
     try:
-        found = find_source(address, ask, limit)
+        found = find_source(address, ask, limit, parse_apart)
     finally:
         close()
     source = dataclasses.replace(
