@@ -7,6 +7,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from mercato.evaluation.matching import ClaimRow, same_club, same_outlet, same_person, same_year
+from mercato.extraction.conditions import Clause
 from mercato.extraction.learned.candidates import Candidate, Candidates, Inputs
 from mercato.extraction.learned.layers import DEALS, STAGES
 from mercato.extraction.nodes import Mark
@@ -58,19 +59,23 @@ def _home(claims: Sequence[ClaimRow], candidate: Candidate) -> int:
 
 
 def _term(claim: ClaimRow | None, value: object) -> tuple[int, int]:
-    """Whether a sum, a deal, a date or a source is the claim's; whether a sum is its add-ons, a source its origin."""
+    """Whether a term, a condition or a source is the claim's; whether a sum tells its add-ons, a source its origin."""
     if claim is None:
         return NOT_ASKED, NOT_ASKED
     if isinstance(value, Money) and "fee" in claim:
         fee = claim["fee"]
         if not fee or fee["currency"] != value.currency:
             return 0, NOT_ASKED
-        return int(abs(fee["low"] - value.low) < 1), int(abs(fee["high"] - fee["low"] - value.low) < 1)
+        further = (fee["high"] - fee["low"], fee["high"]) if fee["high"] > fee["low"] else ()
+        return int(abs(fee["low"] - value.low) < 1), int(any(abs(sum_ - value.low) < 1 for sum_ in further))
     if isinstance(value, Mark) and "deal" in claim:
         return int((claim["deal"] or "").startswith(value.entry.name)), NOT_ASKED
     if isinstance(value, str) and "until" in claim:
         return int(bool(claim["until"]) and same_year(claim["until"], value)), NOT_ASKED
+    if isinstance(value, Clause) and "condition" in claim:
+        return int(bool(claim["condition"])), NOT_ASKED
     if isinstance(value, Link) and "sources" in claim:
-        cited = [same_outlet(source, value.name) for source in claim["sources"]]
+        names = (value.name, value.span.text) if value.span else (value.name,)
+        cited = [any(same_outlet(source, name) for name in names) for source in claim["sources"]]
         return int(any(cited)), int(cited[0]) if any(cited) else NOT_ASKED
     return NOT_ASKED, NOT_ASKED

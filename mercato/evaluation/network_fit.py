@@ -27,7 +27,7 @@ _BAGS = ("feature.id", "trait.id")
 class Settings:
     """How to train. Chosen on texts kept aside; see `docs/reading.md`."""
 
-    epochs: int = 14
+    epochs: int = 12
     rate: float = 4e-3
     decay: float = 0.1
     batch: int = 3000  # tokens

@@ -26,7 +26,7 @@ from mercato.extraction.learned.network import WEIGHTS, Network
 from mercato.model import Claim, Document
 
 ASIDE = 20  # every so many-th text is kept aside
-_SMALL = 500  # texts; a smaller set counts twice, or what it alone shows is drowned by the corpus
+_SMALL = 3000  # texts; a smaller set counts twice, or what it alone shows is drowned by the corpus
 _LOG_ODDS = "log odds"
 
 

@@ -57,7 +57,7 @@ class Assembler:
         self.register = register
         day = resolver.day
         self.terms = TermReader(language, resolver, day, document.text)
-        self.conditions = ConditionReader(document.text, language.words.get("pluperfect", frozenset()))
+        self.conditions = ConditionReader(document.text, language)
         self.attribution = AttributionReader(language, register, document.text, document.outlet)
         self.extras = ExtrasReader(language, day, document.text)
         self.careers = CareerReader(language, resolver, day, document)
@@ -365,7 +365,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.3.0")
+READER_VERSION = ReaderVersion("rules", "0.4.0")
 
 
 def _is_player(being: Being) -> bool:

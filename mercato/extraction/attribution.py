@@ -8,15 +8,15 @@ from itertools import pairwise
 import msgspec
 
 from mercato.extraction.draft import Draft
-from mercato.extraction.items import Item, ItemKind
+from mercato.extraction.items import KEYS, Item, ItemKind
 from mercato.extraction.languages import Language
-from mercato.extraction.names import PersonName
 from mercato.extraction.nodes import Mark
 from mercato.extraction.sentences import Sentence
+from mercato.extraction.source_names import source_names
 from mercato.model import Certainty, ClaimKind, Link, LinkKind, Span
-from mercato.register import Journalist, Outlet, Register
+from mercato.model.folding import fold
+from mercato.register import Journalist, NameKind, Outlet, Register
 
-_PARTIES = frozenset({ItemKind.PERSON, ItemKind.CLUB})
 POST_LENGTH = 700  # characters; a text this short is one post or one item, and what it cites covers all of it
 
 
@@ -78,25 +78,17 @@ class AttributionReader:
     def possible(self, items: list[Item], noticed: list[Mark]) -> list[Link]:
         """Whom a sentence may cite, for the learned step to weigh: also unknown names where a source would stand."""
         cues = [m for m in noticed if m.entry.category == "attribution"]
-        links = [
-            self._link(item)
-            for at, item in enumerate(items)
-            if item.kind is ItemKind.OUTLET
-            or (item.kind in _PARTIES and self._may_be_source(item))
-            or (
-                cues
-                and (at or item.kind is ItemKind.PERSON)
-                and self._is_unknown_name(item)
-                and self._rank(items, at, cues) is not None
-            )
-        ]
+        known = [item for item in items if item.kind is ItemKind.OUTLET or self._may_be_source(item)]
+        others = (run for run in source_names(self.text, items, cues, self.language) if run[0] not in known)
+        links = [self._link(item) for item in (*known, *map(self._as_outlet, others))]
         return [link for link in links if link is not None and not self._is_publisher(link)]
 
-    def _is_unknown_name(self, item: Item) -> bool:
-        if isinstance(item.value, PersonName):
-            return not item.value.people
-        capital = item.kind is ItemKind.WORD and self.text[item.start].isupper()
-        return capital and item.key not in self.language.word_keys.vocabulary
+    def _as_outlet(self, run: list[Item]) -> Item:
+        """Several items as one outlet; the register's, if it has the name in any language."""
+        start, end = run[0].start, run[-1].end
+        ids = {e.id for e in self.register.index.lookup(self.text[start:end]) if e.kind is NameKind.OUTLET}
+        outlet = self.register.outlets[ids.pop()] if len(ids) == 1 else None
+        return Item(ItemKind.OUTLET, start, end, KEYS[ItemKind.OUTLET], value=outlet)
 
     def _opens(self, items: list[Item], at: int) -> bool:
         """ "The Daily Express, leaning on what Romano has learned, says": an outlet that a sentence begins with."""
@@ -208,7 +200,7 @@ class AttributionReader:
         if item.kind is ItemKind.CLUB:
             source = self._outlet_named(item)
         if isinstance(source, Outlet):
-            return Link(LinkKind.OUTLET, source.name, source.id, span)
+            return Link(LinkKind.OUTLET, _as_cited(source, written), source.id, span)
         if isinstance(source, Journalist):
             return Link(LinkKind.JOURNALIST, source.name, source.id, span)
         if item.kind is ItemKind.PERSON and (journalist := self.register.journalist_names.get(written.casefold())):
@@ -303,6 +295,14 @@ def links_order(links: list[Link]) -> Callable[[Link], int]:
 
 REACH_BEFORE = 45  # characters between "according to" and its source: "the Italian newspaper", "a report in"
 REACH_AFTER = 30
+
+
+def _as_cited(outlet: Outlet, written: str) -> str:
+    """An outlet's name; as written where that is a branch, a translation or a spelling of it: "Sky Deutschland"."""
+    own, cited = fold(outlet.name).split(), fold(written).split()
+    akin = own[:1] == cited[:1] and not (set(own) <= set(cited) or set(cited) <= set(own))
+    respelled = own != cited and "".join(own) == "".join(cited) and written[0].isalpha()
+    return written if akin or respelled else outlet.name
 
 
 def _from_handle(handle: str) -> str:

@@ -54,14 +54,14 @@ def cells_of(items: list[Item], language: Language) -> list[Node]:
     return cells
 
 
+def conversions(items: list[Item]) -> list[int]:
+    """Where a sum stands in brackets right behind a sum: "70m euros (£60m)" is one amount."""
+    money = [at for at, item in enumerate(items[:-1]) if item.kind is ItemKind.MONEY]
+    return [b for a, b in pairwise(money) if b == a + 2 and items[b - 1].key == "(" and items[b + 1].key == ")"]
+
+
 def _without_conversions(items: list[Item]) -> list[Item]:
-    """The items without a sum in brackets right behind a sum: "70m euros (£60m)" is one amount."""
-    money = [at for at, item in enumerate(items) if item.kind is ItemKind.MONEY]
-    drop: set[int] = set()
-    for first, second in pairwise(money):
-        closes = second + 1 < len(items) and items[second + 1].key == ")"
-        if closes and second == first + 2 and items[first + 1].key == "(":
-            drop.update((first + 1, second, second + 1))
+    drop = {at + step for at in conversions(items) for step in (-1, 0, 1)}
     return [item for at, item in enumerate(items) if at not in drop] if drop else items
 
 

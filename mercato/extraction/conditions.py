@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 import msgspec
 
@@ -11,11 +13,20 @@ from mercato.extraction.coreference import Being
 from mercato.extraction.draft import Draft
 from mercato.extraction.events import Event
 from mercato.extraction.items import ItemKind
+from mercato.extraction.languages import Language
 from mercato.extraction.names import ClubName, club_ref
 from mercato.extraction.nodes import Mark, Node, NodeKind, Row
+from mercato.extraction.thesaurus import load_thesaurus
 from mercato.model import ClaimKind, Condition, Span
 
 Range = tuple[int, int]
+_WORD = re.compile(r"[^\W\d_]+(?:'t)?")
+# What a condition tells, by the frame of its step or the class of one of its words; of several the first.
+_KINDS = {
+    **dict.fromkeys(("leave", "sell", "dismiss"), ClaimKind.EXIT),
+    **dict.fromkeys(("stay", "keep", "renew", "offer_contract"), ClaimKind.STAY),
+    **dict.fromkeys(("sign", "arrive", "collapse", "lose_race"), ClaimKind.MOVE),
+}
 HEIRS_REACH = 8  # sentences after the one in which a club is said to look for who may follow somebody
 
 
@@ -29,6 +40,8 @@ class Clause(msgspec.Struct, eq=False):
     sentence: int = 0
     used: bool = False
     being: Being | None = None
+    # The people whom its own words speak of.
+    people: list[Being] = []
 
 
 def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Range]:
@@ -100,29 +113,41 @@ def _starts_main_clause(nodes: list[Node], at: int) -> bool:
     return at + 1 < len(nodes) and nodes[at + 1].kind in (NodeKind.CLUB, NodeKind.PERSON)
 
 
+def _clause(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:
+    start, end = span
+    people = [m.being for node in nodes.people for m in node.people if m.being and start <= m.start < end]
+    return Clause(span, [e for e in events if start <= e.span[0] < end], sentence=sentence, people=people)
+
+
 class ConditionReader:
     """Binds conditional clauses to the drafts that hang on them."""
 
-    def __init__(self, text: str, behind: frozenset[str] = frozenset()) -> None:
+    def __init__(self, text: str, language: Language) -> None:
         self.text = text
+        self.failing = language.words.get("failing", frozenset())
+        self.thesaurus = load_thesaurus(language.code)
         # Words by which what a clause tells has happened: "once X had been signed".
-        self.behind = behind
+        self.behind = language.words.get("pluperfect", frozenset())
         self.clauses: list[Clause] = []
+        # By sentence, every clause behind a word that may open a condition: for the learned step to weigh.
+        self.possible: dict[int, list[Clause]] = {}
 
     def mark(self, nodes: Row, events: list[Event], sentence: int) -> None:
         """Marks the events that stand in a conditional clause."""
         if not nodes.has("conditions"):
             return
         for span in conditional_spans(nodes, self.behind):
-            inside = [e for e in events if span[0] <= e.span[0] < span[1]]
-            for event in inside:
+            clause = _clause(span, nodes, events, sentence)
+            for event in clause.events:
                 event.conditional = True
-            clause = Clause(span, inside, sentence=sentence)
             clause.needs, clause.club = self._needs(nodes, span)
             self.clauses.append(clause)
-        for node in nodes:
+        for at, node in enumerate(nodes):
             if node.has("conditions", "doubt"):
                 self._note_doubt(nodes, node, sentence)
+            elif node.has("conditions"):
+                clause = _clause((node.start, _clause_end(nodes, at)), nodes, events, sentence)
+                self.possible.setdefault(sentence, []).append(clause)
 
     def _note_doubt(self, nodes: list[Node], doubt: Node, sentence: int) -> None:
         """ "Maignan's future is in doubt": his club's search for one of his position hangs on that."""
@@ -221,26 +246,35 @@ class ConditionReader:
         known = set(being.positions) | {p.position for p in being.people}
         return any(position.split()[-1] in families for position in known if position)
 
-    def of_sentence(self, sentence: int) -> Condition | None:
-        """The first condition of a sentence that is itself a step of a transfer."""
-        return self.condition(next((c.span for c in self.clauses if c.sentence == sentence and c.events), None))
-
     def condition(self, span: Range | None) -> Condition | None:
+        """The condition in the clause of these characters."""
+        return self.told(next((c for c in self.clauses if c.span == span), Clause(span, []))) if span else None
+
+    def told(self, clause: Clause) -> Condition:
         """The condition in a clause: its words, and the event in them where it is plain."""
-        if span is None:
-            return None
-        start, end = span
+        start, end = clause.span
         words = Span(start, end, self.text[start:end])
-        clause = next((c for c in self.clauses if c.span == span), None)
         text = " ".join(words.text.split())
-        event = next((e for e in clause.events if e.people), None) if clause else None
-        if event is None:
+        if clause.being is not None:  # whose future is in doubt may leave
+            return Condition(text, words, ClaimKind.EXIT, clause.being.ref, from_=club_ref(clause.being.club))
+        plain = _WORD.findall(text.lower().replace("’", "'"))
+        event = next((e for e in clause.events if e.people), None)
+        being = event.people[0][0] if event else None
+        if clause.people and being not in clause.people:
+            being = clause.people[0]
+        # By the verb's own frame: the event's has a "not" worked in already.
+        kind = _KINDS.get(event.entry.get("frame"), ClaimKind.MOVE) if event else self._kind_of(plain)
+        if being is None or kind is None:
             return Condition(text, words)
-        being = event.people[0][0]
-        if event.frame in ("leave", "sell"):
-            source = event.sellers[0].name if event.sellers else being.club
-            return Condition(text, words, ClaimKind.EXIT, being.ref, from_=club_ref(source))
-        if event.frame in ("stay", "keep", "renew"):
-            return Condition(text, words, ClaimKind.STAY, being.ref, club=club_ref(being.club))
-        goal = event.buyers[0].name if event.buyers else None
-        return Condition(text, words, ClaimKind.MOVE, being.ref, to=club_ref(goal), from_=club_ref(being.club))
+        said = Condition(text, words, kind, being.ref, negated=sum(word in self.failing for word in plain) % 2 == 1)
+        if kind is ClaimKind.STAY:
+            return replace(said, club=club_ref(being.club))
+        if kind is ClaimKind.EXIT:
+            return replace(said, from_=club_ref(event.sellers[0].name if event and event.sellers else being.club))
+        goal = event.buyers[0].name if event and event.buyers else None
+        return replace(said, to=club_ref(goal), from_=club_ref(being.club))
+
+    def _kind_of(self, words: list[str]) -> ClaimKind | None:
+        """ "in case Maignan goes": a word too plain to be a step elsewhere is one behind "if"."""
+        classes = {name for word in words for name in self.thesaurus.classes(word)} if self.thesaurus else set()
+        return next((kind for name, kind in _KINDS.items() if name in classes), None)

@@ -237,7 +237,9 @@ class Resolver(Fitting):
         if fitting[0] not in self.of_block and id(only) in self.of_body and only in fitting:
             fitting.insert(0, only)  # "the player", in a paragraph that has named nobody yet
         same = [b for b in fitting if b in self.here]  # "Perin became the latest Juventus player"
-        being = next((b for b in same or fitting if clubs and self._is_at(b, clubs)), (same or fitting)[0])
+        elsewhere = clubs and all((known := self.known_club(b)) and known.key not in clubs for b in same)
+        among = fitting if elsewhere else same
+        being = next((b for b in among if clubs and self._is_at(b, clubs)), (same or fitting)[0])
         self._learn(being, mention)
         return being
 

@@ -31,11 +31,12 @@ class FigureReader:
         self._default: str | None = data.get("default_currency")
         self._currency = {w.lower(): code for code, words in data["currencies"].items() for w in words}
         self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
-        self._words: dict[str, int] = data["number_words"]
+        self.number_words: dict[str, int] = data["number_words"]
         self._months: dict[str, int] = data["months"]
+        self._first_names: list[str] = data.get("months_as_names", [])
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
         self._amount = self._amount_pattern(data)
-        self._number_word = re.compile(rf"(?:{_any(self._words)})\b", re.I)
+        self._number_word = re.compile(rf"(?:{_any(self.number_words)})\b", re.I)
         self._after = self._after_pattern(data)
         self._later = self._after_pattern(data, apart=True)
         self._age_words: dict[str, int] = data.get("age_words", {})
@@ -60,7 +61,7 @@ class FigureReader:
         """
         symbols = _any(w for w in self._currency if not w[-1].isalpha())
         codes = _any(w for w in self._currency if w[-1].isalpha())
-        words = _any({*self._words, *self._months, *self._age_words, *self._born_before, *self._spans})
+        words = _any({*self.number_words, *self._months, *self._age_words, *self._born_before, *self._spans})
         starts = rf"\d|(?:{symbols})\s?\d|(?:{codes})\s?\d|(?:{words})(?!\w)"
         return re.compile(rf"(?<![^\W_])(?<!\.)(?:{starts})")
 
@@ -68,12 +69,12 @@ class FigureReader:
         symbols = _any(w for w in self._currency if not w[-1].isalpha())
         codes = _any(w for w in self._currency if w[-1].isalpha())
         magnitudes = _any(self._magnitude)
-        numbers = rf"{_NUMBER}|(?:{_any(self._words)})(?=[\s-](?:{magnitudes})(?!\w))"
+        numbers = rf"{_NUMBER}|(?:{_any(self.number_words)})(?=[\s-](?:{magnitudes})(?!\w))"
         links = rf"\s?(?:-|–|/)\s?|\s(?:{_any(data['range_words'])})\s"
         return re.compile(
             rf"(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))?(?<![\w.])(?P<low>{numbers})"
             rf"(?:(?:[\s-]?(?P<mag0>{magnitudes})(?!\w))?(?:{links})(?:{symbols})?\s?(?P<high>{_NUMBER}))?"
-            rf"(?:[\s-]?(?P<mag>{magnitudes})(?!\w))?\+?"
+            rf"(?:[\s-]?(?P<mag>{magnitudes})(?!\w)(?P<half>{_any(data['half'])})?)?\+?"
             rf"(?:[\s-]?(?:(?:de|di|d[’'])\s?)?(?P<after>(?:{symbols})|(?:{codes})\b))?",
             re.I,
         )
@@ -112,7 +113,9 @@ class FigureReader:
 
     def _length_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
         units = "|".join(f"(?P<{unit}>{_any(words)})" for unit, words in data["length_suffixes"].items())
-        return re.compile(rf"\b(?P<n>\d{{1,2}}|{_any(self._words)})(?P<half>{_any(data['half'])})?(?:{units})\b", re.I)
+        return re.compile(
+            rf"\b(?P<n>\d{{1,2}}|{_any(self.number_words)})(?P<half>{_any(data['half'])})?(?:{units})\b", re.I
+        )
 
     def _date_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
         months = _any(self._months)
@@ -173,7 +176,7 @@ class FigureReader:
         return None
 
     def _number(self, text: str) -> float:
-        word = self._words.get(text.lower())
+        word = self.number_words.get(text.lower())
         if word is not None:
             return float(word)
         text = re.sub(r"[\s  ]", "", text)
@@ -199,6 +202,8 @@ class FigureReader:
                 return None
             currency = self._default
         low = self._number(match["low"]) * (self._magnitude.get((match["mag0"] or "").lower()) or magnitude or 1)
+        if match["half"] and magnitude and not match["high"]:  # "un milione e mezzo"
+            low += magnitude / 2
         high = self._number(match["high"]) * (magnitude or 1) if match["high"] else low
         if magnitude is None and (low < 1000 or 1900 <= low <= 2100):  # "Euro 2024" is no sum
             return None
@@ -239,7 +244,7 @@ class FigureReader:
         word, money = self._number_word.match(text, link.end()), figure.money
         tail = self._add_on_tail.match(text, word.end()) if word is not None else None
         if word is not None and tail is not None and money is not None and money.low >= _MILLION:
-            more = self._words[word[0].lower()] * _MILLION
+            more = self.number_words[word[0].lower()] * _MILLION
             figure.money, figure.end = Money(money.low, money.high + more, money.currency), tail.end()
 
     def _like(self, match: re.Match[str], money: Money) -> Figure | None:
@@ -259,5 +264,7 @@ class FigureReader:
         if not match["month"][0].isupper() and self._decimal == ".":
             return None  # English months have a capital; "may" is a verb
         year, day = match["year"], match["day"] or match["day2"]
+        if match[0] in self._first_names and match.string[match.end() + 1 : match.end() + 2].isupper():
+            return None  # "Jan Elvedi", "Julio Enciso"
         text = f"{year or 'XXXX'}-{month:02d}"
         return f"{text}-{int(day):02d}" if day and 1 <= int(day) <= 31 else text

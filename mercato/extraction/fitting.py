@@ -76,7 +76,10 @@ class Fitting(RegisterFacts):
         """Whether the text, or else the register, has the person at one of the clubs."""
         if being.current:
             return bool(clubs & set(being.current))
-        return any(p.club_id in clubs or any(s.club_id in clubs for s in p.spells[-1:]) for p in being.people)
+        return any(
+            p.club_id in clubs or any(s.club_id in clubs for s in p.spells if not s.end or s is p.spells[-1])
+            for p in being.people
+        )
 
     def _countrymen(self, mention: PersonMention, fitting: list[Being]) -> list[Being]:
         """ "the Frenchman": somebody known to be French, else rather a player than one who coaches."""

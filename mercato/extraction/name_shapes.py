@@ -170,6 +170,8 @@ class NameShapes:
             return False
         if self._is_of_full_name(text, items, at):
             return True
+        if item.key in self.words["articles"] and at + 1 < len(items) and items[at + 1].kind is ItemKind.CLUB:
+            return False  # "Les Gones" in English
         if item.key in self.capitals or self.parts.is_noun(item.key):
             return False
         known = item.key in self.known_first and not self.parts.is_verb(item.key)
@@ -232,9 +234,9 @@ class NameShapes:
         return end if strong else at
 
     def _is_surname(self, text: str, items: list[Item], at: int) -> bool:
-        """ "João Pereira": a town's or a club's name behind a first name that people in the register have."""
+        """ "João Pereira": a town's, club's or ground's name behind a first name that people in the register have."""
         item, first = items[at], items[at - 1]
-        alone = item.kind in (ItemKind.CITY, ItemKind.CLUB) and " " not in text[item.start : item.end]
+        alone = item.kind in _NAMESAKES and " " not in text[item.start : item.end]
         return alone and first.kind is ItemKind.WORD and self.parts.is_given_name(text[first.start : first.end])
 
     def _is_name(self, text: str, items: list[Item], at: int, end: int) -> bool:
@@ -249,7 +251,7 @@ class NameShapes:
             follow = items[end].key if end < len(items) else ""
             told = follow in self.language.words["name_followers"] or follow in self.language.verbs.finite
             return told or self.parts.is_given_name(first) or fold_name(last) in self.register.surnames
-        return fold_name(last) in self.register.surnames
+        return fold_name(last) in self.register.surnames or self.parts.is_given_name(last)
 
     def _with_ending(self, item: Item, text: str) -> list[Item]:
         """The item, with a mark behind it where its name stands in the genitive."""
@@ -289,6 +291,8 @@ class NameShapes:
         words = {word.lower() for word in name.replace("-", " ").split()}
         if end - at > 1 and self.parts.is_given_name(text[start : items[at].end]):
             words -= self.words["surnames"] - {items[at].key}
+        if not name.lower().startswith(tuple(self.words["particles"] & self.words["club"])):
+            words -= self.words["particles"]  # "Al-Fateh" is a club, "Ameen Al-Dakhil" is not
         if words & self.words["organisation"]:
             return None
         if words & self.words["club"] and end - at > 1:
@@ -313,7 +317,9 @@ class NameShapes:
             return True  # "sul Bosforo": nobody has an article in front of his name
         if at > 1 and items[at - 2].key in self.places and self.language.preposition_roles.get(before) == "of":
             return True  # "le natif de Bondy"
-        return before in self.language.articles or before in self.places
+        if before in self.places:
+            return not self.parts.is_given_name(items[at].key)  # "de olho em André"
+        return before in self.language.articles
 
     def _opens_as_subject(self, text: str, items: list[Item], at: int) -> bool:
         """Whether what follows a lone capitalised word at a sentence's start shows it to be a name."""
@@ -351,6 +357,7 @@ def _initials(text: str, items: list[Item], at: int) -> int:
     return end if end >= at + 4 else at
 
 
+_NAMESAKES = frozenset({ItemKind.CITY, ItemKind.CLUB, ItemKind.GROUND})
 _INNER_CAPITAL = re.compile(r"(?<=[a-z])(?=[A-Z])")
 _SETTLED = frozenset(
     {ItemKind.MARK, ItemKind.NUMBER, ItemKind.MONEY, ItemKind.AGE, ItemKind.DATE, ItemKind.LENGTH, ItemKind.OUTLET}

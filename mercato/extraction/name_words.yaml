@@ -10,3 +10,5 @@ shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, uni
 particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, el, al, bin, ibn, ten, ter, von, zu, st, san, ben, abu, mc, mac, "o", e, y, af]
 # Given names that are also the name of a country, club or city: with a capitalised word after it they are a person's.
 given_names: [pau, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
+# Articles that a club's nickname keeps in other languages.
+articles: [les, los, las, die, der, os, gli, il, la, le, el]

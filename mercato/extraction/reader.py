@@ -12,6 +12,7 @@ from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference import Being, Resolver
 from mercato.extraction.drafts import Drafter, cap, targets
 from mercato.extraction.events import EventReader
+from mercato.extraction.hindsight import Hindsight
 from mercato.extraction.items import ItemKind
 from mercato.extraction.languages import Language, languages, load_language
 from mercato.extraction.learned import LONGEST, Judge, chosen_judge
@@ -126,8 +127,9 @@ class RuleReader:
         if drafter.capped:
             cap(drafts)
         claims = assembler.claims(drafts, drafter.presupposed)
-        trace = Trace(assembler, read) if traced else None
-        return claims, assembler.traits, trace
+        hindsight = Hindsight(document, language, [(reading.row, reading.marks) for reading in read])
+        trace = Trace(assembler, read, hindsight) if traced else None
+        return [hindsight.dated(claim) for claim in claims], assembler.traits, trace
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

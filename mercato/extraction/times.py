@@ -32,6 +32,8 @@ class Time:
     past: bool = False
     until: str | None = None
     """The end of what has a beginning and an end: of a season, its second year."""
+    two_sided: bool = False
+    """Whether only the verb tells if it is the last or the next of its kind: "in January"."""
 
     @property
     def value(self) -> str | None:
@@ -46,7 +48,7 @@ def meant(means: str, day: date | None, start: int, end: int, length: Figure | N
     past = means in _PAST
     window = window_meant(means, day)
     if window is not None:
-        return Time(start, end, window, past=past)
+        return Time(start, end, window, past=past, two_sided=means in ("summer_coming", "winter_coming"))
     match means:
         case "season_last" | "season_this":
             # In June the season that has just ended is the last one already.
@@ -134,7 +136,8 @@ def dated(figure: Figure, day: date | None, behind: bool = False) -> Time | None
     if len(value) == 7 and len(written) == 7 and int(value[5:]) in WINDOW_MONTHS:
         window = f"{value[:4]}-{WINDOW_MONTHS[int(value[5:])]}"
     ahead = day is not None and value > day.isoformat()[: len(value)]  # "has signed until 2029"
-    return Time(figure.start, figure.end, window, value, past=_is_past(value, day) or (behind and not ahead))
+    past = _is_past(value, day) or (behind and not ahead)
+    return Time(figure.start, figure.end, window, value, past=past, two_sided=ahead and written != figure.date)
 
 
 def _is_past(value: str, day: date | None) -> bool:

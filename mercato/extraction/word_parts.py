@@ -72,7 +72,7 @@ class WordParts:
         """ "Leverkusens": a name of the register with the ending of a genitive."""
         end = next(e for e in self.genitive if item.key.endswith(e))
         stem = text[item.start : item.end - len(end)]
-        if len(stem) < _SHORTEST:
+        if len(stem) < _SHORTEST or self.is_given_name(item.key):  # "Baris" is not Bari's
             return False
         language = self.language.code
         found = self.register.index.lookup(stem)

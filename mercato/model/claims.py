@@ -193,7 +193,10 @@ class ClubRef:
 
 @dataclass(frozen=True, slots=True)
 class Condition:
-    """What a claim hangs on: its words, and the event it names in the same terms as a claim, where they are plain."""
+    """What a claim hangs on: its words, and the event it names in the same terms as a claim, where they are plain.
+
+    With `negated` it hangs on that event not coming about: "if they miss out on Haaland".
+    """
 
     text: str
     span: Span | None = None
@@ -202,6 +205,7 @@ class Condition:
     to: ClubRef | None = None
     from_: ClubRef | None = None
     club: ClubRef | None = None
+    negated: bool = False
 
 
 @dataclass(frozen=True, slots=True)

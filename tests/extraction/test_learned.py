@@ -19,7 +19,7 @@ from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Record
 from mercato.extraction.learned.judge import chosen_judge, load_judge
 from mercato.extraction.learned.layers import scores
-from mercato.extraction.learned.thesaurus import Thesaurus, load_thesaurus
+from mercato.extraction.thesaurus import Thesaurus, load_thesaurus
 from mercato.model import ClaimKind, Money
 from tests.extraction.reading import document, reader
 

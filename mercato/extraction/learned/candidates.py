@@ -1,8 +1,8 @@
 """What a text may claim, and which of its tokens may speak for that.
 
 A *candidate* is a claim that may be made: a move of a person to each club near him, and his exit, stay, contract and
-price. A *cue* is a person with a token near him: a club, a step, a deal, a sum, a date, a source, or the end of a
-sentence, which stands for that sentence. A *tie* is a candidate with a cue of its person.
+price. A *cue* is a person with a token near him: a club, a step, a deal, a sum, a date, a source, a condition, or the
+end of a sentence, which stands for that sentence. A *tie* is a candidate with a cue of its person.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from mercato.extraction.beings import Being
+from mercato.extraction.conditions import Clause
 from mercato.extraction.events import Event
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.trace import Mention, Trace
@@ -28,13 +29,13 @@ Inputs = dict[str, Ints]
 """A document as the network takes it. A column "tie.cue" has for each tie the number of its cue."""
 
 OWN_KINDS = (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT, ClaimKind.PRICE)
-WORD, CLUB, SENTENCE, STEP, DEAL, SUM, DATE, SOURCE = SORTS = range(8)
+WORD, CLUB, SENTENCE, STEP, DEAL, SUM, DATE, SOURCE, CONDITION = SORTS = range(9)
 """What a token is as a cue."""
-_SORTS = {ClubName: CLUB, Money: SUM, str: DATE, Link: SOURCE, Event: STEP, Mark: DEAL}
+_SORTS = {ClubName: CLUB, Money: SUM, str: DATE, Link: SOURCE, Event: STEP, Mark: DEAL, Clause: CONDITION}
 _CUES = {
-    ClaimKind.MOVE: (SENTENCE, SOURCE, STEP, DEAL, SUM, DATE),  # and the mentions of its own club
-    ClaimKind.EXIT: (SENTENCE, SOURCE, STEP, DEAL, SUM),
-    ClaimKind.STAY: (SENTENCE, SOURCE, STEP, DATE),
+    ClaimKind.MOVE: (SENTENCE, SOURCE, STEP, DEAL, SUM, DATE, CONDITION),  # and the mentions of its own club
+    ClaimKind.EXIT: (SENTENCE, SOURCE, STEP, DEAL, SUM, CONDITION),
+    ClaimKind.STAY: (SENTENCE, SOURCE, STEP, DATE, CONDITION),
     ClaimKind.CONTRACT: (SENTENCE, SOURCE, DATE),
     ClaimKind.PRICE: (SENTENCE, SOURCE, SUM),
 }
@@ -49,7 +50,16 @@ DISTANCES = 1 + (len(_WORDS) + 1 + 2 * _SENTENCES) * _BETWEEN
 _STAGES = {stage: 2 + at for at, stage in enumerate((None, *Stage))}
 VOICES = 2 + len(_STAGES)
 """What the rules say of a tie: nothing, that the claim rests on the token, or at which stage its sentence has it."""
-_TERMS = frozenset({EvidenceRole.FEE, EvidenceRole.UNTIL, EvidenceRole.SOURCE, EvidenceRole.TO, EvidenceRole.DEAL})
+_TERMS = frozenset(
+    {
+        EvidenceRole.FEE,
+        EvidenceRole.UNTIL,
+        EvidenceRole.SOURCE,
+        EvidenceRole.TO,
+        EvidenceRole.DEAL,
+        EvidenceRole.CONDITION,
+    }
+)
 
 
 class Candidate(msgspec.Struct, eq=False):
@@ -111,11 +121,12 @@ class Candidates:
         home = being.club.key if being.club else None
         known = resolver.known_club(being) if being.role == "player" else resolver.employer(being)
         borrower = being.borrower[0].key if being.borrower else None
+        around = near | {0} | {sentence - _BEFORE - 1 for sentence in told}
         his = named(f"told {min(len(told), 5)} {min(told) == 0}", f"placed {home is not None} {known is not None}")
         for rank, key in enumerate(key for key in self._ranked if key != being.name.casefold()):
             proposed = self._proposed.get((ClaimKind.MOVE, being.name, key))
             listed = known is not None and known.key == key
-            if rank < _LEADING or proposed or listed or key == home or not near.isdisjoint(self._told[key]):
+            if rank < _LEADING or proposed or listed or key == home or not around.isdisjoint(self._told[key]):
                 self.all.append(Candidate(ClaimKind.MOVE, being, self.clubs[key], proposed))
                 notes = named(
                     f"rank {min(rank, 3)} {0 in self._told[key]}",

@@ -10,6 +10,7 @@ from itertools import groupby
 import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
+from mercato.extraction.conditions import Clause
 from mercato.extraction.draft import LOANS, claim_id
 from mercato.extraction.learned.candidates import SENTENCE, STEP, Candidate, Candidates, Inputs
 from mercato.extraction.learned.grounds import Grounds
@@ -94,7 +95,7 @@ class Decisions:
             claim = self._claim(at, his[at], his[home].club if home is not None else None)
             if claim is not None:
                 moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
-                yield claim
+                yield claim if his[at].proposed else self.candidates.trace.hindsight.dated(claim)
 
     def _claim(self, at: int, candidate: Candidate, home: ClubName | None) -> Claim | None:
         """A candidate's claim. None without what it needs: a contract its end, a price its sum, a stay its club."""
@@ -117,7 +118,7 @@ class Decisions:
         grounds = self._grounds(candidate, ties, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
-        base = known or self._new(candidate, grounds)
+        base = self._conditioned(known or self._new(candidate, grounds), terms)
         claim = replace(
             base,
             id=claim_id(self.document, kind, base.person, club_ref(candidate.club or home), READER_VERSION),
@@ -158,6 +159,15 @@ class Decisions:
         )
         return grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim
 
+    def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
+        """The claim with the condition that the network gives it, where the rules have none."""
+        said = None if claim.condition else self._term(terms, Clause, needed=False)
+        if said is None or not isinstance(said.value, Clause):
+            return claim
+        words = Evidence(EvidenceRole.CONDITION, self.document.span(said.start, said.end))
+        condition = self.candidates.trace.conditions.told(said.value)
+        return replace(claim, condition=condition, evidence=(*claim.evidence, words))
+
     def _stage(self, at: int, candidate: Candidate) -> Stage:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
@@ -172,7 +182,7 @@ class Decisions:
         return max(logits, key=logits.__getitem__)
 
     def _term(self, terms: dict[int, Mention], sort: type, needed: bool) -> Mention | None:
-        """The sum or the date that belongs to a claim most likely."""
+        """The sum, the date or the condition that belongs to a claim most likely."""
         ties = (tie for tie, mention in terms.items() if isinstance(mention.value, sort))
         best = max(ties, key=self._belongs.__getitem__, default=None)
         return terms[best] if best is not None and (needed or self._belongs[best] >= _BELONGS) else None
@@ -180,16 +190,16 @@ class Decisions:
     def _with_add_ons(
         self, fee: Money | None, sum_: Mention | None, terms: dict[int, Mention]
     ) -> tuple[Money | None, tuple[Evidence, ...]]:
-        """A fee whose add-ons are told apart from it, in its sentence or the next, with their words."""
+        """A fee whose add-ons, or whose total with them, are told in its sentence or the next, with their words."""
         if fee is not None and sum_ is not None and fee.low == fee.high:
             for tie, told in terms.items():
                 more = told.value
                 if not isinstance(more, Money) or more.currency != fee.currency:
                     continue
                 follows = 0 <= told.sentence - sum_.sentence <= 1
-                if follows and more.high < fee.low and self.scores.besides[tie] >= _BELONGS:
+                if follows and more.high != fee.low and self.scores.besides[tie] >= _BELONGS:
                     words = Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end))
-                    return replace(fee, high=fee.high + more.high), (words,)
+                    return replace(fee, high=more.high + (fee.high if more.high < fee.low else 0)), (words,)
         return fee, ()
 
     def _sources(self, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:

@@ -44,14 +44,7 @@ class Grounds:
                 return replace(
                     claim, condition=known.condition, when=known.when, certainty=known.certainty, evidence=words
                 )
-        return self._under_condition(claim)
-
-    def _under_condition(self, claim: Claim) -> Claim:
-        """What a sentence says of somebody hangs on what it says of another in a conditional clause."""
-        condition = self.candidates.trace.conditions.of_sentence(self.number)
-        if condition is None or condition.span is None or condition.person in (None, claim.person):
-            return claim
-        return replace(claim, condition=condition, evidence=(Evidence(EvidenceRole.CONDITION, condition.span),))
+        return claim
 
     def names_coachs_job(self) -> bool:
         """ "is to become Como's assistant coach": the sentence names a coach's job, and nobody else to hold it."""

@@ -63,8 +63,8 @@ class Scores(NamedTuple):
     """What the network makes of a document, as log-odds.
 
     For each candidate: that it is `claimed`, that its club is the person's `home`, its `stages` and its `deals`. For
-    each tie: that its token `tells` the move, that it `belongs` to it as fee, deal, end or source, and what is
-    asked `besides`: that a source is the origin, that a sum is the add-ons; and how much it is `heeded` for the stage.
+    each tie: that its token `tells` the move, that it `belongs` to it as fee, deal, end, condition or source, and
+    what is asked `besides`: that a source is the origin, that a sum tells add-ons; how much it is `heeded`.
     """
 
     claimed: Array
@@ -119,7 +119,7 @@ def _cues(do: Steps, tokens: Array, parties: Array, given: Mapping[str, Array]) 
         nearest = do.linear(f"cue {side}", do.take(tokens, given[f"cue.{side}.token"]), WIDTH)
         x = x + nearest * (0.5 + do.table(f"cue {side} counts", steps, DISTANCES, WIDTH))
         x = x + do.table(f"cue {distance}", given["cue.sort"] * DISTANCES + steps, len(SORTS) * DISTANCES, WIDTH)
-    return do.relu(x)
+    return do.relu(_contested(do, "cue", x, given["cue.token"], len(tokens)))
 
 
 def _ties(do: Steps, tokens: Array, cues: Array, given: Mapping[str, Array]) -> Array:
@@ -128,7 +128,15 @@ def _ties(do: Steps, tokens: Array, cues: Array, given: Mapping[str, Array]) -> 
     x = x + do.take(do.linear("tie club", tokens, _TIE_WIDTH), given["tie.before.token"])
     x = x + do.table("tie since", given["tie.since"], DISTANCES, _TIE_WIDTH)
     x = x + do.table("tie until", given["tie.until"], DISTANCES, _TIE_WIDTH)
-    return x + do.table("tie voice", given["tie.voice"], VOICES, _TIE_WIDTH)
+    x = x + do.table("tie voice", given["tie.voice"], VOICES, _TIE_WIDTH)
+    return _contested(do, "tie", x, given["tie.cue"], len(cues))
+
+
+def _contested(do: Steps, name: str, x: Array, groups: Array, count: int) -> Array:
+    """Each row held against the strongest of its group: a refusal that is one suitor's is not the other's."""
+    own, width = do.relu(x), x.shape[1]
+    rivals = do.take(do.linear(f"{name} rivals", do.pool(own, groups, count), width), groups)
+    return x + do.linear(f"{name} own", own, width) + rivals
 
 
 def _candidates(do: Steps, parties: Array, ties: Array, given: Mapping[str, Array]) -> Array:

@@ -10,13 +10,18 @@ import msgspec
 
 from mercato.extraction.assembly import Assembler
 from mercato.extraction.beings import Being
+from mercato.extraction.cells import conversions
+from mercato.extraction.conditions import Clause
 from mercato.extraction.draft import Draft
 from mercato.extraction.events import Event
+from mercato.extraction.hindsight import Hindsight
 from mercato.extraction.items import Figure, Item, ItemKind
+from mercato.extraction.learned.allusions import Allusions
 from mercato.extraction.learned.features import Features, named, of_senses, of_words
 from mercato.extraction.names import ClubName, PersonName
 from mercato.extraction.nodes import ClubMention, Mark, Node, PersonMention, Row
 from mercato.extraction.sentences import Sentence
+from mercato.extraction.tokens import name_words
 from mercato.model import Link, Money
 
 _WORD = re.compile(r"https?://\S+|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
@@ -27,7 +32,7 @@ _OBJECTS = frozenset({ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT, ItemKind.
 
 
 class Mention(msgspec.Struct, eq=False, gc=False):
-    """Words that stand for a person, a club, a sum, a date (YYYY or YYYY-MM), a source, a deal or a step.
+    """Words that stand for a person, a club, a sum, a date (YYYY or YYYY-MM), a source, a deal, a step or an "if".
 
     Its token replaces the words up to the character `hides`: a name says nothing that holds for other names.
     """
@@ -35,7 +40,7 @@ class Mention(msgspec.Struct, eq=False, gc=False):
     start: int
     end: int
     hides: int
-    value: Being | ClubName | Money | str | Link | Mark | Event | None
+    value: Being | ClubName | Money | str | Link | Mark | Event | Clause | None
     features: Features
     place: int = 0
     sentence: int = 0
@@ -57,11 +62,12 @@ class Reading(msgspec.Struct, eq=False):
 class Trace:
     """The tokens of a document that the rules have read. Each sentence closes with a token of its own, at `ends`."""
 
-    def __init__(self, rules: Assembler, read: list[Reading]) -> None:
+    def __init__(self, rules: Assembler, read: list[Reading], hindsight: Hindsight) -> None:
         self.text = rules.document.text
         self.resolver = rules.resolver
         self.citations = rules.attribution.citations
         self.conditions = rules.conditions
+        self.hindsight = hindsight
         self.sentences = read
         self.tokens: list[Features] = []
         self.mentions: list[Mention] = []
@@ -70,34 +76,64 @@ class Trace:
         self._word = of_words(rules.language.code)
         self._met: set[Being | str] = set()
         self._currency = next((money.currency for r in read for item in r.row.items if (money := _sum(item))), None)
+        self._allusions = Allusions(i.value for r in read for i in r.row.items if isinstance(i.value, ClubName))
+        self._last_sum = -2  # the last sentence with a sum: behind one, "five more" is one too
+        self._numbers = rules.language.figures.number_words
         size = f"sentences {min(len(read).bit_length(), 4)}"
         for number, reading in enumerate(read):
             row = reading.row
-            self._add(number, reading)
+            self._add(reading)
             self.ends.append(len(self.tokens))
             opens = number == 0 or read[number - 1].row.block != row.block
             notes = f"opens {opens}", f"opinion {reading.is_opinion}", f"sentence {min(number, 3)}"
             self.tokens.append(named(f"end of {row.kind.value}", size, *notes))
 
-    def _add(self, number: int, reading: Reading) -> None:
+    def _add(self, reading: Reading) -> None:
         """The words of a sentence in order, with mentions in the place of their own."""
         notes = _notes(reading)
         mentions = list(self._parties(reading.nodes))
         mentions += [*self._passed_over(reading, {m.start: m.value for m in mentions}), *self._things(reading)]
+        mentions += self._employers(mentions)
         mentions += _steps_and_deals(reading)
+        clauses = self.conditions.possible.get(len(self.ends), ())
+        mentions += [Mention(*clause.span, clause.span[0], clause, named("if")) for clause in clauses]
         mentions.sort(key=lambda mention: mention.start)
         reached = reading.row.start
         for mention in mentions:
-            self._add_words(reached, mention.start, notes)
-            mention.place, mention.sentence = len(self.tokens), number
-            self.tokens.append(mention.features + notes.get(mention.start, ()))
+            if reached < mention.start:
+                self._add_words(reached, mention.start, notes)
+            self._add_mention(mention, notes)
             reached = max(reached, mention.hides)
         self._add_words(reached, reading.row.end, notes)
-        self.mentions += mentions
+
+    def _add_mention(self, mention: Mention, notes: dict[int, Features]) -> None:
+        mention.place, mention.sentence = len(self.tokens), len(self.ends)
+        self.tokens.append(mention.features + notes.get(mention.start, ()))
+        self.mentions.append(mention)
+        if isinstance(mention.value, ClubName):
+            self._allusions.meet(mention.value)
 
     def _add_words(self, start: int, end: int, notes: dict[int, Features]) -> None:
         word, noted = self._word, notes.get
-        self.tokens += [word(found[0]) + noted(found.start(), ()) for found in _WORD.finditer(self.text, start, end)]
+        clubs, numbers = self._allusions.by_word, self._numbers
+        for found in _WORD.finditer(self.text, start, end):
+            lower = found[0].lower()
+            if lower in clubs:
+                club = clubs[lower]
+                self._add_mention(Mention(*found.span(), found.start(), club, self._of_club(club, "by region")), {})
+            elif numbers.get(lower, 0) > 1 and self._currency and len(self.ends) - self._last_sum <= 1:
+                self._add_mention(self._bare_sum(numbers[lower], *found.span()), {})
+            self.tokens.append(word(found[0]) + noted(found.start(), ()))
+
+    def _employers(self, mentions: list[Mention]) -> list[Mention]:
+        """A coach or a director may stand for his club: "Conte has his wing-back"."""
+        here = {m.value.key for m in mentions if isinstance(m.value, ClubName)}
+        return [
+            Mention(m.start, m.end, m.start, club, self._of_club(club, f"employs {club.key in self._allusions.named}"))
+            for m in mentions
+            if isinstance(m.value, Being) and m.hides > m.start and not self.resolver.is_player(m.value)
+            if (club := self.resolver.employer(m.value)) is not None and club.key not in here
+        ]
 
     def _parties(self, nodes: Row) -> Iterator[Mention]:
         """The people and the clubs of a sentence."""
@@ -144,6 +180,7 @@ class Trace:
 
     def _passed_over(self, reading: Reading, taken: dict[int, object]) -> Iterator[Mention]:
         """Names that the rules give no part. A place may stand for its team: "flies to Rome", "to coach Italy"."""
+        nodes = reading.nodes
         for item in reading.row.items:
             kind, value = item.kind, item.value
             if value is None or item.start in taken:
@@ -152,6 +189,11 @@ class Trace:
                 yield Mention(item.start, item.end, item.end, self.resolver.known(value), named("person named"))
             elif isinstance(value, ClubName):
                 yield Mention(item.start, item.end, item.end, value, self._of_club(value, "named"))
+            elif kind is ItemKind.DEMONYM and (compatriot := self._allusions.by_country.get(str(value))):
+                if not any(node.start <= item.start < node.end for node in (*nodes.people, *nodes.clubs)):
+                    ending = named(f"demonym -{self.text[item.end - 1]}")  # tells "the Belgians" from "the Belgian"
+                    features = self._of_club(compatriot, "by country") + ending
+                    yield Mention(item.start, item.end, item.end, compatriot, features)
             elif kind in _PLACES:
                 club = self.resolver.register.clubs.get(f"national:{value}" if kind is ItemKind.COUNTRY else str(value))
                 name = ClubName(club.name, club) if club is not None else None
@@ -165,25 +207,30 @@ class Trace:
         """The sums, dates and sources of a sentence, and what else is told by its kind alone."""
         for link in reading.cited:
             if link.span is not None:
-                yield Mention(link.span.start, link.span.end, link.span.end, link, named("source", link.kind.value))
+                yield Mention(link.span.start, link.span.end, link.span.end, link, _of_source(link))
         items = reading.row.items
+        converted = conversions(items)
         for at, item in enumerate(items):
             kind, value = item.kind, item.value
             if kind is ItemKind.WORD:
                 continue
             if kind in _OBJECTS:
                 yield Mention(item.start, item.end, item.end, None, named(kind.name))
-            elif kind is ItemKind.MONEY and at > 1 and items[at - 1].key == "(" and items[at - 2].kind is kind:
+            elif at in converted:
                 yield Mention(item.start, item.end, item.end, None, named("converted"))
             elif kind is ItemKind.MONEY:
-                money = _sum(item)
+                money, self._last_sum = _sum(item), len(self.ends)
                 notes = ("sum", f"sum {money.low < money.high} {money.low < _MILLION}") if money else ("wage",)
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
                 yield self._date(self._dates.dated(value.date), item.start, item.end, hides=item.end)
             elif kind is ItemKind.NUMBER and self._currency and _BARE_SUM.fullmatch(item.key):
-                amount = float(item.key.replace(",", ".")) * _MILLION  # "offered 20 million, they want 25"
-                yield Mention(item.start, item.end, item.end, Money(amount, amount, self._currency), named("bare sum"))
+                yield self._bare_sum(float(item.key.replace(",", ".")), item.start, item.end)
+
+    def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
+        """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
+        money = Money(millions * _MILLION, millions * _MILLION, self._currency or "")
+        return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:
         """A date is told by how far it lies from the day of the text."""
@@ -194,6 +241,15 @@ class Trace:
         months = (int(date[5:7]) - day.month) % 12 // 2 if day and date[5:7] else None
         written = self.text[end - 1].isdigit()
         return Mention(start, end, hides, date, named("date", f"years {years} {written}", f"months {months} {written}"))
+
+
+def _of_source(link: Link) -> Features:
+    """A source is known, or more or less shaped like one."""
+    if link.id is not None:
+        return named("source", link.kind.value)
+    words = link.name.lower().split()
+    telling = not name_words()["outlet"].isdisjoint(words)
+    return named("source", f"unknown source {telling}", f"source of {min(len(words), 3)} {link.name.istitle()}")
 
 
 def _sum(item: Item) -> Money | None:

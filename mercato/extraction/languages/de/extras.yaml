@@ -39,3 +39,8 @@ lengths_left: ["noch <length> vertrag"]
 sell_on: ["weiterverkauf", "weiterverkaufsbeteiligung", "am weiterverkauf", "an einem weiterverkauf"]
 speculation: ["könnte", "könnten", "möglicherweise", "vielleicht", "gerüchte", "spekulationen", "eventuell", "womöglich"]
 reporting: ["soll", "sollen", "angeblich", "offenbar", "dem vernehmen nach", "laut", "medienberichten", "zufolge", "wohl"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["war", "waren", "hatte", "hatten", "wollte", "wollten"]
+no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]

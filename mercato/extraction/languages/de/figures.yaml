@@ -46,3 +46,5 @@ times:
   week_this: ["in dieser woche", "diese woche", "noch in dieser woche", "in den kommenden tagen"]
   year_end: ["am jahresende", "zum jahresende", "ende des jahres"]
   past: ["im vergangenen sommer", "vergangenen sommer", "im letzten sommer", "letzten sommer", "vorigen sommer", "im vergangenen winter", "vergangenen winter", "im vergangenen jahr", "in der vergangenen saison", "vergangene saison", "in der vorsaison", "letzte saison", "damals", "vor einem jahr", "vor zwei jahren", "vor drei jahren", "im vorjahr", "im letzten jahr"]
+# Months that are a first name before a word with a capital.
+months_as_names: ["Jan"]

@@ -47,3 +47,8 @@ sell_on: ["sell-on", "sell-on clause|fee", "sell on clause|fee", "of any|a futur
 # Words by which the text itself only supposes, and those by which it passes on what others say.
 speculation: ["could", "may", "might", "possibly", "potentially", "perhaps", "rumoured", "speculation", "speculated", "it remains to be seen", "tipped", "could yet", "conceivably"]
 reporting: ["reportedly", "allegedly", "apparently", "understood", "said to be", "believed", "thought", "is|are said to", "reports", "claims", "reported"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["was", "were", "had", "tried", "attempted", "failed", "attracted", "missed", "made", "turned", "rejected", "wanted", "came"]
+no_hindsight: ["is", "are", "has", "have", "will", "would", "could", "may", "might", "want", "wants", "be", "expected", "due"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "collapses", "refuses", "rejects"]

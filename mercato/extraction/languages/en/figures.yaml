@@ -88,3 +88,5 @@ times:
   week_this: ["this week", "within the next week", "within a week", "in a week", "just one week"]
   year_end: ["at the end of the year", "end of the year"]
   past: ["last month", "last summer", "last year", "last season", "last january", "in the past", "years ago"]
+# Months that are a first name before a word with a capital.
+months_as_names: ["Jan"]

@@ -39,3 +39,8 @@ lengths_left: ["<length> de contrato por delante", "le queda|quedan <length> de 
 sell_on: ["futura venta", "futuro traspaso", "próxima venta", "de la plusvalía", "de una futura venta"]
 speculation: ["podría", "podrían", "quizá", "quizás", "tal vez", "posiblemente", "rumores", "se rumorea", "cabe la posibilidad"]
 reporting: ["al parecer", "supuestamente", "presuntamente", "según", "se dice", "habría", "estaría", "tendría"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["había", "habían", "estuvo", "intentó", "quiso", "fue"]
+no_hindsight: ["es", "está", "ha", "han", "será", "podría", "quiere"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]

@@ -55,7 +55,7 @@ born_suffixes: ["-nacido"]
 length_suffixes:
   year: [" años", " año", " temporadas", " temporada", " cursos", " campañas"]
   month: [" meses", " mes"]
-half: [" años y medio", " y media"]
+half: [" años y medio", " y media", " y medio"]
 months:
   enero: 1
   febrero: 2
@@ -83,3 +83,5 @@ times:
   week_this: ["esta semana", "esta misma semana", "en los próximos días"]
   year_end: ["a final de año", "a finales de año"]
   past: ["el mes pasado", "el verano pasado", "el pasado verano", "el año pasado", "la semana pasada", "la temporada pasada", "la pasada temporada", "el curso pasado", "el pasado curso", "el curso anterior", "en el pasado", "hace años", "hace un año", "hace dos veranos", "hace dos años", "hace año y medio"]
+# Months that are a first name before a word with a capital.
+months_as_names: ["Julio"]

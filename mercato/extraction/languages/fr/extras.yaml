@@ -39,3 +39,8 @@ lengths_left: ["encore <length> de contrat", "reste <length> de contrat"]
 sell_on: ["à la revente", "plus-value", "une future revente", "un futur transfert"]
 speculation: ["pourrait", "pourraient", "peut-être", "rumeur", "rumeurs", "éventuel", "éventuelle", "n'est pas à exclure"]
 reporting: ["semble", "selon", "d'après", "aurait", "auraient", "serait", "seraient", "paraît-il", "il se dit"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["était", "étaient", "avait", "avaient", "voulait"]
+no_hindsight: ["est", "sont", "a", "ont", "sera", "va", "pourrait", "veut"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]

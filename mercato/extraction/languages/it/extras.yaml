@@ -39,3 +39,8 @@ lengths_left: ["ancora <length> di contratto", "altri <length> di contratto"]
 sell_on: ["futura rivendita", "sulla rivendita", "su una futura rivendita", "sulla futura rivendita", "su una rivendita futura"]
 speculation: ["potrebbe", "potrebbero", "forse", "magari", "voci", "si vocifera", "si mormora", "non è da escludere", "eventuale", "eventualmente"]
 reporting: ["pare", "sembra", "a quanto pare", "si dice", "avrebbe", "avrebbero", "sarebbe", "sarebbero", "secondo", "presunto", "indiscrezioni"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["era", "erano", "aveva", "avevano", "fu", "provò"]
+no_hindsight: ["è", "sono", "ha", "hanno", "sarà", "potrebbe", "vuole"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]

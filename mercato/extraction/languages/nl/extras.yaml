@@ -38,3 +38,8 @@ lengths_left: ["nog <length> contract"]
 sell_on: ["doorverkooppercentage", "doorverkoop"]
 speculation: ["zou", "zouden", "mogelijk", "misschien", "wellicht", "geruchten"]
 reporting: ["naar verluidt", "volgens", "vermoedelijk"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["was", "waren", "had", "hadden", "wilde"]
+no_hindsight: ["is", "zijn", "heeft", "gaat", "kan", "wil"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["niet", "geen", "tenzij", "mislukt", "afketst"]

@@ -43,3 +43,5 @@ times:
   week_this: ["deze week", "nog deze week"]
   year_end: ["aan het einde van het jaar", "eind dit jaar"]
   past: ["vorige zomer", "afgelopen zomer", "vorig jaar", "vorig seizoen", "afgelopen seizoen", "een jaar geleden", "destijds", "jaren geleden"]
+# Months that are a first name before a word with a capital.
+months_as_names: ["Jan"]

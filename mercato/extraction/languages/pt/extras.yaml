@@ -39,3 +39,8 @@ lengths_left: ["mais <length> de contrato", "<length> de contrato pela frente"]
 sell_on: ["futura venda", "futura transferência", "mais-valia", "venda futura"]
 speculation: ["poderia", "poderiam", "talvez", "possivelmente", "rumores", "especula-se", "não está descartada", "eventual"]
 reporting: ["alegadamente", "supostamente", "segundo", "teria", "estaria", "terá", "ao que parece"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
+hindsight: ["tinha", "havia", "esteve", "tentou", "quis"]
+no_hindsight: ["é", "está", "tem", "vai", "pode", "quer"]
+# Each of these turns a condition round: "if they fail to sign him".
+failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar"]
