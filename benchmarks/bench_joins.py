@@ -1,4 +1,4 @@
-"""Which items of the gossip column are joined, against 300 pairs labelled by hand before the joiner existed.
+"""Which items of the gossip column are joined, against pairs that were labelled without sight of the answer.
 
     python benchmarks/bench_joins.py [--errors]
 
@@ -29,7 +29,12 @@ from mercato.rumours.store import RumourStore  # noqa: E402
 from mercato.sources import document_from_text  # noqa: E402
 from tests.shared_data import SHARED  # noqa: E402
 
-LABELS = ROOT / "tests" / "rumours" / "joins.csv"
+LABELS = ROOT / "tests" / "rumours"
+SAMPLES = (
+    ("first sample", "joins.csv", "same"),
+    ("first sample, by its second reader", "joins.csv", "second"),
+    ("later sample", "joins_later.csv", "same"),
+)
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 Said = set[tuple[str, str, str]]
 
@@ -78,13 +83,19 @@ def main() -> None:
     options = parser.parse_args()
     if not GOSSIP.is_file():
         raise SystemExit(f"no gossip column at {GOSSIP}; set MERCATO_SHARED")
-    with LABELS.open(encoding="utf-8") as file:
-        pairs = [(row["a"], row["b"], row["same"] == "1") for row in csv.DictReader(file)]
     found, said = joined(load_register())
+    for title, name, column in SAMPLES:
+        with (LABELS / name).open(encoding="utf-8") as file:
+            pairs = [(row["a"], row["b"], row[column] == "1") for row in csv.DictReader(file)]
+        print(f"{title}: {sum(same for *_, same in pairs)} to be joined")
+        _judge(pairs, found, said, options.errors)
+
+
+def _judge(pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said: dict[str, Said], errors: bool) -> None:
     judged = [(a, b, same, bool(found.get(a, set()) & found.get(b, set()))) for a, b, same in pairs]
     _print("reading and joining", judged)
     _print("joining alone", [pair for pair in judged if bool(said[pair[0]] & said[pair[1]]) is pair[2]])
-    if options.errors:
+    if errors:
         for a, b, same, got in judged:
             if same != got:
                 cause = "read alike" if said[a] & said[b] else "not read alike"

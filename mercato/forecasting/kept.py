@@ -1,4 +1,4 @@
-"""What was kept: forecasts, records and scores as they were last said, read without the libraries for numbers.
+"""What was kept: moves, and forecasts, records and scores as last said, read without the libraries for numbers.
 
 Pages and programs look things up here at every request; nothing is worked out, and nothing is written.
 """
@@ -9,6 +9,7 @@ import threading
 from collections import OrderedDict
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -17,8 +18,10 @@ import msgspec
 
 from mercato import settings
 from mercato.forecasting.chances import Chance
+from mercato.forecasting.moves import MoveKind, from_json
 from mercato.model import ClaimKind
-from mercato.model.rumours import Rumour
+from mercato.model.folding import fold
+from mercato.model.rumours import ListedMove, Rumour
 
 RECORDS, SCORES, BACKTEST = "records", "scores", "backtest"
 """What is kept whole, as it was said at a moment: records of sources, scores of closed forecasts, a backtest."""
@@ -26,6 +29,7 @@ RECORDS, SCORES, BACKTEST = "records", "scores", "backtest"
 _PLAIN = "n:"  # how rumours mark a key that is a folded name; forecasts file the name alone
 _STAY = "stay"
 _BUSY_MS = 1_000
+_WINDOWS = 64  # of which it is remembered who has moved
 _REMEMBERED = 12
 """Bodies of what is kept whole that stay decoded: the three of today, and those of a few days that were asked for."""
 
@@ -70,6 +74,33 @@ class Kept:
         self._lock = threading.Lock()
         self._connection: apsw.Connection | None = None
         self._whole: OrderedDict[int, Any] = OrderedDict()
+        self._movers = lru_cache(maxsize=_WINDOWS)(self._read_movers)
+
+    def moves_listed(self) -> int:
+        """How many completed moves there are."""
+        rows = self._rows("SELECT coalesce(max(rowid), 0) FROM move", ())
+        return int(str(rows[0][0])) if rows else 0
+
+    def moves_of(self, names: Sequence[str], window: str, until: datetime | None) -> list[ListedMove]:
+        """The moves in a window of people with one of these names that were listed by a moment; no ends of loans."""
+        movers = self._movers(window, self.moves_listed())
+        numbers = sorted({number for name in names for number in movers.get(fold(name), ())}) if movers else []
+        sql = "SELECT body FROM move WHERE rowid = ? AND recorded_at <= ?"
+        bodies = (body for number in numbers for (body,) in self._rows(sql, (number, _until(until))))
+        found = []
+        for move in (from_json(msgspec.json.decode(str(body))) for body in bodies):
+            from_, to = (move.to or move.from_,) * 2 if move.kind is MoveKind.RENEWAL else (move.from_, move.to)
+            if move.kind is not MoveKind.LOAN_END:
+                found.append(ListedMove(move.person, from_, to, move.day, move.said_by))
+        return found
+
+    def _read_movers(self, window: str, last: int) -> dict[str, list[int]]:
+        """The rows of a window's moves up to the `last`, by folded name."""
+        found: dict[str, list[int]] = {}
+        sql = "SELECT person, rowid FROM move WHERE window = ? AND rowid <= ?"
+        for person, number in self._rows(sql, (window, last)):
+            found.setdefault(fold(str(person)), []).append(int(str(number)))
+        return found
 
     def history(self, person: str, window: str, until: datetime | None = None) -> list[KeptForecast]:
         """What was said of a person (by the key of a rumour) and a window by a moment, oldest first.
@@ -108,7 +139,7 @@ class Kept:
 
     def whole(self, name: str, until: datetime | None = None) -> tuple[datetime, Any] | None:
         """RECORDS, SCORES or BACKTEST as last said by a moment, with that moment; None where it never was."""
-        sql = "SELECT number, said_at FROM kept WHERE name = ? AND said_at <= ? ORDER BY number DESC LIMIT 1"
+        sql = "SELECT number, said_at FROM kept WHERE name = ? AND said_at <= ? ORDER BY said_at DESC LIMIT 1"
         rows = self._rows(sql, (name, _until(until)))
         if not rows:
             return None

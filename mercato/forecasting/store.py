@@ -8,17 +8,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import apsw
 import msgspec
 
 from mercato.errors import LedgerError
-from mercato.forecasting.forecasts import Forecast, as_json, from_json
 from mercato.forecasting.kept import store_path as store_path
 from mercato.forecasting.moves import Move
 from mercato.forecasting.moves import as_json as move_as_json
 from mercato.forecasting.moves import from_json as move_from_json
+
+if TYPE_CHECKING:  # it needs SciPy, and a backup must not
+    from mercato.forecasting.forecasts import Forecast
 
 _APPLICATION_ID = 0x6D636663  # "mcfc"
 _BUSY_MS = 10_000
@@ -26,6 +28,7 @@ _TABLES = (
     """CREATE TABLE IF NOT EXISTS move(
     id TEXT PRIMARY KEY, person TEXT NOT NULL, window TEXT, said_by TEXT NOT NULL, recorded_at TEXT NOT NULL,
     body TEXT NOT NULL)""",
+    "CREATE INDEX IF NOT EXISTS move_of ON move(window, person)",
     """CREATE TABLE IF NOT EXISTS forecast(
     id TEXT PRIMARY KEY, person TEXT NOT NULL, window TEXT NOT NULL, moment TEXT NOT NULL, model TEXT NOT NULL,
     said_at TEXT NOT NULL, body TEXT NOT NULL)""",
@@ -33,6 +36,11 @@ _TABLES = (
     """CREATE TABLE IF NOT EXISTS kept(
     number INTEGER PRIMARY KEY, name TEXT NOT NULL, said_at TEXT NOT NULL, body TEXT NOT NULL)""",
 )
+_TAKE = """
+    INSERT OR IGNORE INTO main.move SELECT * FROM other.move ORDER BY rowid;
+    INSERT OR IGNORE INTO main.forecast SELECT * FROM other.forecast ORDER BY rowid;
+    INSERT INTO main.kept(name, said_at, body) SELECT name, said_at, body FROM other.kept
+    WHERE (name, said_at) NOT IN (SELECT name, said_at FROM main.kept) ORDER BY number"""
 
 
 class ForecastStore:
@@ -84,6 +92,8 @@ class ForecastStore:
 
     def add_forecasts(self, forecasts: Iterable[Forecast]) -> int:
         """Append forecasts; how many were new. The same model on the same data says the same: that is one row."""
+        from mercato.forecasting.forecasts import as_json
+
         rows = [
             (f.id, f.person_key, f.window, f.moment.isoformat(), f.model, _now(), _encode(as_json(f)))
             for f in forecasts
@@ -92,6 +102,8 @@ class ForecastStore:
 
     def forecasts(self, until: date | None = None) -> list[tuple[datetime, Forecast]]:
         """Every forecast with the moment at which it was written down, oldest first."""
+        from mercato.forecasting.forecasts import from_json
+
         sql = "SELECT said_at, body FROM forecast ORDER BY rowid"
         found = [(datetime.fromisoformat(str(at)), from_json(_decode(body))) for at, body in self._rows(sql)]
         return [(at, forecast) for at, forecast in found if until is None or at.date() <= until]
@@ -99,6 +111,16 @@ class ForecastStore:
     def keep(self, name: str, value: object) -> None:
         """Append something that is said as a whole (`kept.RECORDS` and so on), for pages to show."""
         self._append("INSERT INTO kept(name, said_at, body) VALUES (?, ?, ?)", [(name, _now(), _encode(value))])
+
+    def take_from(self, other: Path) -> None:
+        """Append all rows of another store that this one lacks, with their moments. Raises LedgerError."""
+        try:
+            self._connection.execute("ATTACH ? AS other", (str(other),))
+            with self._connection:
+                self._connection.execute(_TAKE)
+            self._connection.execute("DETACH other")
+        except apsw.Error as error:
+            raise LedgerError(f"{other} could not be copied to {self.path}: {error}. Copy the file by hand.") from None
 
     def _append(self, sql: str, rows: Sequence[tuple[str | None, ...]]) -> int:
         before = self._connection.total_changes()

@@ -150,7 +150,7 @@ class Desk:
         return self._book_of(ledger, moment)
 
     def _book_of(self, ledger: Ledger, moment: datetime | None) -> RumourBook:
-        return RumourBook(ledger, self.register, self._rates, moment, follows=True)
+        return RumourBook(ledger, self.register, self._rates, moment, follows=True, listed=self.kept)
 
     def _renew(self) -> None:
         """Begin to take up a register that has changed on disk."""

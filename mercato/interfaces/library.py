@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from datetime import datetime
 from functools import cache
 from pathlib import Path
@@ -50,13 +50,14 @@ def open_news(ledger: str | Path | None = None, *, as_of: datetime | None = None
 
     With `as_of` all answers are as things stood at that moment. Raises LedgerError.
     """
+    from mercato.forecasting.kept import Kept, store_path
     from mercato.interfaces.cli.book_options import rates_path
     from mercato.interfaces.cli.options import open_ledger
     from mercato.rumours.rates import load_rates
 
-    with open_ledger(ledger, create=True) as opened:
+    with open_ledger(ledger, create=True) as opened, closing(Kept(store_path(opened.place))) as kept:
         register = _reader().register
-        yield News(opened, register, RumourBook(opened, register, load_rates(rates_path()), as_of))
+        yield News(opened, register, RumourBook(opened, register, load_rates(rates_path()), as_of, listed=kept))
 
 
 class News:

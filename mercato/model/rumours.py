@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from mercato.model.claims import Certainty, ClaimKind, Deal, MoneyKind, Stage
+from mercato.model.claims import Certainty, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage
 from mercato.model.documents import Moment
 
 
@@ -89,8 +89,8 @@ class RumourStatus(StrEnum):
 _STATUS_MEANINGS = {
     RumourStatus.OPEN: "It can still happen in its window, and nobody has ended it.",
     RumourStatus.OFF: "The latest word is a refusal, a withdrawal or a denial.",
-    RumourStatus.DONE: "It is reported as completed.",
-    RumourStatus.ELSEWHERE: "The person is reported to have moved to another club in the same window.",
+    RumourStatus.DONE: "It is reported or listed as completed.",
+    RumourStatus.ELSEWHERE: "The person is reported or listed to have moved to another club in the same window.",
     RumourStatus.WINDOW_CLOSED: "Its window closed without a report that it was completed.",
 }
 
@@ -258,6 +258,32 @@ class ConditionLink:
     club_name: str | None = None
     to: str | None = None
     to_name: str | None = None
+    negated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class ListedMove:
+    """A completed move as a list has it; `said_by` names the list. In a renewal both clubs are one."""
+
+    person: PersonRef
+    from_: ClubRef | None
+    to: ClubRef | None
+    day: date | None
+    said_by: str
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """What has come of a rumour by a list of completed moves; `club_name` is where the person is after it."""
+
+    came_true: bool
+    club_name: str
+    day: date | None
+    said_by: str
+
+    def __str__(self) -> str:
+        since = f" since {self.day}" if self.day else ""
+        return f"{f'with {self.club_name}' if self.club_name else 'gone'}{since}, as listed by {self.said_by}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,6 +331,7 @@ class Rumour:
     rivals: tuple[Rival, ...] = ()
     continues: str | None = None
     elsewhere: str | None = None
+    outcome: Outcome | None = None
 
     @property
     def independent_origins(self) -> tuple[OriginNode, ...]:

@@ -27,6 +27,7 @@ from mercato.rumours.finding import (
 )
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
+from mercato.rumours.outcomes import Listed, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import claims_in_force, marks
 from mercato.rumours.status import Standing, standing, status_of
@@ -73,6 +74,7 @@ class RumourBook:
     """All rumours of a ledger. `moment` None means as things are; else as they stood then.
 
     `follows` is for a program that runs on: what others have joined meanwhile is used as it is.
+    `listed` has the completed moves that close rumours.
     """
 
     def __init__(
@@ -83,7 +85,9 @@ class RumourBook:
         moment: datetime | None = None,
         *,
         follows: bool = False,
+        listed: Listed | None = None,
     ) -> None:
+        self._listed = listed
         self._follows = follows
         self.ledger = ledger
         self.moment = moment
@@ -124,7 +128,15 @@ class RumourBook:
 
     def iterate(self, asked: RumourFilter) -> Iterator[Rumour]:
         """The same one by one, so that who needs a few does not pay for all."""
-        return islice((rumour for rumour in self._candidates(asked) if self._fits(rumour, asked)), asked.limit)
+        day = self.now.date()
+        found = (self._settled(rumour) for rumour in self._candidates(asked) if self._fits(rumour, asked))
+        return islice((r for r in found if not asked.statuses or status_of(r, day) in asked.statuses), asked.limit)
+
+    def _settled(self, rumour: Rumour) -> Rumour:
+        if self._listed is None:
+            return rumour
+        moves = self._listed.moves_of((rumour.person_name, *rumour.names), rumour.window, self.moment)
+        return with_outcome(rumour, moves, self.names)
 
     def rumour(self, prefix: str) -> Rumour:
         """The rumour of an id or of its beginning. Raises NotFound, and Misused where several begin so."""
@@ -134,7 +146,7 @@ class RumourBook:
         if len(found) > 1:
             ids = ", ".join(r.id for r in found[:_SHOWN])
             raise Misused(f"{len(found)} rumours have an id that begins with {prefix!r}: {ids}. Give more of the id.")
-        return found[0]
+        return self._settled(found[0])
 
     def standing(self, rumour: Rumour) -> Standing:
         """Where a rumour stands at the book's moment."""
@@ -152,8 +164,17 @@ class RumourBook:
 
     def chains(self, name: str, *, window: str | None = None, not_before: str | None = None) -> list[Chain]:
         """The chains in which a person or club takes part: of all windows, of one, or of one and those after it."""
+        return self._naming(name, self._every_chain(window, not_before))
+
+    def strands(self, name: str | None, *, window: str | None = None, not_before: str | None = None) -> list[Chain]:
+        """Each first cause with what hangs on it, of a person or a club or of all; in the order of `all_chains`."""
+        whole = self._naming(name, self._every_chain(window, not_before))
+        return latest_first(self._naming(name, [strand for chain in whole for strand in chain.strands()]))
+
+    def _naming(self, name: str | None, found: list[Chain]) -> list[Chain]:
+        if name is None:
+            return found
         keys = {fold(name), fold(self._club_label(name))}
-        found = self._every_chain(window, not_before)
         return [chain for chain in found if any(mentions(chain, key) for key in keys)]
 
     def all_chains(self, window: str | None = None) -> list[Chain]:
@@ -228,12 +249,12 @@ class RumourBook:
     def _every_chain(self, window: str | None, not_before: str | None) -> list[Chain]:
         """The chains of some windows; put together anew when something was taken in, or another day has begun."""
         stored = self.moment is None and self._is_stored()
-        state = (self._store.state if stored else None, self.now.date())
+        state = (self._store.state if stored else None, self.now.date(), self._listed and self._listed.moves_listed())
         if self._chains is None or self._chains[0] != state:
             self._chains = (state, {})
         held = self._chains[1]
         if (window, not_before) not in held:
-            rumours = self._in_chains(stored, window, not_before)
+            rumours = map(self._settled, self._in_chains(stored, window, not_before))
             held[window, not_before] = chains(rumours, self.now.date(), self.names)
         return held[window, not_before]
 
@@ -304,9 +325,7 @@ class RumourBook:
             (asked.min_origins, lambda: len(rumour.independent_origins) >= asked.min_origins),
             (asked.changed_since, lambda: rumour.last_news.known_at >= (asked.changed_since or self.now)),
         )
-        if not all(fits() for value, fits in checks if value):
-            return False
-        return not asked.statuses or status_of(rumour, self.now.date()) in asked.statuses
+        return all(fits() for value, fits in checks if value)
 
     def _is_one(self, name: str | None, clubs: Sequence[tuple[str, str]]) -> bool:
         """Whether a name or id means one of some clubs."""

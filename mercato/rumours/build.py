@@ -30,6 +30,8 @@ from mercato.rumours.windows import Calendar, order
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
+SURELY_READ = 0.7
+"""The reader's confidence from which one report of a completed move is believed by itself."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +118,8 @@ def build_file(
         _rumour(person, window, pair, group, ordered, copies, facts, earlier.get(pair), tools)
         for pair, group in groups.items()
     ]
-    return [_with_rivals(rumour, found) for rumour in found]
+    completed = [rumour.id for rumour in found if _is_completed(rumour, groups[rumour.kind, rumour.club])]
+    return [_with_rivals(rumour, found, completed) for rumour in found]
 
 
 def _person_facts(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> _Facts:
@@ -318,13 +321,23 @@ def _conditions(entries: Iterable[Entry], facts: _Facts, names: Names) -> tuple[
                 club_name=names.club_name(names.club_key(club), club.name) if club else None,
                 to=names.club_key(said.to) if said.to else None,
                 to_name=names.club_name(names.club_key(said.to), said.to.name) if said.to else None,
+                negated=said.negated,
             )
         )
     return tuple(found)
 
 
-def _with_rivals(rumour: Rumour, all_: Sequence[Rumour]) -> Rumour:
+def _is_completed(rumour: Rumour, entries: Sequence[Entry]) -> bool:
+    """Whether a move is done surely enough to end its rivals: one doubtful reading must not close a player's market."""
+    if rumour.kind is not ClaimKind.MOVE or rumour.stage is not Stage.DONE:
+        return False
+    origins = {report.origin for report in rumour.reports if report.stage is Stage.DONE}
+    said = [entry.claim.confidence for entry in entries if entry.claim.stage is Stage.DONE]
+    return len(origins) > 1 or any(confidence is None or confidence >= SURELY_READ for confidence in said)
+
+
+def _with_rivals(rumour: Rumour, all_: Sequence[Rumour], completed: Sequence[str]) -> Rumour:
     others = [other for other in all_ if other.id != rumour.id]
     rivals = tuple(Rival(o.id, o.kind, o.club_name, o.stage) for o in others)
-    gone = next((o.id for o in others if o.kind is ClaimKind.MOVE and o.stage is Stage.DONE), None)
+    gone = next((id_ for id_ in completed if id_ != rumour.id), None)
     return replace(rumour, rivals=rivals, elsewhere=gone)

@@ -7,15 +7,17 @@ another, and who joins one club leaves another, which then needs one.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 
-from mercato.model import ClaimKind, Stage
+from mercato.model import ENDS, ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
 from mercato.rumours.names import Names
+
+_LONGEST_STRAND = 3  # links: the need, the move, and the need that it leaves; what follows has a root of its own
 
 
 class EventState(StrEnum):
@@ -26,6 +28,9 @@ class EventState(StrEnum):
     HAPPENED = "happened"
     BROKEN = "broken"
     HANGS_ON_BROKEN = "hangs on a broken link"
+
+
+_OPPOSITE = {EventState.HAPPENED: EventState.BROKEN, EventState.BROKEN: EventState.HAPPENED}
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +77,21 @@ class Chain:
         caused = {link.effect for link in self.links}
         return [event.key for event in self.events if event.key not in caused]
 
+    def strands(self) -> Iterator[Chain]:
+        """For each root the tree of what hangs on it. In a real window nearly all is one chain."""
+        events = {event.key: event for event in self.events}
+        onward: dict[str, list[ChainLink]] = {}
+        for link in self.links:
+            onward.setdefault(link.cause, []).append(link)
+        for root in self.roots():
+            reached: dict[str, ChainLink] = {}
+            front = [root]
+            for _ in range(_LONGEST_STRAND):
+                new = {link.effect: link for key in front for link in onward.get(key, ()) if link.effect not in reached}
+                reached |= new
+                front = list(new)
+            yield Chain(self.window, tuple(events[key] for key in (root, *reached)), tuple(reached.values()))
+
 
 class _Graph:
     """The chains of one window while they are put together."""
@@ -100,7 +120,7 @@ class _Graph:
     def condition(self, rumour: Rumour, said: ConditionLink) -> None:
         """The links of one condition: the event, the need that it opens, the move, and the need after it."""
         effect = self.move(rumour)
-        cause, club, club_name = self.cause(said)
+        cause, club, club_name = self.cause(said, rumour)
         if club and rumour.kind is ClaimKind.MOVE and club == rumour.club:
             need = self.need(club, club_name or rumour.club_name, said.person)
             self.link(cause, need, said.origin)
@@ -111,16 +131,30 @@ class _Graph:
             if rumour.kind is ClaimKind.MOVE:
                 self.link(effect, self.need(key, name, rumour.person))
 
-    def cause(self, said: ConditionLink) -> tuple[str, str | None, str | None]:
+    def cause(self, said: ConditionLink, rumour: Rumour) -> tuple[str, str | None, str | None]:
         """The event that a condition names, with the club that it leaves without somebody."""
         if said.person_name is None or said.kind is None:
             return self.add(ChainEvent(f"words {fold(said.text)}", said.text, EventState.OPEN)), None, None
         person = self.person_key(said)
-        if said.kind in (ClaimKind.EXIT, ClaimKind.MOVE):
-            club = said.club or self.club_of(person)
+        club = said.club or self.club_of(person)
+        if said.kind is ClaimKind.MOVE and (said.negated or said.to == rumour.club or said.to in rumour.from_keys):
+            to, to_name = (said.to, said.to_name) if said.to else (rumour.club, rumour.club_name)
+            return self.arrival(person, said, to, to_name), None, None
+        if (said.kind in (ClaimKind.EXIT, ClaimKind.MOVE)) is not said.negated:
             return self.leave(person, said.person_name, club, said.club_name), club, said.club_name
-        words = f"{said.person_name} stays"
-        return self.add(ChainEvent(f"stay {person}", words, EventState.OPEN)), None, None
+        state, why, known = self.departure(person, club)
+        stays = ChainEvent(
+            f"stay {person}", f"{said.person_name} stays", _OPPOSITE.get(state, EventState.OPEN), why, known
+        )
+        return self.add(stays), None, None
+
+    def arrival(self, person: str, said: ConditionLink, club: str, club_name: str | None) -> str:
+        """That somebody joins a club, or that he doesn't: what a sale or a second choice hangs on."""
+        known = next((r for r in self.of_person.get(person, ()) if r.kind is ClaimKind.MOVE and r.club == club), None)
+        state, why = self.state_of(known) if known else (EventState.OPEN, "")
+        verb, state = ("does not join", _OPPOSITE.get(state, state)) if said.negated else ("joins", state)
+        words = f"{said.person_name} {verb} {club_name}"
+        return self.add(ChainEvent(f"{verb} {person} {club}", words, state, why, known.id if known else None))
 
     def person_key(self, said: ConditionLink) -> str:
         """The person of a condition: an id, else whoever of the window's rumours has the name."""
@@ -142,6 +176,9 @@ class _Graph:
         """What has become of somebody's leaving a club in this window."""
         theirs = self.of_person.get(person, [])
         away = [r for r in theirs if r.kind is ClaimKind.EXIT or (r.kind is ClaimKind.MOVE and r.club != club)]
+        listed = next((r for r in away if r.outcome), None)
+        if listed:
+            return EventState.HAPPENED, str(listed.outcome), listed.id
         done = next((r for r in away if r.stage is Stage.DONE), None)
         if done:
             return EventState.HAPPENED, f"reported as done: {_words(done)}", done.id
@@ -166,15 +203,19 @@ class _Graph:
         return self.add(ChainEvent(key, words, EventState.OPEN, club=club, position=position))
 
     def move(self, rumour: Rumour) -> str:
-        state, why = EventState.OPEN, f"{rumour.stage}" if rumour.stage else ""
+        return self.add(ChainEvent(f"rumour {rumour.id}", _words(rumour), *self.state_of(rumour), rumour.id))
+
+    def state_of(self, rumour: Rumour) -> tuple[EventState, str]:
+        """What has become of a rumour, and why."""
+        if rumour.outcome:
+            return EventState.HAPPENED if rumour.outcome.came_true else EventState.BROKEN, str(rumour.outcome)
         if rumour.stage is Stage.DONE:
-            state, why = EventState.HAPPENED, "reported as done"
-        elif rumour.elsewhere or rumour.stage in (Stage.WITHDRAWN, Stage.REJECTED, Stage.DENIED):
-            state = EventState.BROKEN
-            why = "went elsewhere" if rumour.elsewhere else why
-        elif self.day > rumour.closes:
-            state, why = EventState.BROKEN, f"the window closed on {rumour.closes} without it"
-        return self.add(ChainEvent(f"rumour {rumour.id}", _words(rumour), state, why, rumour.id))
+            return EventState.HAPPENED, "reported as done"
+        if rumour.elsewhere or rumour.stage in ENDS:
+            return EventState.BROKEN, "went elsewhere" if rumour.elsewhere else f"{rumour.stage}"
+        if self.day > rumour.closes:
+            return EventState.BROKEN, f"the window closed on {rumour.closes} without it"
+        return EventState.OPEN, f"{rumour.stage or ''}"
 
     def marked(self) -> dict[str, ChainEvent]:
         """The events, with what hangs on broken links alone marked as such."""

@@ -46,6 +46,8 @@ def standing(rumour: Rumour, moment: datetime, rates: Rates | None = None) -> St
 
 def status_of(rumour: Rumour, day: date) -> RumourStatus:
     """The status alone, on a day: for those who look at many rumours."""
+    if rumour.outcome is not None:
+        return RumourStatus.DONE if rumour.outcome.came_true else RumourStatus.ELSEWHERE
     if rumour.stage is Stage.DONE:
         return RumourStatus.DONE
     if rumour.elsewhere is not None:

@@ -226,3 +226,42 @@ def test_a_command_on_tables_that_can_not_be_written_says_what_it_does(
     assert len(rows(found)) == 11
     assert "joins all articles in memory. no right to write" in found.stderr
     assert run("ledger", "upgrade").exit_code == 1
+
+
+def listed(run: Run, folder: Path, *moves: str) -> None:
+    (folder / "moves.csv").write_text("\n".join(["player,from,to,date", *moves]), encoding="utf-8")
+    assert run("outcomes", "import", str(folder / "moves.csv")).exit_code == 0
+
+
+def goals(run: Run, status: str, *more: str) -> set[object]:
+    found = rows(run("rumours", "--person", "Perin", "--window", "2025-summer", "--status", status, "--json", *more))
+    return {row["club_name"] for row in found}
+
+
+def test_a_listed_move_closes_rumours_from_when_it_is_known(run: Run, tmp_path: Path) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    assert goals(run, "done") == {"Como"}
+    assert goals(run, "elsewhere") == {"AC Milan", "Bologna"}
+    assert goals(run, "open", "--as-of", "2025-07-20") == {"AC Milan", "Bologna", "Como"}
+    assert "broken: with Como since 2025-07-15, as listed by moves" in run("chain", "Perin").stdout
+
+
+@pytest.mark.parametrize("row", ["Arsenal,Chelsea,2025-07-15", "Genoa,Juventus,2025-07-01", "Juventus,Como,2024-07-15"])
+def test_a_namesake_an_arrival_and_another_window_close_nothing(run: Run, tmp_path: Path, row: str) -> None:
+    listed(run, tmp_path, f"Mattia Perin,{row}")
+    assert goals(run, "window closed") == {"AC Milan", "Bologna", "Como"}
+
+
+def test_outcomes_go_along_with_a_backup(run: Run, tmp_path: Path) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    saved, restored = str(tmp_path / "saved.sqlite"), str(tmp_path / "restored.sqlite")
+    assert (
+        run("ledger", "backup", saved).exit_code == run("ledger", "restore", saved, "--ledger", restored).exit_code == 0
+    )
+    assert goals(run, "done", "--ledger", restored) == {"Como"}
+
+
+def test_a_long_table_is_cut_and_says_so(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("mercato.interfaces.cli.rumours._SHOWN", 3)
+    assert "the first 3" in run("rumours").stderr
+    assert len(rows(run("rumours", "--json"))) == 11

@@ -134,6 +134,16 @@ def test_done_elsewhere_closes_the_others(ledger: Ledger, register: Register) ->
     assert status == {"Arsenal": RumourStatus.ELSEWHERE, "Chelsea": RumourStatus.DONE}
 
 
+def test_a_doubtful_reading_closes_the_others_only_with_a_second_origin(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-07-01", "Marca", move(ADA, "Arsenal"))
+    say(ledger, "2024-07-09", "Bild", move(ADA, "Chelsea", stage="done", confidence=0.5))
+    say(ledger, "2024-07-10", "Tuttosport", move(ADA, "Chelsea", stage="done", confidence=0.5, cites=["Bild"]))
+    say(ledger, "2024-07-20", "The Sun", move(ADA, "Chelsea", stage="done", confidence=0.5))
+    for day, status in (("2024-07-15", RumourStatus.OPEN), ("2024-07-25", RumourStatus.ELSEWHERE)):
+        held = book(ledger, register, day)
+        assert [held.standing(r).status for r in held.rumours() if r.club_name == "Arsenal"] == [status]
+
+
 def test_a_copy_adds_no_support(ledger: Ledger, register: Register) -> None:
     text = " ".join(f"word{n} stands in its own place here and nowhere else, says number {n}." for n in range(12))
     say(ledger, "2024-07-01", "Marca", move(ADA, "Arsenal"), text=text)
@@ -142,3 +152,11 @@ def test_a_copy_adds_no_support(ledger: Ledger, register: Register) -> None:
     assert [report.role for report in rumour.reports] == [ReportRole.ORIGIN, ReportRole.ECHO]
     assert [node.name for node in rumour.independent_origins] == ["Marca"]
     assert rumour.reports[1].order_certain
+
+
+def test_momentum_holds_a_week_against_the_one_before(ledger: Ledger, register: Register) -> None:
+    for day, outlet in (("01", "Marca"), ("08", "Bild")):
+        say(ledger, f"2024-07-{day}", outlet, move(ADA, "Arsenal"))
+    for day, momentum in (("03", Momentum.RISING), ("10", Momentum.STEADY), ("17", Momentum.FALLING)):
+        held = book(ledger, register, f"2024-07-{day}")
+        assert held.standing(held.rumours()[0]).momentum is momentum

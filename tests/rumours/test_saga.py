@@ -10,15 +10,20 @@ from mercato.model.rumours import Newness, ReportRole, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.book import RumourBook, RumourFilter
 from mercato.rumours.chains import Chain, EventState
+from tests.extraction.reading import reader
 from tests.rumours.made import book
-from tests.rumours.saga import fill
+from tests.rumours.saga import reports
 
 TO_MILAN = RumourFilter(person="Perin", to="AC Milan")
 
 
-@pytest.fixture
-def saga(ledger: Ledger, register: Register) -> Ledger:
-    fill(ledger, register)
+@pytest.fixture(params=["annotated", "read"])
+def saga(request: pytest.FixtureRequest, ledger: Ledger, register: Register) -> Ledger:
+    """With the claims of the annotations, and with those that the reader finds in the texts."""
+    for document, annotated in reports(register):
+        assert document.published is not None
+        claims = reader().read(document) if request.param == "read" else annotated
+        ledger.append(document, claims, seen_at=document.published.latest)
     return ledger
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from datetime import UTC, datetime, time
 from pathlib import Path
 from time import monotonic
@@ -53,12 +53,13 @@ def open_book(
 
     With `joined`, the rumours are up to date, and where that takes long it was said.
     """
+    from mercato.forecasting.kept import Kept, store_path
     from mercato.register import load_register
     from mercato.rumours.book import RumourBook
     from mercato.rumours.rates import load_rates
 
-    with open_ledger(ledger_file) as ledger:
-        book = RumourBook(ledger, register or load_register(), load_rates(rates_path()), as_of)
+    with open_ledger(ledger_file) as ledger, closing(Kept(store_path(ledger.place))) as kept:
+        book = RumourBook(ledger, register or load_register(), load_rates(rates_path()), as_of, listed=kept)
         if joined and as_of is None:
             catch_up(book)
         yield book

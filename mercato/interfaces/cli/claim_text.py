@@ -151,13 +151,14 @@ def event(condition: Condition) -> str:
     name, to = condition.person.name, condition.to.name if condition.to else ""
     left = condition.from_.name if condition.from_ else ""
     club = condition.club.name if condition.club else left or to
+    joins, leaves, stays = (f"does not {v}" if condition.negated else f"{v}s" for v in ("join", "leave", "stay"))
     match condition.kind:
         case ClaimKind.MOVE:
-            return f"{name} joins {to}{f' from {left}' if left else ''}" if to else ""
+            return f"{name} {joins} {to}{f' from {left}' if left else ''}" if to else ""
         case ClaimKind.EXIT:
-            return f"{name} leaves {club}".strip()
+            return f"{name} {leaves} {club}".strip()
         case ClaimKind.STAY | ClaimKind.CONTRACT:
-            return f"{name} stays{f' with {club}' if club else ''}"
+            return f"{name} {stays}{f' with {club}' if club else ''}"
         case _:
             return ""
 

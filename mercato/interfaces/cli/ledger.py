@@ -36,6 +36,7 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
 
     with progress("copying rows") as step:
         copied = transfer.copy(source, target, step)
+    _bring_along(source, copied)
     _tell("copied", copied, as_json)
 
 
@@ -52,6 +53,7 @@ def backup(target: Path, ledger_file: Path | str | None, as_json: bool) -> None:
 
     with progress("copying rows") as step:
         made = transfer.backup(ledger_place(ledger_file), target.expanduser(), step)
+    _bring_along(ledger_place(ledger_file), made)
     _tell("backed up to", made, as_json)
 
 
@@ -66,6 +68,7 @@ def restore(source: Path, ledger_file: Path | str | None, replace: bool, as_json
 
     with progress("copying rows") as step:
         made = transfer.restore(source.expanduser(), ledger_place(ledger_file), replace, step)
+    _bring_along(source.expanduser(), made)
     _tell("restored to", made, as_json)
     if made.kept is not None:
         say(f"What was there before is kept in {made.kept}.")
@@ -92,6 +95,17 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
     done = f"from step {before} to {after}" if before < after else f"needs none, it is at step {after}"
     print_lines([f"upgrade of {place}: {done}"])
     say(f"rumours: {due.articles:,} articles joined{f' anew, as {due.why}' if due.why else ''}")
+
+
+def _bring_along(source: Path | str, copied: Copied) -> None:
+    """The outcomes and forecasts of a ledger go where it goes: what was forecast on a day can't be made again."""
+    from mercato.forecasting.store import ForecastStore, store_path
+
+    old, new = store_path(source), store_path(copied.place)
+    if old.exists() and old.absolute() != new.absolute():
+        with ForecastStore(new) as store:
+            store.take_from(old)
+        say(f"Its outcomes and forecasts are in {new}.")
 
 
 def _tell(done: str, copied: Copied, as_json: bool) -> None:

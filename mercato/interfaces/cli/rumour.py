@@ -51,6 +51,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     left = f"{standing.days_left} days left" if standing.days_left >= 0 else "closed"
     stage = found.stage.value if found.stage else "no stage"
     yield f"{standing.status.value} · {stage} · window closes {closes} ({left}) · {standing.momentum.value}"
+    if found.outcome:
+        yield f"outcome: {found.outcome}"
     names = ", ".join(node.name for node in found.independent_origins) or "none"
     yield f"independent origins: {len(found.independent_origins)} ({names}), from {len(found.reports)} reports"
     yield f"first: {lead_words(found.lead)}"

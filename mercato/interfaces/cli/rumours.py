@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook, RumourFilter
 
+_SHOWN = 100
 _KINDS = ("move", "exit", "stay")
 
 
@@ -38,7 +40,7 @@ _KINDS = ("move", "exit", "stay")
 )
 @click.option("--min-origins", type=click.IntRange(0), default=0, help="At least so many independent origins.")
 @click.option("--changed-since", metavar="MOMENT", type=since_moment, help="With news that became known since.")
-@click.option("--limit", type=click.IntRange(1), help="The first so many.")
+@click.option("--limit", type=click.IntRange(1), help=f"The first so many; else {_SHOWN}, and with --json all.")
 @click.option("--rebuild", is_flag=True, help="Make the tables of rumours again from the ledger first.")
 def rumours(
     ledger_file: Path | str | None,
@@ -67,7 +69,7 @@ def rumours(
         raise Misused(f"--window {window!r} is no window. Write it as 2025-summer or 2026-winter.")
     asked = RumourFilter(
         person, to, from_, club, country, window, tuple(map(ClaimKind, kinds)), tuple(map(Stage, stages)),
-        tuple(map(RumourStatus, statuses)), min_origins, changed_since, limit,
+        tuple(map(RumourStatus, statuses)), min_origins, changed_since, limit or (None if as_json else _SHOWN),
     )  # fmt: skip
     with open_book(ledger_file, as_of, joined=not rebuild) as book:
         if rebuild:
@@ -75,6 +77,8 @@ def rumours(
                 book.rebuild(step)
         found = book.rumours(asked)
         show(book, found, as_json)
+        if limit is None and len(found) == asked.limit:
+            say(f"These are the first {_SHOWN}; --limit shows more, --json all.")
         if not found:
             say(_nothing(ledger_file, asked, as_of))
 
@@ -83,7 +87,7 @@ def _nothing(ledger_file: Path | str | None, asked: RumourFilter, as_of: datetim
     """Why the list is empty, as far as it can be told."""
     if as_of is not None:
         with open_book(ledger_file) as today:
-            later = len(today.rumours(asked))
+            later = len(today.rumours(replace(asked, limit=None)))
         if later:
             return (
                 f"No such rumour had been seen by {as_of:%Y-%m-%d %H:%M} UTC; {later:,} match today. The ledger goes "

@@ -1,0 +1,42 @@
+"""Conditions that are turned round, and chains taken apart for drawing."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.model import ClaimKind, ClubRef, Condition, PersonRef
+from mercato.register import Register
+from mercato.rumours.chains import EventState
+from tests.rumours.made import book, move, say
+
+FIRST, SECOND = "Ada Novello", "Bea Lindqvist"
+
+
+@pytest.mark.parametrize(
+    ("joins", "cause", "effect"),
+    [("Arsenal", EventState.BROKEN, EventState.HANGS_ON_BROKEN), ("Chelsea", EventState.HAPPENED, EventState.OPEN)],
+)
+def test_a_second_choice_hangs_on_the_first_not_coming(
+    ledger: Ledger, register: Register, joins: str, cause: EventState, effect: EventState
+) -> None:
+    missed = Condition("if they miss out on Novello", None, ClaimKind.MOVE, PersonRef(FIRST), negated=True)
+    say(ledger, "2024-07-01", "Marca", move(FIRST, "Arsenal"), move(SECOND, "Arsenal", condition=missed))
+    say(ledger, "2024-07-09", "Bild", move(FIRST, joins, stage="done"))
+    (chain,) = book(ledger, register, "2024-07-15").chains(SECOND)
+    assert [(event.words, event.state) for event in chain.events] == [
+        (f"{FIRST} does not join Arsenal", cause),
+        (f"{SECOND} to Arsenal", effect),
+    ]
+
+
+def test_who_does_not_stay_leaves_and_each_cause_has_its_strand(ledger: Ledger, register: Register) -> None:
+    for outlet, person in (("Marca", FIRST), ("Bild", "Cara Holt")):
+        unless = Condition(
+            "unless she stays", None, ClaimKind.STAY, PersonRef(person), club=ClubRef("Lyon"), negated=True
+        )
+        say(ledger, "2024-07-01", outlet, move(SECOND, "Arsenal", condition=unless))
+    held = book(ledger, register, "2024-07-15")
+    assert (len(held.chains(SECOND)), len(held.strands(SECOND))) == (1, 2)
+    (hers,) = held.strands(FIRST)
+    assert [event.words for event in hers.events] == [f"{FIRST} leaves Lyon", f"{SECOND} to Arsenal"]
