@@ -126,6 +126,8 @@ def addresses(client: httpx2.Client, documents: int) -> dict[str, list[str]]:
         "document": [f"/document/{one}" for one in texts],
         "search": [f"/search?q={quote(name.split()[-1][:4])}" for name in people],
         "claims": ["/claims", *(f"/claims?language=en&club={quote(club)}" for club in clubs)],
+        "source": [f"/source/Outlet%20{number}" for number in range(60)],
+        "sources, record, chain": ["/sources", "/record", "/chain"],
         "api rumours": [f"/api/v1/rumours?limit=20&club={quote(club)}" for club in clubs] + ["/api/v1/rumours"],
         "api rumour": [f"/api/v1/rumours/{one}" for one in ids],
         "api claims": [f"/api/v1/claims?person={quote(name)}&limit=20" for name in people],

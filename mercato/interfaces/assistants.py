@@ -10,7 +10,9 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from mercato.errors import MercatoError
+from mercato.forecasting.kept import RECORDS, SCORES
 from mercato.interfaces.desk import Desk, as_moment
+from mercato.model.folding import fold
 from mercato.rumours.book import RumourFilter
 from mercato.version import __version__
 
@@ -53,14 +55,14 @@ class Questions:
     def all(self) -> list[Callable[..., dict[str, Any]]]:
         """Every tool."""
         return [self.find, self.rumours, self.rumour, self.person, self.club, self.changes, self.claims, self.source,
-                self.chain, self.forecast]  # fmt: skip
+                self.chain, self.forecast, self.document, self.record, self.windows]  # fmt: skip
 
-    def find(self, name: str, limit: int = 10) -> dict[str, Any]:
+    def find(self, name: str, limit: int = 10, as_of: str | None = None) -> dict[str, Any]:
         """People, clubs and outlets of the ledger whose name has these words; the last word may be only begun."""
         from mercato.interfaces.finding import search
 
-        with self._desk.book() as book:
-            found = search(book.ledger.database, self._desk.publishers, name, None, _least(limit))
+        with self._desk.book(_moment(as_of)) as book:
+            found = search(book.ledger.database, self._desk.publishers, name, _moment(as_of), _least(limit))
         return {"found": [{"kind": hit.kind, "key": hit.key, "name": hit.name} for hit in found]}
 
     def rumours(
@@ -113,53 +115,79 @@ class Questions:
                 "out_or_staying": [self._short(book, rumour) for rumour in others[:MOST]],
             }
 
-    def changes(self, since: str, limit: int = 20) -> dict[str, Any]:
+    def changes(self, since: str, limit: int = 20, as_of: str | None = None) -> dict[str, Any]:
         """The reports that brought something new since a day or a moment, the latest first."""
         from mercato.interfaces.api.answers import change_record
 
-        with self._desk.book() as book:
+        with self._desk.book(_moment(as_of)) as book:
             found = book.changes(as_moment(since, start=True))[: _least(limit)]
             return {"changes": [change_record(change) for change in found]}
 
     def claims(
-        self, person: str | None = None, club: str | None = None, outlet: str | None = None, limit: int = 20
+        self,
+        person: str | None = None,
+        club: str | None = None,
+        outlet: str | None = None,
+        limit: int = 20,
+        as_of: str | None = None,
     ) -> dict[str, Any]:
         """Single claims with the words of the text that each rests on."""
         from mercato.interfaces.api.answers import claim_record, claims_asked
         from mercato.ledger import ClaimFilter
 
         asked = ClaimFilter(person=person, club=club, outlet=outlet)
-        with self._desk.book() as book:
+        with self._desk.book(_moment(as_of)) as book:
             found = claims_asked(book, self._desk.publishers, asked, _least(limit))
             return {"claims": [claim_record(stored) for stored in found]}
 
-    def source(self, name: str) -> dict[str, Any]:
+    def source(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """What an outlet or journalist published or is credited with."""
         from mercato.interfaces.api.answers import source_record
 
-        with self._desk.book() as book:
+        with self._desk.book(_moment(as_of)) as book:
             return {"source": source_record(book, self._desk.publishers, name)}
 
-    def chain(self, name: str) -> dict[str, Any]:
+    def chain(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """What hangs on what: the conditions in which a person or a club takes part."""
         import msgspec
 
-        with self._desk.book() as book:
-            return {"chains": msgspec.to_builtins(book.chains(name)[:MOST])}
+        with self._desk.book(_moment(as_of)) as book:
+            return {"chains": msgspec.to_builtins(book.strands(name)[:MOST])}
 
-    def forecast(self, person: str) -> dict[str, Any]:
+    def forecast(self, person: str, as_of: str | None = None) -> dict[str, Any]:
         """The latest kept chances of each destination and of staying, with their intervals and reasons."""
         from mercato.forecasting.forecasts import as_json
-        from mercato.model.folding import fold
 
         kept = self._forecasts() if self._forecasts else []
+        until = _moment(as_of)
         latest = {
             (said.person_key, said.window): said
-            for _, said in kept
+            for said_at, said in kept
+            if until is None or said_at <= until
             if f" {fold(person)} " in f" {fold(said.person)} " or person == said.person_key
         }
         note = "" if latest else "No forecast is kept for that name; `mercato forecast NAME` makes one."
         return {"forecasts": [as_json(said) for said in latest.values()], "note": note}
+
+    def document(self, id: str, as_of: str | None = None) -> dict[str, Any]:
+        """One text as it was read, with its claims, by the id that a report or a claim gives."""
+        from mercato.interfaces.api.answers import document_of, document_record
+
+        with self._desk.book(_moment(as_of)) as book:
+            return {"document": document_record(book, document_of(book.view, id))}
+
+    def record(self, source: str | None = None, as_of: str | None = None) -> dict[str, Any]:
+        """How often sources were right, all or one, and the scores of our own forecasts; as last worked out."""
+        records, scores = (self._desk.kept.whole(name, _moment(as_of)) for name in (RECORDS, SCORES))
+        found = [r for r in (records[1] if records else ()) if source is None or fold(source) in fold(r["name"])]
+        return {"records": found[:MOST], "forecasts": scores[1]["totals"] if scores else []}
+
+    def windows(self, country: str) -> dict[str, Any]:
+        """When the transfer windows of a country open and close; its code as FIFA writes it (ENG, ITA)."""
+        from mercato.interfaces.exports.calendar import windows_of
+        from mercato.interfaces.exports.rows import window_row
+
+        return {"windows": [window_row(window) for window in windows_of(self._desk.register, [country], None)][-MOST:]}
 
     def _short(self, book: RumourBook, rumour: Rumour) -> dict[str, Any]:
         from mercato.interfaces.exports.rows import rumour_row

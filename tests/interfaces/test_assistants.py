@@ -6,6 +6,7 @@ import json
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +15,8 @@ import pytest
 pytest.importorskip("mcp", reason="the extra `assistants` is not installed")
 
 from mercato.errors import Misused, NotFound
+from mercato.forecasting.kept import RECORDS, store_path
+from mercato.forecasting.store import ForecastStore
 from mercato.interfaces.assistants import Questions
 from mercato.interfaces.desk import Desk
 from mercato.register import load_register
@@ -58,7 +61,20 @@ def test_every_tool_answers_on_the_samples(questions: Questions) -> None:
     assert questions.changes("2001-01-01")["changes"]
     assert questions.source("Tuttosport")["source"]["claims"]
     assert questions.chain("Maignan")["chains"]
+    assert not questions.chain("Maignan", as_of="2001-01-01")["chains"]
+    assert not questions.claims(person="Perin", as_of="2001-01-01")["claims"]
     assert questions.person(HOSTILE_PERSON.split()[0])["rumours"]
+    said_in = questions.claims(person="Perin")["claims"][0]["document"]["id"]
+    assert "Perin" in questions.document(said_in)["document"]["text"]
+    assert "2025-09-01" in [str(window["closes"]) for window in questions.windows("ITA")["windows"]]
+
+
+def test_the_record_is_told_as_it_was_kept(tmp_path: Path) -> None:
+    with ForecastStore(store_path(tmp_path / "ledger.sqlite")) as store:
+        store.keep(RECORDS, [{"name": "The Sun"}, {"name": "Marca"}])
+    with closing(Desk(tmp_path / "ledger.sqlite", load_register(user=False), load_rates(), create=True)) as desk:
+        assert Questions(desk).record("sun")["records"] == [{"name": "The Sun"}]
+        assert Questions(desk).record(as_of="2001-01-01")["records"] == []
 
 
 def test_the_protocol_is_spoken_and_every_tool_only_reads(ledger_file: Path, tmp_path: Path) -> None:

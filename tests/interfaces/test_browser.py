@@ -3,11 +3,18 @@
 from __future__ import annotations
 
 import re
+from contextlib import closing
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.interfaces.browsing import Site, Watched, needs_chromium
+from mercato.ledger import Ledger
+from mercato.sources import document_from_text
+from tests.extraction.reading import reader
+from tests.interfaces.browsing import Site, Watched, needs_chromium, serving
+from tests.interfaces.conftest import make_app
 
 pytestmark = needs_chromium
 
@@ -185,3 +192,39 @@ def test_pages_are_whole_without_a_script(browser: Any, samples_site: Site, scri
         page.get_by_text("Original", exact=True).click()
         assert page.locator(".gist dd").first.is_hidden()
         assert page.locator("mark").first.is_visible()
+
+
+def test_a_narrow_window_gets_lists_in_the_place_of_drawings(browser: Any, saga_site: Site) -> None:
+    for width, shown, hidden in ((360, ".twigs", ".trees"), (1440, ".trees", ".twigs")):
+        with Watched(browser, width) as watched:
+            watched.page.goto(saga_site.url + "/chain?window=2025-summer")
+            assert watched.page.locator(shown, has_text="AC Milan need a goalkeeper").first.is_visible()
+            assert not watched.page.locator(hidden).first.is_visible()
+
+
+def test_news_is_announced_and_its_time_is_the_readers(browser: Any, tmp_path: Path) -> None:
+    app = make_app(tmp_path / "ledger.sqlite")
+    with (
+        closing(app.state.desk),
+        serving(app) as url,
+        Watched(browser, timezone_id="Asia/Tokyo", locale="en-GB") as seen,
+    ):
+        page = seen.page
+        with page.expect_response("**/events"):
+            page.goto(url)
+        at = datetime.now(UTC).replace(hour=10, minute=30) - timedelta(days=1)
+        text = "Arsenal want Roma winger Ada Novello."
+        document = document_from_text(text, key="new", date=f"{at:%Y-%m-%dT%H:%M}Z", language="en")
+        with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+            ledger.append(document, reader().read(document))
+        page.get_by_text("1 new report: show").click()
+        page.locator(".card h3 a").click()
+        assert "10:30" in page.locator(".report time", has_text="19:30").inner_text()
+
+
+def test_contracts_that_end_soon_are_marked(browser: Any, saga_site: Site) -> None:
+    with Watched(browser) as watched:
+        for day, marks in (("2025-06-09", 0), ("2026-09-01", 1)):
+            watched.page.goto(f"{saga_site.url}/club/Juventus?as_of={day}")
+            row = watched.page.locator("tr", has_text="Mattia Perin")
+            assert row.inner_text().count("ends within a year") == marks

@@ -1,46 +1,53 @@
-"""Every command of the guides runs, on a ledger of the samples."""
+"""The commands in the documentation run, on a ledger of the samples."""
 
 from __future__ import annotations
 
 import re
 import shlex
 import shutil
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
 
 from mercato.interfaces.cli.main import main
 
-GUIDES = sorted((Path(__file__).resolve().parents[2] / "docs" / "guides").glob("*.md"))
-COMMANDS = [
-    (guide.stem, line.partition("  #")[0].strip())
-    for guide in GUIDES
-    for block in re.findall(r"```sh\n(.*?)```", guide.read_text("utf-8"), re.DOTALL)
-    for line in block.splitlines()
-    if line.strip()
-]
+DOCS = Path(__file__).resolve().parents[2] / "docs"
+GUIDES = sorted((DOCS / "guides").glob("*.md"))
+# The others need what the reader brings: his archive, his endpoint, his gold files.
+SELF_CONTAINED = [*GUIDES, *(DOCS / f"{name}.md" for name in ("alerts", "exports", "rumours", "web"))]
+ENDLESS = {"serve"}
+
+
+def commands(page: Path) -> list[list[str]]:
+    """The arguments of each call of mercato in a page's examples, up to a pipe or a redirection."""
+    blocks = re.findall(r"```sh\n(.*?)```", page.read_text("utf-8").replace("\\\n", ""), re.DOTALL)
+    lines = [line for block in blocks for line in block.splitlines() if line.startswith("mercato ")]
+    return [
+        list(takewhile(lambda word: word not in ("|", ">"), shlex.split(line, comments=True)[1:])) for line in lines
+    ]
 
 
 def test_there_is_a_guide_for_each_kind_of_user() -> None:
     assert [guide.stem for guide in GUIDES] == ["analyst", "fan-site", "journalist", "researcher"]
-    assert len(COMMANDS) > 12
 
 
-@pytest.mark.parametrize(("guide", "command"), COMMANDS)
-def test_a_command_of_a_guide_runs(
-    guide: str,
-    command: str,
-    ledger_file: Path,
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-    capsys: pytest.CaptureFixture[str],
+@pytest.mark.parametrize("page", SELF_CONTAINED, ids=lambda page: page.stem)
+def test_the_commands_of_a_page_run_one_after_another(
+    page: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, ledger_file: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
-    own = shutil.copy(ledger_file, tmp_path / "ledger.sqlite")  # some commands keep what they say beside it
-    monkeypatch.setenv("MERCATO_LEDGER", str(own))
-    if command.startswith("mercato alerts check"):
-        assert main(["alerts", "add", "milan", "--club", "AC Milan", "--to", "command:cat"]) == 0
-    program, *arguments = shlex.split(command)
-    assert program == "mercato"
-    expected = (0, 1) if arguments[0] == "evaluate" else (0,)  # a figure under its floor is no fault of the guide
-    assert main(arguments) in expected, capsys.readouterr().err
+    monkeypatch.setenv("MERCATO_LEDGER", str(shutil.copy(ledger_file, tmp_path / "ledger.sqlite")))
+    monkeypatch.chdir(tmp_path)
+    Path("moves.csv").write_text("player,from,to,date\nAda Rossi,Roma,Arsenal,2025-07-01\n", encoding="utf-8")
+    assert commands(page)
+    for arguments in commands(page):
+        expected = (0, 1) if arguments[0] == "evaluate" else (0,)  # a figure under its floor is no fault of the page
+        assert arguments[0] in ENDLESS or main(arguments) in expected, (arguments, capsys.readouterr().err)
+
+
+def test_every_example_has_only_commands_and_options_that_exist() -> None:
+    for page in DOCS.rglob("*.md"):
+        for arguments in commands(page):
+            assert main([*arguments, "--help"]) == 0, (page.name, arguments)
+    assert main(["rumours", "--none-such", "--help"]) != 0

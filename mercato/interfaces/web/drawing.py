@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from mercato.interfaces.web.show import Node, address
 from mercato.rumours.chains import Chain
 
-_ACROSS, _DOWN, _EDGE = 52, 14, 10
+_ACROSS, _DOWN, _EDGE = 32, 8, 6
 """Room between columns, between rows, and around all."""
 _LETTER = 8
 """Width of a letter of a title; a note's are narrower."""
@@ -30,8 +30,8 @@ class Grid:
 
     def box(self, x: int, y: int, title: str, note: str, kind: str, href: str) -> Box:
         """A box with as much of its title as it holds."""
-        letters = self.width // _LETTER - 3
-        (short,) = _wrapped(note, letters + 8, 1)
+        letters = self.width // _LETTER
+        (short,) = _wrapped(note, letters + 6, 1)
         return Box(x, y, _wrapped(title, letters, self.lines), short, kind, href, f"{title}: {note}")
 
     def line(self, one: tuple[int, int], other: tuple[int, int], *, dashed: bool) -> Line:
@@ -39,7 +39,7 @@ class Grid:
         (x, y), (end_x, end_y) = one, other
         start, middle, end = x + self.width, y + self.height // 2, end_y + self.height // 2
         bend = (start + end_x) // 2
-        return Line(f"M{start} {middle}C{bend} {middle} {bend} {end} {end_x} {end}", dashed)
+        return Line(f"M{start} {middle}H{bend}V{end}H{end_x}", dashed)
 
 
 def _wrapped(text: str, letters: int, lines: int) -> tuple[str, ...]:
@@ -50,7 +50,7 @@ def _wrapped(text: str, letters: int, lines: int) -> tuple[str, ...]:
     return (*found[: lines - 1], found[lines - 1][: letters - 1].rstrip() + "…")
 
 
-REPORTS, EVENTS = Grid(222, 46, 1), Grid(256, 62, 2)
+REPORTS, EVENTS = Grid(254, 46, 1), Grid(244, 62, 2)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,89 +75,102 @@ class Line:
 
 
 @dataclass(frozen=True, slots=True)
-class Drawing:
-    """Boxes and lines, and how much room they take; `left_out` boxes were too many."""
+class Twig:
+    """What a box says, and the boxes that hang on it; `dashed` is the line that leads to it."""
 
-    grid: Grid
+    title: str
+    note: str
+    kind: str
+    href: str
+    dashed: bool
+    children: tuple[Twig, ...]
+
+    @property
+    def size(self) -> int:
+        """How many boxes it is, with all that hang on it."""
+        return 1 + sum(child.size for child in self.children)
+
+
+@dataclass(frozen=True, slots=True)
+class Tree:
+    """Boxes and lines that grow from one root to the right, and how much room they take."""
+
+    root: Twig
     boxes: tuple[Box, ...]
     lines: tuple[Line, ...]
     width: int
     height: int
-    left_out: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Drawing:
+    """Trees that a page sets side by side where there is room; `left_out` boxes were too many."""
+
+    grid: Grid
+    trees: tuple[Tree, ...]
+    left_out: int
 
 
 def story(roots: Sequence[Node], carried: Mapping[str, str], link: Callable[[str], str]) -> Drawing:
-    """Who rests on whom: origins at the left, what was never read itself among them.
+    """Who rests on whom: a tree for each origin, what was never read itself among them.
 
     `link` gives the address of a document's words.
     """
+
+    def twig(node: Node) -> Twig:
+        children, report = tuple(map(twig, node.children)), node.report
+        if report is None:
+            note = "never read itself" + (f", {node.unseen.when}" if node.unseen else "")
+            return Twig(node.name, note, "unseen", address("source", node.name, carried), False, children)
+        day = str(report.published)[:10] if report.published else f"seen {report.known_at:%Y-%m-%d}"
+        role = report.role.value
+        return Twig(node.name, f"{role}, {day}", role, link(report.document_id), bool(report.echo_of), children)
+
+    return _drawing(REPORTS, [twig(root) for root in roots])
+
+
+def dominoes(strand: Chain, carried: Mapping[str, str]) -> Drawing:
+    """One of `Chain.strands`: the cause at the left, what hangs on it to the right."""
+    events = {event.key: event for event in strand.events}
+
+    def twig(key: str, inferred: bool) -> Twig:
+        event = events[key]
+        children = tuple(twig(link.effect, link.inferred) for link in strand.links if link.cause == key)
+        href = address("rumour", event.rumour, carried) if event.rumour else ""
+        return Twig(event.words, event.state.value, event.state.value.replace(" ", "-"), href, inferred, children)
+
+    return _drawing(EVENTS, [twig(root, False) for root in strand.roots()])
+
+
+def _drawing(grid: Grid, roots: Sequence[Twig]) -> Drawing:
+    room = MOST_BOXES
+
+    def pruned(twig: Twig) -> Twig:
+        nonlocal room
+        room -= 1
+        return replace(twig, children=tuple(pruned(child) for child in twig.children if room))
+
+    trees = tuple(_tree(grid, pruned(root)) for root in roots if room)
+    return Drawing(grid, trees, sum(root.size for root in roots) - sum(len(tree.boxes) for tree in trees))
+
+
+def _tree(grid: Grid, root: Twig) -> Tree:
+    """A row for each leaf, and a box in the row of its first child: no lines cross, and the root stands at the top."""
     boxes: list[Box] = []
     lines: list[Line] = []
-    rows = 0
 
-    def place(node: Node, depth: int) -> tuple[int, int]:
-        nonlocal rows
-        (x, y), own = REPORTS.at(depth, rows), len(boxes)
-        boxes.append(_report_box(node, x, y, carried, link))
-        ends = [(place(child, depth + 1), child) for child in node.children if len(boxes) < MOST_BOXES]
-        if ends:
-            y = (ends[0][0][1] + ends[-1][0][1]) // 2
-        else:
-            rows += 1
-        boxes[own] = replace(boxes[own], y=y)
-        for end, child in ends:
-            lines.append(REPORTS.line((x, y), end, dashed=bool(child.report and child.report.echo_of)))
-        return x, y
+    def place(twig: Twig, column: int, row: int) -> int:
+        """Returns the first row that is left free."""
+        here = grid.at(column, row)
+        boxes.append(grid.box(*here, twig.title, twig.note, twig.kind, twig.href))
+        for child in twig.children:
+            lines.append(grid.line(here, grid.at(column + 1, row), dashed=child.dashed))
+            row = place(child, column + 1, row)
+        return row if twig.children else row + 1
 
-    for root in roots:
-        if len(boxes) < MOST_BOXES:
-            place(root, 0)
-    return _drawing(REPORTS, boxes, lines, left_out=max(0, sum(map(_size, roots)) - len(boxes)))
-
-
-def _size(node: Node) -> int:
-    return 1 + sum(map(_size, node.children))
-
-
-def _report_box(node: Node, x: int, y: int, carried: Mapping[str, str], link: Callable[[str], str]) -> Box:
-    if node.report is None:
-        when = f", {node.unseen.when}" if node.unseen else ""
-        return REPORTS.box(x, y, node.name, f"never read itself{when}", "unseen", address("source", node.name, carried))
-    report = node.report
-    day = str(report.published)[:10] if report.published else f"seen {report.known_at:%Y-%m-%d}"
-    return REPORTS.box(x, y, node.name, f"{report.role.value}, {day}", report.role.value, link(report.document_id))
-
-
-def dominoes(chain: Chain, carried: Mapping[str, str]) -> Drawing:
-    """A chain of conditions: causes at the left, what hangs on them to the right."""
-    depth = {event.key: 0 for event in chain.events}
-    for _ in chain.events:  # at most as many rounds as events; a circle stops there
-        for link in chain.links:
-            if depth[link.effect] <= depth[link.cause] < len(chain.events):
-                depth[link.effect] = depth[link.cause] + 1
-    used: dict[int, int] = {}
-    places: dict[str, tuple[int, int]] = {}
-    boxes = []
-    for event in chain.events[:MOST_BOXES]:
-        column = depth[event.key] if depth[event.key] < len(chain.events) else 0
-        row = used.get(column, 0)
-        used[column] = row + 1
-        x, y = places[event.key] = EVENTS.at(column, row)
-        href = address("rumour", event.rumour, carried) if event.rumour else ""
-        boxes.append(EVENTS.box(x, y, event.words, event.state.value, event.state.value.replace(" ", "-"), href))
-    lines = [
-        EVENTS.line(places[link.cause], places[link.effect], dashed=link.inferred)
-        for link in chain.links
-        if link.cause in places and link.effect in places
-    ]
-    return _drawing(EVENTS, boxes, lines, left_out=len(chain.events) - len(boxes))
-
-
-def _drawing(grid: Grid, boxes: Iterable[Box], lines: Iterable[Line], left_out: int) -> Drawing:
-    found = tuple(boxes)
-    width = max((box.x for box in found), default=0) + grid.width + _EDGE
-    height = max((box.y for box in found), default=0) + grid.height + _EDGE
-    return Drawing(grid, found, tuple(lines), width, height, left_out)
+    place(root, 0, 0)
+    width = max(box.x for box in boxes) + grid.width + _EDGE
+    return Tree(root, tuple(boxes), tuple(lines), width, boxes[-1].y + grid.height + _EDGE)
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,7 @@ from mercato.interfaces.web.visit import Asked, Part, Visit, members
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import ENDS, LADDER, Stage
 from mercato.model.folding import fold
-from mercato.rumours.book import RumourBook, RumourFilter, latest_first
+from mercato.rumours.book import RumourBook, RumourFilter
 from mercato.rumours.names import PLAIN
 
 _CLOSED = 50
@@ -143,7 +143,7 @@ def _dominoes(visit: Visit, name: str | None, window: str, cursor: str | None) -
     """Chains of one window, the latest where none is asked for; with a name, those in which it takes part."""
     asked = checked_window(window.strip() or None)
     with visit.desk.book(visit.moment) as book:
-        every = book.all_chains() if name is None else latest_first(book.chains(name))
+        every = book.strands(name)
         if name is not None:
             something_said(name, every, book.rumours(RumourFilter(club=name, limit=1)), person_rumours(book, name)[1])
     windows = list(dict.fromkeys(each.window for each in every))

@@ -83,7 +83,8 @@ def event_of(said: ConditionLink) -> str:
     if said.kind is None or said.person_name is None:
         return ""
     to, club = (ClubRef(name) if name else None for name in (said.to_name, said.club_name))
-    return event(Condition(said.text, kind=said.kind, person=PersonRef(said.person_name), to=to, club=club))
+    person = PersonRef(said.person_name)
+    return event(Condition(said.text, kind=said.kind, person=person, to=to, club=club, negated=said.negated))
 
 
 def claim_words(claim: Mapping[str, Any]) -> str:

@@ -59,8 +59,8 @@ def _its_chains(book: RumourBook, rumour: Rumour) -> list[Any]:
     """The chains that this rumour is an event of."""
     if not rumour.conditions:
         return []
-    found = book.chains(rumour.person_name, window=rumour.window)
-    return [c for c in found if any(event.rumour == rumour.id for event in c.events)][:1]
+    found = book.strands(rumour.person_name, window=rumour.window)
+    return [c for c in found if any(event.rumour == rumour.id for event in c.events)][:_CHAINS]
 
 
 def _documents_of_claims(rumour: Rumour) -> dict[str, str]:
@@ -105,13 +105,13 @@ def club(visit: Asked, name: Part, over: bool = False) -> Response:
             {"title": title, "lines": _by_position(visit, book, found[:MOST_ROWS]), "count": len(found)}
             for title, found in (("In", view.ins), ("Out", view.outs), ("Staying", view.stays))
         ]
-        hanging = book.chains(name, not_before=None if over else earliest_open(book.now))
+        hanging = book.strands(name, not_before=None if over else earliest_open(book.now))
         contracts = sorted(view.contracts, key=lambda contract: contract.until)
         return visit.page(
             "club.html", club=book.names.club_name(key, name), key=name, parts_list=parts, view=view, over=over,
             closed=closed,
             claims=claims, most=MOST_ROWS, contracts=[(c, _ends_soon(c.until, book.now.date())) for c in contracts],
-            chains=[drawing.dominoes(chain, visit.carried) for chain in hanging[-_CHAINS:]],
+            chains=[drawing.dominoes(chain, visit.carried) for chain in hanging[:_CHAINS]],
         )  # fmt: skip
 
 
