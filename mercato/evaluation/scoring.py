@@ -100,6 +100,7 @@ class Report:
     spurious: Mapping[str, Share]
     sources: Match
     stages: Mapping[str, Mapping[str | None, int]]
+    conditions: Match
     faults: tuple[Fault, ...] = ()
 
     def plain(self) -> dict[str, Any]:
@@ -142,6 +143,7 @@ class Tally:
     spurious: Counter[str] = field(default_factory=Counter)
     empty: Counter[str] = field(default_factory=Counter)
     sources: Counter[str] = field(default_factory=Counter)
+    conditions: Counter[str] = field(default_factory=Counter)
     stages: dict[str, Counter[str | None]] = field(default_factory=lambda: defaultdict(Counter))
     silent: Counter[bool] = field(default_factory=Counter)
     faults: list[Fault] = field(default_factory=list)
@@ -175,7 +177,9 @@ class Tally:
             else:
                 self.empty[name] += 1
                 self.spurious[name] += bool(system.get(name))
-        self._asked(text_id, "condition", bool(gold.get("condition")) == bool(system.get("condition")), None)
+        wanted, found = bool(gold.get("condition")), bool(system.get("condition"))
+        self._asked(text_id, "condition", wanted == found, None)
+        self.conditions.update(gold=int(wanted), system=int(found), hit=int(wanted and found))
         self._compare_sources(text_id, gold, system)
 
     def _compare_stage(self, text_id: str, gold: ClaimRow, system: ClaimRow) -> None:
@@ -218,6 +222,7 @@ class Tally:
             spurious={name: Share(self.spurious[name], self.empty[name]) for name in SPURIOUS_FIELDS},
             sources=Match(self.sources["hit"], self.sources["system"], self.sources["gold"]),
             stages={gold: dict(found.most_common()) for gold, found in sorted(self.stages.items())},
+            conditions=Match(self.conditions["hit"], self.conditions["system"], self.conditions["gold"]),
             faults=tuple(self.faults),
         )
 

@@ -13,12 +13,11 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
-import apsw
 import msgspec
 
-from mercato import settings
 from mercato.forecasting.chances import Chance
 from mercato.forecasting.moves import MoveKind, from_json
+from mercato.forecasting.tables import open_tables
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour
@@ -28,17 +27,9 @@ RECORDS, SCORES, BACKTEST = "records", "scores", "backtest"
 
 _PLAIN = "n:"  # how rumours mark a key that is a folded name; forecasts file the name alone
 _STAY = "stay"
-_BUSY_MS = 1_000
 _WINDOWS = 64  # of which it is remembered who has moved
 _REMEMBERED = 12
 """Bodies of what is kept whole that stay decoded: the three of today, and those of a few days that were asked for."""
-
-
-def store_path(ledger: Path | str) -> Path:
-    """Where the outcomes and forecasts of a ledger lie: beside its file, and in the user's folder for a server's."""
-    if isinstance(ledger, str):
-        return settings.home() / "forecasts.sqlite"
-    return ledger.with_name(f"{ledger.stem}.forecasts.sqlite")
 
 
 class KeptForecast(msgspec.Struct, frozen=True):
@@ -67,23 +58,22 @@ class KeptForecast(msgspec.Struct, frozen=True):
 
 
 class Kept:
-    """The file beside a ledger, for reading; a ledger without one has nothing kept."""
+    """The store of a ledger, for reading; a ledger without one has nothing kept."""
 
-    def __init__(self, path: Path) -> None:
-        self._path = path
+    def __init__(self, place: Path | str) -> None:
+        self._tables = open_tables(place, create=False)
         self._lock = threading.Lock()
-        self._connection: apsw.Connection | None = None
         self._whole: OrderedDict[int, Any] = OrderedDict()
         self._movers = lru_cache(maxsize=_WINDOWS)(self._read_movers)
 
     def moves_listed(self) -> int:
-        """How many completed moves there are."""
+        """A number that grows with every completed move that is listed; 0 without any."""
         rows = self._rows("SELECT coalesce(max(rowid), 0) FROM move", ())
         return int(str(rows[0][0])) if rows else 0
 
-    def moves_of(self, names: Sequence[str], window: str, until: datetime | None) -> list[ListedMove]:
-        """The moves in a window of people with one of these names that were listed by a moment; no ends of loans."""
-        movers = self._movers(window, self.moves_listed())
+    def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
+        """See `mercato.rumours.outcomes.Listed`. The end of a loan is no move."""
+        movers = self._movers(window, last)
         numbers = sorted({number for name in names for number in movers.get(fold(name), ())}) if movers else []
         sql = "SELECT body FROM move WHERE rowid = ? AND recorded_at <= ?"
         bodies = (body for number in numbers for (body,) in self._rows(sql, (number, _until(until))))
@@ -97,7 +87,7 @@ class Kept:
     def _read_movers(self, window: str, last: int) -> dict[str, list[int]]:
         """The rows of a window's moves up to the `last`, by folded name."""
         found: dict[str, list[int]] = {}
-        sql = "SELECT person, rowid FROM move WHERE window = ? AND rowid <= ?"
+        sql = 'SELECT person, rowid FROM move WHERE "window" = ? AND rowid <= ?'
         for person, number in self._rows(sql, (window, last)):
             found.setdefault(fold(str(person)), []).append(int(str(number)))
         return found
@@ -107,7 +97,7 @@ class Kept:
 
         Of several forecasts of one moment the one written down last holds.
         """
-        sql = "SELECT body FROM forecast WHERE person = ? AND window = ? AND said_at <= ? ORDER BY moment, rowid"
+        sql = 'SELECT body FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? ORDER BY moment, rowid'
         rows = self._rows(sql, (filed(person), window, _until(until)))
         found = [msgspec.json.decode(str(body), type=KeptForecast) for (body,) in rows]
         last = {said.moment: said for said in found if until is None or said.moment <= until}
@@ -116,7 +106,7 @@ class Kept:
     def latest(self, person: str, window: str, until: datetime | None = None) -> KeptForecast | None:
         """The last that was said of a person and a window by a moment."""
         sql = (
-            "SELECT body FROM forecast WHERE person = ? AND window = ? AND said_at <= ? AND moment <= ? "
+            'SELECT body FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? AND moment <= ? '
             "ORDER BY moment DESC, rowid DESC LIMIT 1"
         )
         rows = self._rows(sql, (filed(person), window, _until(until), _until(until)))
@@ -133,24 +123,22 @@ class Kept:
             sql += f" AND person IN ({', '.join('?' * len(keys))})"
             parameters += keys
         if window is not None:
-            sql, parameters = f"{sql} AND window = ?", [*parameters, window]
+            sql, parameters = f'{sql} AND "window" = ?', [*parameters, window]
         rows = self._rows(f"{sql} ORDER BY moment DESC, rowid LIMIT ?", (*parameters, limit))
         return [(str(id_), msgspec.json.decode(str(body), type=KeptForecast)) for id_, body in rows]
 
     def whole(self, name: str, until: datetime | None = None) -> tuple[datetime, Any] | None:
         """RECORDS, SCORES or BACKTEST as last said by a moment, with that moment; None where it never was."""
-        sql = "SELECT number, said_at FROM kept WHERE name = ? AND said_at <= ? ORDER BY said_at DESC LIMIT 1"
+        sql = "SELECT rowid, said_at FROM kept WHERE name = ? AND said_at <= ? ORDER BY said_at DESC LIMIT 1"
         rows = self._rows(sql, (name, _until(until)))
         if not rows:
             return None
         return datetime.fromisoformat(str(rows[0][1])), self._body(int(str(rows[0][0])))
 
     def close(self) -> None:
-        """Close the file."""
+        """Close the connection."""
         with self._lock:
-            if self._connection is not None:
-                self._connection.close()
-                self._connection = None
+            self._tables.close()
 
     def _body(self, number: int) -> Any:
         """What stands in a row that is kept whole; the rows asked for last are not decoded again."""
@@ -158,7 +146,7 @@ class Kept:
             if number in self._whole:
                 self._whole.move_to_end(number)
                 return self._whole[number]
-        body = msgspec.json.decode(str(self._rows("SELECT body FROM kept WHERE number = ?", (number,))[0][0]))
+        body = msgspec.json.decode(str(self._rows("SELECT body FROM kept WHERE rowid = ?", (number,))[0][0]))
         with self._lock:
             self._whole[number] = body
             while len(self._whole) > _REMEMBERED:
@@ -167,15 +155,7 @@ class Kept:
 
     def _rows(self, sql: str, parameters: Sequence[str | int]) -> list[tuple[object, ...]]:
         with self._lock:
-            if self._connection is None:
-                if not self._path.exists():
-                    return []
-                self._connection = apsw.Connection(str(self._path), flags=apsw.SQLITE_OPEN_READONLY)
-                self._connection.set_busy_timeout(_BUSY_MS)
-            try:
-                return list(self._connection.cursor().execute(sql, parameters))
-            except apsw.SQLError:  # a file of an earlier version, without this table: nothing of the kind was kept
-                return []
+            return self._tables.rows(sql, parameters)
 
 
 def filed(key: str) -> str:

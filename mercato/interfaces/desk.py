@@ -13,7 +13,8 @@ from queue import LifoQueue
 from typing import TYPE_CHECKING
 
 from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError, Misused
-from mercato.forecasting.kept import Kept, store_path
+from mercato.forecasting.kept import Kept
+from mercato.forecasting.tables import store_place
 from mercato.interfaces.publishers import Publishers
 from mercato.ledger import Ledger, LedgerView
 from mercato.model import Claim, Document, ReaderVersion
@@ -76,7 +77,7 @@ class Desk:
         """
         self._place, self.register, self._rates = place, register, rates
         self._renewal, self._renewing, self._closed = renewal, False, threading.Event()
-        self.kept = Kept(store_path(place))
+        self.kept = Kept(store_place(place))
         self._free: LifoQueue[RumourBook] = LifoQueue()
         self._opened: list[Ledger] = []
         self._days: OrderedDict[datetime, tuple[State, RumourBook, threading.Lock]] = OrderedDict()

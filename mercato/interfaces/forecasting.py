@@ -33,11 +33,12 @@ def needs_numbers() -> None:
 
 
 def open_store(ledger: Path | str) -> ForecastStore:
-    """The store of outcomes and forecasts that belongs to a ledger: beside its file, else in the user's folder."""
+    """The store of outcomes and forecasts that belongs to a ledger: beside its file, or on its server."""
     needs_numbers()
-    from mercato.forecasting.store import ForecastStore, store_path
+    from mercato.forecasting.store import ForecastStore
+    from mercato.forecasting.tables import store_place
 
-    return ForecastStore(store_path(ledger))
+    return ForecastStore(store_place(ledger))
 
 
 def kept_forecasts(ledger: Path | str) -> list[tuple[datetime, Forecast]]:

@@ -50,12 +50,13 @@ def open_news(ledger: str | Path | None = None, *, as_of: datetime | None = None
 
     With `as_of` all answers are as things stood at that moment. Raises LedgerError.
     """
-    from mercato.forecasting.kept import Kept, store_path
+    from mercato.forecasting.kept import Kept
+    from mercato.forecasting.tables import store_place
     from mercato.interfaces.cli.book_options import rates_path
-    from mercato.interfaces.cli.options import open_ledger
+    from mercato.interfaces.cli.options import ledger_place, open_ledger
     from mercato.rumours.rates import load_rates
 
-    with open_ledger(ledger, create=True) as opened, closing(Kept(store_path(opened.place))) as kept:
+    with open_ledger(ledger, create=True) as opened, closing(Kept(store_place(ledger_place(ledger)))) as kept:
         register = _reader().register
         yield News(opened, register, RumourBook(opened, register, load_rates(rates_path()), as_of, listed=kept))
 

@@ -129,14 +129,17 @@ class RumourBook:
     def iterate(self, asked: RumourFilter) -> Iterator[Rumour]:
         """The same one by one, so that who needs a few does not pay for all."""
         day = self.now.date()
-        found = (self._settled(rumour) for rumour in self._candidates(asked) if self._fits(rumour, asked))
+        found = self._settled(rumour for rumour in self._candidates(asked) if self._fits(rumour, asked))
         return islice((r for r in found if not asked.statuses or status_of(r, day) in asked.statuses), asked.limit)
 
-    def _settled(self, rumour: Rumour) -> Rumour:
-        if self._listed is None:
-            return rumour
-        moves = self._listed.moves_of((rumour.person_name, *rumour.names), rumour.window, self.moment)
-        return with_outcome(rumour, moves, self.names)
+    def _settled(self, rumours: Iterable[Rumour]) -> Iterator[Rumour]:
+        """Each with what has come of it."""
+        listed = self._listed
+        last = listed.moves_listed() if listed else 0
+        for rumour in rumours:
+            names = (rumour.person_name, *rumour.names)
+            moves = listed.moves_of(names, rumour.window, self.moment, last) if listed and last else ()
+            yield with_outcome(rumour, moves, self.names)
 
     def rumour(self, prefix: str) -> Rumour:
         """The rumour of an id or of its beginning. Raises NotFound, and Misused where several begin so."""
@@ -146,7 +149,7 @@ class RumourBook:
         if len(found) > 1:
             ids = ", ".join(r.id for r in found[:_SHOWN])
             raise Misused(f"{len(found)} rumours have an id that begins with {prefix!r}: {ids}. Give more of the id.")
-        return self._settled(found[0])
+        return next(self._settled(found))
 
     def standing(self, rumour: Rumour) -> Standing:
         """Where a rumour stands at the book's moment."""
@@ -254,7 +257,7 @@ class RumourBook:
             self._chains = (state, {})
         held = self._chains[1]
         if (window, not_before) not in held:
-            rumours = map(self._settled, self._in_chains(stored, window, not_before))
+            rumours = self._settled(self._in_chains(stored, window, not_before))
             held[window, not_before] = chains(rumours, self.now.date(), self.names)
         return held[window, not_before]
 

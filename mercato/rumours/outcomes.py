@@ -16,10 +16,13 @@ class Listed(Protocol):
     """Where completed moves are kept."""
 
     def moves_listed(self) -> int:
-        """A number that grows with every move that is added."""
+        """A number that grows with every move that is added; 0 without any."""
 
-    def moves_of(self, names: Sequence[str], window: str, until: datetime | None) -> list[ListedMove]:
-        """The moves in a window of people with one of these names, as far as they were known by a moment."""
+    def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
+        """The moves in a window of people with one of these names, as far as they were known by a moment.
+
+        `last` is what `moves_listed` gave: asked once, it serves a whole list of rumours.
+        """
 
 
 def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> Rumour:

@@ -15,8 +15,9 @@ import pytest
 pytest.importorskip("mcp", reason="the extra `assistants` is not installed")
 
 from mercato.errors import Misused, NotFound
-from mercato.forecasting.kept import RECORDS, store_path
+from mercato.forecasting.kept import RECORDS
 from mercato.forecasting.store import ForecastStore
+from mercato.forecasting.tables import store_place
 from mercato.interfaces.assistants import Questions
 from mercato.interfaces.desk import Desk
 from mercato.register import load_register
@@ -70,7 +71,7 @@ def test_every_tool_answers_on_the_samples(questions: Questions) -> None:
 
 
 def test_the_record_is_told_as_it_was_kept(tmp_path: Path) -> None:
-    with ForecastStore(store_path(tmp_path / "ledger.sqlite")) as store:
+    with ForecastStore(store_place(tmp_path / "ledger.sqlite")) as store:
         store.keep(RECORDS, [{"name": "The Sun"}, {"name": "Marca"}])
     with closing(Desk(tmp_path / "ledger.sqlite", load_register(user=False), load_rates(), create=True)) as desk:
         assert Questions(desk).record("sun")["records"] == [{"name": "The Sun"}]

@@ -17,8 +17,9 @@ pytest.importorskip("numpy", reason="the extra `forecast` is not installed")
 
 from mercato.forecasting.chances import Chance, Reason
 from mercato.forecasting.forecasts import Forecast
-from mercato.forecasting.kept import RECORDS, SCORES, Kept, store_path
+from mercato.forecasting.kept import RECORDS, SCORES, Kept
 from mercato.forecasting.store import ForecastStore
+from mercato.forecasting.tables import store_place
 from mercato.interfaces.api import said as routes_said
 from mercato.interfaces.cli.demo import read_samples
 from mercato.ledger import Ledger
@@ -76,7 +77,7 @@ def client(place: Path, rumour: dict[str, Any], tmp_path_factory: pytest.TempPat
     path = tmp_path_factory.mktemp("kept") / "ledger.sqlite"
     path.write_bytes(place.read_bytes())
     now = datetime.now(UTC)
-    with ForecastStore(store_path(path)) as store:
+    with ForecastStore(store_place(path)) as store:
         store.add_forecasts([said(rumour, 0.4, now - timedelta(days=3)), said(rumour, 0.6, now - timedelta(days=1))])
         store.keep(RECORDS, [RECORD])
         closed = {
@@ -193,7 +194,7 @@ def test_days_asked_for_long_ago_are_not_held_in_memory(tmp_path: Path) -> None:
     with ForecastStore(path) as store:
         for number in range(40):
             store.keep(RECORDS, [number])
-    moments = [row[0] for row in apsw.Connection(str(path)).execute("SELECT said_at FROM kept ORDER BY number")]
+    moments = [row[0] for row in apsw.Connection(str(path)).execute("SELECT said_at FROM kept ORDER BY rowid")]
     kept = Kept(path)
     told = [kept.whole(RECORDS, datetime.fromisoformat(at)) for at in reversed(moments)]
     assert [found[1] for found in told if found] == [[number] for number in reversed(range(40))]

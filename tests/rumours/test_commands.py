@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner, Result
 
 from mercato.errors import LedgerError
+from mercato.forecasting.kept import RECORDS, Kept
+from mercato.forecasting.tables import store_place
 from mercato.interfaces.cli.main import cli
 from mercato.interfaces.cli.rumour_text import lead_words
 from mercato.interfaces.cli.serve import make_app
@@ -18,6 +21,7 @@ from mercato.model.rumours import Lead
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
 from tests.cli.support import mercato
+from tests.ledger.cluster import Cluster
 from tests.rumours.made import move, say
 from tests.rumours.saga import fill
 
@@ -259,6 +263,28 @@ def test_outcomes_go_along_with_a_backup(run: Run, tmp_path: Path) -> None:
         run("ledger", "backup", saved).exit_code == run("ledger", "restore", saved, "--ledger", restored).exit_code == 0
     )
     assert goals(run, "done", "--ledger", restored) == {"Como"}
+
+
+def test_a_team_has_its_outcomes_and_forecasts_on_the_server(
+    run: Run, tmp_path: Path, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    address = cluster.new_address()
+    assert run("ledger", "copy", str(tmp_path / "ledger.sqlite"), address).exit_code == 0
+    monkeypatch.setenv("MERCATO_LEDGER", address)
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path / "a colleague"))
+    assert goals(run, "done") == {"Como"}
+    assert rows(run("outcomes", "import", str(tmp_path / "moves.csv"), "--json"))[0]["new"] == 0
+    assert rows(run("outcomes", "--json"))[0]["moves"] == 1
+    assert run("forecast", "Perin", "--at", "2025-06-10").exit_code == run("records").exit_code == 0
+    assert run("ledger", "backup", str(tmp_path / "saved.sqlite")).exit_code == 0
+    for place in (address, store_place(tmp_path / "saved.sqlite")):
+        with closing(Kept(place)) as kept:
+            ((_, said),) = kept.forecasts([], "2025-summer", None, 10)
+            assert kept.history(said.person_key, said.window) == [kept.latest(said.person_key, said.window)] == [said]
+            assert kept.whole(RECORDS) is not None
+    with Ledger.open(address) as ledger, pytest.raises(LedgerError, match="append-only"):
+        ledger.database.execute("DELETE FROM forecast")
 
 
 def test_a_long_table_is_cut_and_says_so(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
-from mercato.interfaces.cli.options import day, moment, open_ledger
+from mercato.interfaces.cli.options import day, ledger_place, moment, open_ledger
 from mercato.interfaces.cli.output import progress, say
 from mercato.settings import home
 
@@ -53,12 +53,13 @@ def open_book(
 
     With `joined`, the rumours are up to date, and where that takes long it was said.
     """
-    from mercato.forecasting.kept import Kept, store_path
+    from mercato.forecasting.kept import Kept
+    from mercato.forecasting.tables import store_place
     from mercato.register import load_register
     from mercato.rumours.book import RumourBook
     from mercato.rumours.rates import load_rates
 
-    with open_ledger(ledger_file) as ledger, closing(Kept(store_path(ledger.place))) as kept:
+    with open_ledger(ledger_file) as ledger, closing(Kept(store_place(ledger_place(ledger_file)))) as kept:
         book = RumourBook(ledger, register or load_register(), load_rates(rates_path()), as_of, listed=kept)
         if joined and as_of is None:
             catch_up(book)

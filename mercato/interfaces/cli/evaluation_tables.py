@@ -53,6 +53,7 @@ def _rows(report: Report) -> dict[str, tuple[float | None, int]]:
     rows.update({f"  {kind} F1": (match.f1, match.gold) for kind, match in report.by_kind.items() if kind != "move"})
     rows["silent"] = (report.silent.value, report.silent.asked)
     rows.update({name: (share.value, share.asked) for name, share in report.accuracy.items()})
+    rows["conditions F1"] = (report.conditions.f1, report.conditions.gold)
     rows["sources F1"] = (report.sources.f1, report.sources.gold)
     rows.update({f"  spurious {name}": (share.value, share.asked) for name, share in report.spurious.items()})
     return rows

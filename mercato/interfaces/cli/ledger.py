@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from mercato import settings
 from mercato.interfaces.cli.options import LedgerPlace, json_option, ledger_option, ledger_place
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 
@@ -36,7 +37,7 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
 
     with progress("copying rows") as step:
         copied = transfer.copy(source, target, step)
-    _bring_along(source, copied)
+    _bring_along(source, target)
     _tell("copied", copied, as_json)
 
 
@@ -53,7 +54,7 @@ def backup(target: Path, ledger_file: Path | str | None, as_json: bool) -> None:
 
     with progress("copying rows") as step:
         made = transfer.backup(ledger_place(ledger_file), target.expanduser(), step)
-    _bring_along(ledger_place(ledger_file), made)
+    _bring_along(ledger_place(ledger_file), made.place)
     _tell("backed up to", made, as_json)
 
 
@@ -68,7 +69,7 @@ def restore(source: Path, ledger_file: Path | str | None, replace: bool, as_json
 
     with progress("copying rows") as step:
         made = transfer.restore(source.expanduser(), ledger_place(ledger_file), replace, step)
-    _bring_along(source.expanduser(), made)
+    _bring_along(source.expanduser(), ledger_place(ledger_file))
     _tell("restored to", made, as_json)
     if made.kept is not None:
         say(f"What was there before is kept in {made.kept}.")
@@ -83,10 +84,13 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
     Every command that opens a ledger brings it to this form, and every question on rumours joins them; this one does
     nothing else, and tells.
     """
+    from mercato.forecasting.tables import copy_tables
     from mercato.interfaces.cli.book_options import join, open_book
     from mercato.ledger.opening import upgrade as run
 
     place, before, after = run(ledger_place(ledger_file))
+    if isinstance(place, str):  # a server's outcomes and forecasts once lay in the user's own folder
+        copy_tables(settings.home() / "forecasts.sqlite", ledger_place(ledger_file))
     with open_book(ledger_file, joined=False) as book:
         due = join(book)
     if as_json:
@@ -97,15 +101,13 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
     say(f"rumours: {due.articles:,} articles joined{f' anew, as {due.why}' if due.why else ''}")
 
 
-def _bring_along(source: Path | str, copied: Copied) -> None:
+def _bring_along(source: Path | str, target: Path | str) -> None:
     """The outcomes and forecasts of a ledger go where it goes: what was forecast on a day can't be made again."""
-    from mercato.forecasting.store import ForecastStore, store_path
+    from mercato.forecasting.tables import copy_tables, store_place
 
-    old, new = store_path(source), store_path(copied.place)
-    if old.exists() and old.absolute() != new.absolute():
-        with ForecastStore(new) as store:
-            store.take_from(old)
-        say(f"Its outcomes and forecasts are in {new}.")
+    if added := copy_tables(store_place(source), store_place(target)):
+        beside = f", in {store_place(target)}" if isinstance(target, Path) else ""
+        say(f"{added:,} rows of outcomes and forecasts went along{beside}.")
 
 
 def _tell(done: str, copied: Copied, as_json: bool) -> None:
