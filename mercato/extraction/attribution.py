@@ -79,7 +79,9 @@ class AttributionReader:
         """Whom a sentence may cite, for the learned step to weigh: also unknown names where a source would stand."""
         cues = [m for m in noticed if m.entry.category == "attribution"]
         known = [item for item in items if item.kind is ItemKind.OUTLET or self._may_be_source(item)]
-        others = (run for run in source_names(self.text, items, cues, self.language) if run[0] not in known)
+        others = [run for run in source_names(self.text, items, cues, self.language) if run[0] not in known]
+        inside = {item for run in others for item in run}
+        known = [item for item in known if item not in inside]
         links = [self._link(item) for item in (*known, *map(self._as_outlet, others))]
         return [link for link in links if link is not None and not self._is_publisher(link)]
 

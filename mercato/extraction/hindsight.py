@@ -43,7 +43,7 @@ class Hindsight:
         words = language.words
         self._past: frozenset[str] = words.get("hindsight", frozenset())
         self._tenses: frozenset[str] = self._past | words.get("no_hindsight", frozenset())
-        self._parting = _PARTING | words["breaks"]
+        self._parting = _PARTING | words["breaks"] | words["relatives"] | words["background"]
         self._clauses = [clause for row, noticed in read for clause in self._looking_back(row, noticed)]
 
     def _looking_back(self, row: Sentence, noticed: list[Mark]) -> Iterator[Clause]:

@@ -12,3 +12,5 @@ particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, el,
 given_names: [pau, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
 # Articles that a club's nickname keeps in other languages.
 articles: [les, los, las, die, der, os, gli, il, la, le, el]
+# Names of outlets in which those of many others end.
+outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian, standard, observer]

@@ -20,14 +20,19 @@ _LONGEST = 6  # items of a name
 
 
 def source_names(text: str, items: list[Item], cues: list[Mark], language: Language) -> Iterator[list[Item]]:
-    """The runs of capitalised items that may name a source, other than the outlets found already."""
+    """The runs of capitalised items that may name a source, other than the outlets found already.
+
+    But "Courier Sport" is not the paper called Sport.
+    """
     nouns = language.words["outlet_nouns"]
     leads = [cue.end for cue in cues if cue.entry.name in _LEADING] + [item.end for item in items if item.key in nouns]
     follows = [cue.start for cue in cues if cue.entry.name == "after"]
     credited = any(item.key == ")" for item in items[-2:])
     for run in _runs(text, items, language) if leads or follows or credited else ([i] for i in items if i.names):
         start, end = run[0].start, run[-1].end
-        if any(item.kind is ItemKind.OUTLET for item in run) or not text[start].isupper():
+        ending = len(run) == 2 and text[run[1].start : end].lower() in name_words()["outlet_endings"]
+        longer = ending and _is_unknown(run[0], language)
+        if (any(item.kind is ItemKind.OUTLET for item in run) and not longer) or not text[start].isupper():
             continue
         placed = (
             any(start - _BEHIND_CUE <= lead < end for lead in leads)

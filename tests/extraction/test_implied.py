@@ -33,6 +33,11 @@ def test_the_verb_tells_which_summer_is_meant(text: str, window: str) -> None:
     assert claim.when.window == window
 
 
+def test_the_past_of_another_clause_is_not_the_claims() -> None:
+    (claim,) = steps("Arsenal eye Roma winger Ada Novello after losing two forwards last summer.", "2021-11-10")
+    assert claim.when is None
+
+
 @pytest.mark.parametrize(
     ("clause", "kind", "negated"),
     [
@@ -72,6 +77,7 @@ def test_every_town_of_a_region_has_a_club() -> None:
     [
         ("es", "El Betis quiere a Isco, según El Faro de Huelva.", "El Faro de Huelva"),
         ("en", "Arsenal want Isco. (Islington Bugle)", "Islington Bugle"),
+        ("en", "Dundee want Isco, according to Tayside Sport.", "Tayside Sport"),
         ("en", "Record says that Benfica want Isco.", "Record"),
         ("it", "Il Bayern vuole Isco, secondo Sky Deutschland.", "Sky Deutschland"),
     ],

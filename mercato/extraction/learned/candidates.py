@@ -50,16 +50,7 @@ DISTANCES = 1 + (len(_WORDS) + 1 + 2 * _SENTENCES) * _BETWEEN
 _STAGES = {stage: 2 + at for at, stage in enumerate((None, *Stage))}
 VOICES = 2 + len(_STAGES)
 """What the rules say of a tie: nothing, that the claim rests on the token, or at which stage its sentence has it."""
-_TERMS = frozenset(
-    {
-        EvidenceRole.FEE,
-        EvidenceRole.UNTIL,
-        EvidenceRole.SOURCE,
-        EvidenceRole.TO,
-        EvidenceRole.DEAL,
-        EvidenceRole.CONDITION,
-    }
-)
+_TERMS = frozenset(map(EvidenceRole, ("fee", "until", "source", "to", "deal", "condition")))
 
 
 class Candidate(msgspec.Struct, eq=False):

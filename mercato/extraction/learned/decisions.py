@@ -34,16 +34,18 @@ from mercato.model import (
     Stage,
 )
 
-# All of these are log-odds, chosen on an eighth of the corpus with a network that had not learned from it.
+# All of these are log-odds, chosen on the texts that training keeps aside.
 _WORTH_TELLING = -2.5  # of a claim that the rules don't have; what is told by default is far above
 _AT_HOME = -1.5
 _BELONGS = -0.7
+_HANGS = 0.5  # of a condition that the rules don't have
 _CITED = 0.4
 _CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is told as a whole
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
 # What the rules say counts once more: it is worth more on plain news than on the hard texts that training is rich in.
-_VOICE = 2.5  # for a claim, and for its sums, dates and sources
+_VOICE = 1.5  # for a claim, and for its sums, dates and sources
 _LOW_VOICE = 1.0  # for its stage, its deal, and the club that is left
+_ANY = -math.inf  # a contract needs its end and a price its sum, however unlikely
 _FACTS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
 
 
@@ -109,8 +111,8 @@ class Decisions:
         deal = self._deal(at, candidate) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
         dated = kind in (ClaimKind.CONTRACT, ClaimKind.STAY) or deal in LOANS
-        sum_ = self._term(terms, Money, needed=kind in _FACTS) if priced else None
-        date = self._term(terms, str, needed=kind in _FACTS and known is None) if dated else None
+        sum_ = self._term(terms, Money, _ANY if kind in _FACTS else _BELONGS) if priced else None
+        date = self._term(terms, str, _ANY if kind in _FACTS and known is None else _BELONGS) if dated else None
         fee, until = _fee(sum_, known), str(date.value) if date else known.until if known and dated else None
         fee, add_ons = self._with_add_ons(fee, sum_, terms)
         if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
@@ -161,7 +163,7 @@ class Decisions:
 
     def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
         """The claim with the condition that the network gives it, where the rules have none."""
-        said = None if claim.condition else self._term(terms, Clause, needed=False)
+        said = None if claim.condition else self._term(terms, Clause, _HANGS)
         if said is None or not isinstance(said.value, Clause):
             return claim
         words = Evidence(EvidenceRole.CONDITION, self.document.span(said.start, said.end))
@@ -181,11 +183,11 @@ class Decisions:
             logits[candidate.proposed.deal] += _LOW_VOICE * _sure(candidate)
         return max(logits, key=logits.__getitem__)
 
-    def _term(self, terms: dict[int, Mention], sort: type, needed: bool) -> Mention | None:
-        """The sum, the date or the condition that belongs to a claim most likely."""
+    def _term(self, terms: dict[int, Mention], sort: type, least: float) -> Mention | None:
+        """The sum, the date or the condition that belongs to a claim most likely, with these log-odds at `least`."""
         ties = (tie for tie, mention in terms.items() if isinstance(mention.value, sort))
         best = max(ties, key=self._belongs.__getitem__, default=None)
-        return terms[best] if best is not None and (needed or self._belongs[best] >= _BELONGS) else None
+        return terms[best] if best is not None and self._belongs[best] >= least else None
 
     def _with_add_ons(
         self, fee: Money | None, sum_: Mention | None, terms: dict[int, Mention]
