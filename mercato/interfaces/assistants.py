@@ -120,7 +120,7 @@ class Questions:
         from mercato.interfaces.api.answers import change_record
 
         with self._desk.book(_moment(as_of)) as book:
-            found = book.changes(as_moment(since, start=True))[: _least(limit)]
+            found = book.latest_changes(as_moment(since, start=True), _least(limit))
             return {"changes": [change_record(change) for change in found]}
 
     def claims(

@@ -345,6 +345,13 @@ class Rumour:
         return (news or list(self.reports))[-1]
 
     @property
+    def changed_at(self) -> datetime:
+        """When news of it last became known; an older report that is found late may bring some."""
+        return max(
+            (r.known_at for r in self.reports if any(i.is_news for i in r.new)), default=self.reports[-1].known_at
+        )
+
+    @property
     def denials(self) -> tuple[Report, ...]:
         """The reports that say it is not so."""
         return tuple(report for report in self.reports if report.role is ReportRole.DENIAL)

@@ -165,6 +165,12 @@ class RumourBook:
         ]
         return sorted(found, key=lambda change: change.report.known_at, reverse=True)
 
+    def latest_changes(self, since: datetime, count: int) -> list[Change]:
+        """The first so many of `changes`, without reading all the rumours that have changed."""
+        later = self._store.changed_at(count) if self.moment is None and self._is_stored() else None
+        found = self.changes(later) if later and later > since else []
+        return (found if len(found) >= count else self.changes(since))[:count]
+
     def chains(self, name: str, *, window: str | None = None, not_before: str | None = None) -> list[Chain]:
         """The chains in which a person or club takes part: of all windows, of one, or of one and those after it."""
         return self._naming(name, self._every_chain(window, not_before))
@@ -326,7 +332,7 @@ class RumourBook:
             (asked.kinds, lambda: rumour.kind in asked.kinds),
             (asked.stages, lambda: rumour.stage in asked.stages),
             (asked.min_origins, lambda: len(rumour.independent_origins) >= asked.min_origins),
-            (asked.changed_since, lambda: rumour.last_news.known_at >= (asked.changed_since or self.now)),
+            (asked.changed_since, lambda: rumour.changed_at >= (asked.changed_since or self.now)),
         )
         return all(fits() for value, fits in checks if value)
 

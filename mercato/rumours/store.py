@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 from zlib import crc32
 
@@ -212,6 +213,12 @@ class RumourStore:
             if len(rows) < page:
                 return
             last, page = tuple(rows[-1]), _PAGE
+
+    def changed_at(self, count: int) -> datetime | None:
+        """The moment since which so many rumours have changed; None where there are fewer."""
+        sql = "SELECT last_news FROM rumour ORDER BY last_news DESC LIMIT 1 OFFSET ?"
+        found = self._ledger.database.value(sql, (count - 1,))
+        return datetime.fromisoformat(str(found)) if found else None
 
     def prints(self, ids: Sequence[str]) -> Mapping[str, Print]:
         """Prints of documents, without keeping those that are not kept yet."""

@@ -69,7 +69,7 @@ def rumour_row(rumour: Rumour) -> tuple[object, ...]:
         rumour.club,
         rumour.stage.value if rumour.stage else None,
         len(rumour.independent_origins),
-        rumour.last_news.known_at.isoformat(),
+        rumour.changed_at.isoformat(),
         rumour.last_news.when.latest.isoformat(),
         f" {' '.join(words_of(rumour))} ",
         msgspec.json.encode(rumour).decode(),

@@ -78,4 +78,6 @@ def test_outlets_rates_follow_those_of_hand_checked_outcomes(gossip):
     ]
     assert len(agreed) > 200
     assert sum(agreed) / len(agreed) >= 0.95
-    assert spearmanr(*zip(*rates, strict=True)).statistic >= 0.8
+    alike = spearmanr(*zip(*rates, strict=True)).statistic
+    print(f"{sum(agreed)} of {len(agreed)} agree; the rates of {len(rates)} outlets rank alike at {alike:.2f}")
+    assert alike >= 0.8

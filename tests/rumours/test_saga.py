@@ -11,7 +11,7 @@ from mercato.register import Register
 from mercato.rumours.book import RumourBook, RumourFilter
 from mercato.rumours.chains import Chain, EventState
 from tests.extraction.reading import reader
-from tests.rumours.made import book
+from tests.rumours.made import at, book
 from tests.rumours.saga import reports
 
 TO_MILAN = RumourFilter(person="Perin", to="AC Milan")
@@ -135,3 +135,10 @@ def test_today_equals_the_view_of_today(saga: Ledger, register: Register) -> Non
     then = {r.id: r for r in book(saga, register, "2030-01-01").rumours()}
     assert now == then
     assert len(now) == 11
+
+
+def test_the_latest_changes_are_the_first_of_all(saga: Ledger, register: Register) -> None:
+    held, since = book(saga, register), at("2025-01-01")
+    assert len(held.changes(since)) > 8
+    for count in (1, 3, 8, 100):
+        assert held.latest_changes(since, count) == held.changes(since)[:count]

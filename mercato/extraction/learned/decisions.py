@@ -120,7 +120,7 @@ class Decisions:
         grounds = self._grounds(candidate, ties, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
-        base = self._conditioned(known or self._new(candidate, grounds), terms)
+        base = self._conditioned(known or self._new(candidate, grounds, home), terms)
         claim = replace(
             base,
             id=claim_id(self.document, kind, base.person, club_ref(candidate.club or home), READER_VERSION),
@@ -145,7 +145,7 @@ class Decisions:
             told = self._tokens[max(ties, key=lambda tie: self.scores.tells[tie])]
         return Grounds(self.document, self.candidates, candidate, fact.place if fact else told, staged)
 
-    def _new(self, candidate: Candidate, grounds: Grounds) -> Claim:
+    def _new(self, candidate: Candidate, grounds: Grounds, home: ClubName | None) -> Claim:
         """A claim that the rules have missed; how it is held is taken from one of theirs in the same sentence."""
         cited = self.candidates.trace.citations.get(grounds.number)
         claim = Claim(
@@ -159,6 +159,8 @@ class Decisions:
             certainty=Certainty.ASKED if grounds.sentence.row.is_question else Certainty.REPORTED,
             reader=READER_VERSION,
         )
+        if candidate.kind is ClaimKind.STAY:
+            return grounds.paid_as_offered(claim, home)
         return grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim
 
     def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:

@@ -14,9 +14,10 @@ from mercato.extraction.names import ClubName
 from mercato.extraction.nodes import Mark, Node, NodeKind
 from mercato.extraction.sentences import Sentence
 from mercato.extraction.term_tools import may_play
-from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Stage
+from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Stage, Terms
 
 Words = Mention | Mark | Node | Sentence
+_PAY = frozenset({EvidenceRole.WAGE, EvidenceRole.LENGTH})
 _MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.WHEN, EvidenceRole.HEDGE})
 
 
@@ -45,6 +46,14 @@ class Grounds:
                     claim, condition=known.condition, when=known.when, certainty=known.certainty, evidence=words
                 )
         return claim
+
+    def paid_as_offered(self, stay: Claim, home: ClubName | None) -> Claim:
+        """A stay with the wage and the length of what the rules took for a move to his own club."""
+        for other in self.candidates.all:
+            if other.being is self.candidate.being and home and other.club is home and (known := other.proposed):
+                terms = Terms(wage=known.terms.wage, length_years=known.terms.length_years)
+                return replace(stay, terms=terms, evidence=tuple(e for e in known.evidence if e.role in _PAY))
+        return stay
 
     def names_coachs_job(self) -> bool:
         """ "is to become Como's assistant coach": the sentence names a coach's job, and nobody else to hold it."""

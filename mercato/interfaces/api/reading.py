@@ -232,8 +232,10 @@ def changes(
     if as_of is not None and start > as_of:
         raise Misused("`since` is later than `as_of`: nothing can lie between.")
     with desk.book(as_of) as book:
-        found = book.changes(start)
-    page, following = paged(
-        lambda count: found[:count], lambda c: f"{c.rumour.id}/{c.report.document_id}", limit, cursor
-    )
+        page, following = paged(
+            lambda count: book.latest_changes(start, count),
+            lambda c: f"{c.rumour.id}/{c.report.document_id}",
+            limit,
+            cursor,
+        )
     return answer([change_record(change) for change in page], following)

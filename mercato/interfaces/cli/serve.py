@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -82,5 +83,6 @@ def hosts_for(host: str) -> frozenset[str]:
 def _run(app: Any, host: str, port: int) -> None:
     import uvicorn
 
+    gc.freeze()  # the register stays for good; a collection that went over it would hold up every request
     # Requests are not logged: what is searched for is the reader's business.
     uvicorn.run(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
