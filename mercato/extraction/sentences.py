@@ -13,6 +13,7 @@ from mercato.model import BlockKind, Document
 from mercato.register import Hit
 
 _END = re.compile(r"(?<![.!?…])[.!?…]+[\"”’')\]]*(?=\s)|\n+")
+LONGEST_SENTENCE = 1_500  # characters
 _POSSESSIVE_MARKS = "'’"
 
 
@@ -52,13 +53,26 @@ def _ends_sentence(text: str, begin: int, match: re.Match[str], language: Langua
     return not following or not following[0].islower()
 
 
+def _bounded(text: str, spans: Iterator[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """The sentences, those without end cut at a space: what rules cost grows faster than a sentence's length."""
+    for start, end in spans:
+        while end - start > LONGEST_SENTENCE:
+            space = text.rfind(" ", start + 1, start + LONGEST_SENTENCE)
+            cut = space if space > 0 else start + LONGEST_SENTENCE
+            if text[start:cut].strip():
+                yield start, cut
+            start = cut
+        if text[start:end].strip():
+            yield start, end
+
+
 def sentences(document: Document, language: Language) -> list[Sentence]:
     """All sentences that may hold claims, without their items."""
     found: list[Sentence] = []
     for number, block in enumerate(document.blocks):
         if not block.kind.is_read:
             continue
-        for start, end in split_block(document.text, block.start, block.end, language):
+        for start, end in _bounded(document.text, split_block(document.text, block.start, block.end, language)):
             while end > start and document.text[end - 1].isspace():
                 end -= 1
             while start < end and document.text[start].isspace():

@@ -64,11 +64,14 @@ def search(database: Database, publishers: Publishers, asked: str, moment: datet
     register = publishers.names.register
     found: dict[tuple[str, str], Found] = {}
     for role in NameRole:
+        enough = len(found) + limit
         # Of a day in the past many a name was not there yet: more of them are looked at.
         for number, text in _names(database, role, words, _LOOKED_AT if moment else min(_LOOKED_AT, 3 * limit)):
             hit = _seen(database, register, role, number, text, moment)
             if hit is not None:
                 found.setdefault((hit.kind, fold(hit.name)), hit)
+            if len(found) >= enough:
+                break
     for one in publishers.of(database, moment).values():
         if _is_called(fold(one.name), words):
             outlet = NameRole.OUTLET.value

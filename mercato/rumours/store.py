@@ -212,7 +212,7 @@ class RumourStore:
             yield from (_RUMOUR.decode(bodies[one]) for one in ids if one in bodies)
             if len(rows) < page:
                 return
-            last, page = tuple(rows[-1]), _PAGE
+            last, page = tuple(rows[-1]), min(2 * page, _PAGE)
 
     def changed_at(self, count: int) -> datetime | None:
         """The moment since which so many rumours have changed; None where there are fewer."""

@@ -21,9 +21,11 @@ from mercato.engines.archive.records import Bad, Fault, Limits, Page
 from mercato.engines.archive.shard import read_shard
 from mercato.engines.archive.tables import read_jsonl
 from mercato.errors import DocumentSkipped
+from mercato.extraction import load_language
+from mercato.extraction.sentences import LONGEST_SENTENCE, sentences
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
-from mercato.sources import Declared
+from mercato.sources import Declared, document_from_text
 from mercato.sources.entries import SourceKind
 from mercato.sources.listing import read_listing
 from mercato.sources.watchlist import Source
@@ -132,6 +134,13 @@ def test_a_command_ends_a_parser_that_is_over_its_time(
     printed = capsys.readouterr()
     assert "more than 0.01 seconds" in printed.err
     assert "Perin" in printed.out
+
+
+def test_a_sentence_without_end_is_read_in_pieces() -> None:
+    text = "Klopp £5m if Kane Arsenal " * 1_000 + "end"
+    found = sentences(document_from_text(text, key="x", language="en"), load_language("en"))
+    assert max(row.end - row.start for row in found) <= LONGEST_SENTENCE
+    assert " ".join(text[row.start : row.end] for row in found) == text
 
 
 def test_a_batch_goes_on_and_counts_each_with_its_reason(tmp_path: Path) -> None:

@@ -16,6 +16,8 @@ from mercato.errors import DocumentSkipped
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.register import Register
 
+_TELLING = 9  # letters of a nickname
+
 
 class Reader(Protocol):
     """Whatever turns a document into claims."""
@@ -77,13 +79,13 @@ def make_tools(reader: Reader, register: Register | None, languages: tuple[str, 
 def telling_names(register: Register) -> Iterable[str]:
     """Names that tell a page on football: of the clubs and the people that are shipped.
 
-    A nickname or a person's name of one word is too often something else ("Eagles", "Pedro").
+    A short nickname or a person's name of one word is too often something else ("Eagles", "Pedro").
     """
     for club in register.clubs.values():
         if club.shipped and not club.national:
             yield club.name
             yield from (name.text for name in club.names)
-            yield from (name.text for name in club.nicknames if " " in name.text)
+            yield from (name.text for name in club.nicknames if " " in name.text or len(name.text) >= _TELLING)
     yield from (person.name for person in register.people.values() if person.shipped and " " in person.name)
 
 

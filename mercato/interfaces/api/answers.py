@@ -127,13 +127,18 @@ def source_claims(
     if own is None and not claims:
         something_said(name, *(book.view.claims(outlet=one, limit=1) for one in said))
     numbers, found = own.newest_first if own else [], dict[str, StoredClaim]()
-    for start in range(0, len(numbers), _LOOKED_AT):
-        if len(found) >= count:
-            break
-        found |= {c.claim.id: c for c in _claims_in(book, numbers[start : start + _LOOKED_AT], asked)}
+    start, step = 0, min(count, _LOOKED_AT)  # without a filter so many documents mostly have enough
+    while start < len(numbers) and not _reaches_beyond(list(found.values()), count):
+        found |= {c.claim.id: c for c in _claims_in(book, numbers[start : start + step], asked)}
+        start, step = start + step, _LOOKED_AT
     # Claims of one moment stand in one order, so that a list can be read page by page.
     newest = sorted((found | claims).values(), key=lambda c: (dated(c), c.claim.id), reverse=True)
     return own, newest[:count]
+
+
+def _reaches_beyond(claims: Sequence[StoredClaim], count: int) -> bool:
+    """Whether claims, newest first, hold so many and all others of the last one's moment, which may sort before it."""
+    return len(claims) > count and dated(claims[-1]) < dated(claims[count - 1])
 
 
 def claims_asked(book: RumourBook, publishers: Publishers, asked: ClaimFilter, count: int) -> list[StoredClaim]:
