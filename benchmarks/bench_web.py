@@ -188,9 +188,11 @@ def serving(ledger: Path, home: str) -> Iterator[tuple[str, int, float]]:
 
 def ingest(path: Path, seconds: float) -> None:
     """Append made-up documents at a steady pace; run in a process of its own."""
-    rng, begun, clubs = random.Random(), time.monotonic(), club_refs(load_register())
+    rng, clubs = random.Random(), club_refs(load_register())
     with Ledger.open(path) as ledger:
         first = ledger.counts().documents  # behind those of earlier runs: a number that comes again is a new version
+        print("ready", flush=True)
+        begun = time.monotonic()
         for number in range(first, first + int(seconds * INGESTED_A_SECOND)):
             document, claims = made_up(rng, number, clubs)
             ledger.append(document, claims, reader=READER)
@@ -262,7 +264,10 @@ def run(arguments: argparse.Namespace, folder: Path) -> Iterator[str]:
                 "--documents",
                 str(arguments.documents),
             ],
+            stdout=subprocess.PIPE,
         )
+        assert more.stdout is not None
+        more.stdout.readline()  # else its start is measured, and the documents that it is behind with come all at once
         used = processor_seconds(pid)
         asyncio.run(ask(base, mix, arguments.rate, arguments.seconds, load))
         used = processor_seconds(pid) - used

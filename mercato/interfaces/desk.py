@@ -82,6 +82,7 @@ class Desk:
         self._opened: list[Ledger] = []
         self._days: OrderedDict[datetime, tuple[State, RumourBook, threading.Lock]] = OrderedDict()
         self._lock = threading.Lock()
+        self._joining = threading.Lock()
         self._reader_lock = threading.Lock()
         self._reader: RuleReader | None = None
         first = self._new_book(None, create=create)
@@ -151,7 +152,9 @@ class Desk:
         return self._book_of(ledger, moment)
 
     def _book_of(self, ledger: Ledger, moment: datetime | None) -> RumourBook:
-        return RumourBook(ledger, self.register, self._rates, moment, follows=True, listed=self.kept)
+        return RumourBook(
+            ledger, self.register, self._rates, moment, follows=True, turn=self._joining, listed=self.kept
+        )
 
     def _renew(self) -> None:
         """Begin to take up a register that has changed on disk."""

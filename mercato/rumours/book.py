@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import lru_cache
 from itertools import islice
+from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import Ledger, LedgerView
@@ -36,6 +37,7 @@ from mercato.rumours.verdicts import judged, verdicts
 from mercato.rumours.windows import order
 
 _SHOWN = 5
+_PATIENCE = 0.03  # seconds that a book waits for another to join; an article takes a third of that
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +76,7 @@ class RumourBook:
     """All rumours of a ledger. `moment` None means as things are; else as they stood then.
 
     `follows` is for a program that runs on: what others have joined meanwhile is used as it is.
-    `listed` has the completed moves that close rumours.
+    Its books share a `turn` at joining. `listed` has the completed moves that close rumours.
     """
 
     def __init__(
@@ -85,10 +87,11 @@ class RumourBook:
         moment: datetime | None = None,
         *,
         follows: bool = False,
+        turn: Lock | None = None,
         listed: Listed | None = None,
     ) -> None:
         self._listed = listed
-        self._follows = follows
+        self._follows, self._turn, self._passed = follows, turn or Lock(), False
         self.ledger = ledger
         self.moment = moment
         self.register = register
@@ -296,13 +299,28 @@ class RumourBook:
         """Whether the store can be used: a ledger that may only be read is joined in memory where it is behind."""
         try:
             if self._follows or self._store.was_busy:
-                return self._store.follow()
+                return self._follow()
             self._store.update()
         except LedgerBusy:
             return self._store.is_usable
         except LedgerError:
             return self._store.is_current
         return True
+
+    def _follow(self) -> bool:
+        """One book takes in what is new, and the others don't queue behind it: a slow disk would hold up them all."""
+        self._passed = not self._turn.acquire(timeout=_PATIENCE)
+        if self._passed:
+            return self._store.is_usable
+        try:
+            return self._store.follow()
+        finally:
+            self._turn.release()
+
+    @property
+    def lags(self) -> bool:
+        """Whether the last answer may lack the newest articles, because somebody else was writing."""
+        return self._passed or self._store.was_busy
 
     def _all(self) -> list[Rumour]:
         if self.moment is None and self._is_stored():

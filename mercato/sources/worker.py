@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Protocol, TypeVar
@@ -104,6 +105,8 @@ def _skip_of(arguments: tuple[Any, ...], reason: Reason, detail: str) -> tuple[s
 
 
 def _cap_memory(limit: int) -> None:
+    # NumPy reserves room for a thread on each core when it is loaded: on a large machine more than the cap.
+    os.environ["OPENBLAS_NUM_THREADS"] = "1"
     # Not every system has such a cap, or lets it be set; the deadline holds all the same.
     with suppress(ImportError, ValueError):
         import resource

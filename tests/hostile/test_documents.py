@@ -33,7 +33,6 @@ from mercato.sources.worker import ParserWorker
 from tests.engines.archives import CLAIM, jsonl, member, page, put, word_tools
 from tests.hostile.readers import LISTS, SITE
 
-at_length = pytest.mark.skipif("MERCATO_FUZZ" not in os.environ, reason="takes minutes: scripts/test-long runs it")
 SECONDS = 6.0
 MEMORY = 1 << 29
 LIMITS = Limits(page_bytes=3_000_000, seconds=SECONDS, memory=MEMORY)
@@ -101,7 +100,6 @@ def test_a_hostile_page_costs_itself_alone(name: str, reader: PageReader) -> Non
         assert guard.run(plain).bad is None
 
 
-@at_length
 @pytest.mark.parametrize("kind", SourceKind)
 def test_a_hostile_list_costs_itself_alone(kind: SourceKind) -> None:
     with ParserWorker(SECONDS) as worker:
@@ -113,7 +111,6 @@ def test_a_hostile_list_costs_itself_alone(kind: SourceKind) -> None:
         assert worker.run(SITE, read_listing, Source(SITE), SITE, LISTS["feed"][1], 1 << 23).entries
 
 
-@at_length
 def test_the_command_reads_or_counts_every_hostile_file(tmp_path: Path) -> None:
     names = [put(tmp_path, f"{name}.html", make()) for name, make in CORPUS.items()]
     line = b'{"id": 1, "text": "' + b"a" * 200_000_000 + b'"}\n'

@@ -7,7 +7,7 @@ import socket
 import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -18,10 +18,15 @@ import uvicorn
 
 from mercato.extraction import RuleReader
 from mercato.interfaces.api import live
+from mercato.interfaces.api.live import Listener
+from mercato.interfaces.desk import Desk
 from mercato.ledger import Ledger
 from mercato.register import load_register
+from mercato.rumours.book import RumourFilter
+from mercato.rumours.rates import load_rates
 from mercato.sources import document_from_text
 from tests.interfaces.conftest import make_app
+from tests.rumours.made import at, move, say
 
 
 @pytest.fixture(scope="module")
@@ -128,3 +133,14 @@ def test_too_many_listeners_and_a_false_id_are_refused(
         Listening(base)
         refused = httpx2.get(f"{base}/api/v1/events")
         assert (refused.status_code, refused.headers["retry-after"]) == (503, "30")
+
+
+def test_what_comes_while_another_request_joins_is_told_afterwards(tmp_path: Path) -> None:
+    with closing(Desk(tmp_path / "ledger.sqlite", load_register(user=False), load_rates(), create=True)) as desk:
+        with desk.book() as book:
+            book.update()
+            say(book.ledger, "2024-07-01", "Marca", move("Ada Novello", "Arsenal"))
+        listener = Listener(desk, RumourFilter(), at("2024-01-01"))
+        with desk._joining:
+            assert listener.news() == []
+        assert len(listener.news()) == 1

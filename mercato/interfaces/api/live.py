@@ -91,6 +91,8 @@ class Listener:
                 return []
             begun, self._state = datetime.now(UTC), state
             changes = book.changes(self._since, self._asked)
+            if book.lags:  # ask again, though nothing more may come
+                begun, self._state = self._since, None
         found = []
         for change in reversed(changes):
             id_ = f"{change.report.known_at.isoformat()} {change.rumour.id}/{change.report.document_id}"
