@@ -20,14 +20,15 @@ from concurrent.futures import Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import IO, Any, Protocol
+from typing import Any, Protocol
 
 import msgspec
 
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Claim, Document, claims_to_row
 from mercato.model.languages import is_foreign
-from mercato.sources import document_from_text
+from mercato.sources import Declared
+from mercato.sources.jsonl import CutLine, document_from_row
 from mercato.sources.skips import Reason
 
 BATCH_LINES = 64
@@ -36,8 +37,6 @@ BATCH_BYTES = 1 << 18
 BOM = b"\xef\xbb\xbf"
 FIRST_LINES = 16
 """Lines that are read before other processes are started; an input no longer than this needs none."""
-DRAIN = 1 << 20
-"""Bytes at a time in which the rest of an over-long line is passed over."""
 BATCHES_AHEAD = 4
 """Batches waiting for each worker."""
 
@@ -47,10 +46,6 @@ class Reader(Protocol):
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of one document."""
-
-
-class CutLine(bytes):
-    """The beginning of a line that is longer than allowed."""
 
 
 _ID = re.compile(rb'\s*\{\s*"id"\s*:\s*("(?:[^"\\]|\\["\\/bfnrt])*"|-?[0-9]+)')
@@ -157,34 +152,7 @@ def row_document(row: Mapping[str, Any], options: LineOptions | None = None) -> 
     Raises DocumentSkipped where the text can't be one.
     """
     options = options or LineOptions()
-
-    def words(name: str) -> str | None:
-        value = row.get(name)
-        if isinstance(value, int) and not isinstance(value, bool):
-            value = str(value)  # a year, or a day as 20250609
-        return value if isinstance(value, str) and value else None
-
-    return document_from_text(
-        row["text"],
-        key=str(row["id"]),
-        title=words("title"),
-        date=words("date") or options.date,
-        address=words("url"),
-        outlet=words("outlet") or words("source"),
-        language=words("language") or options.language,
-        author=words("author"),
-    )
-
-
-def bounded_lines(stream: IO[bytes], limit: int) -> Iterator[bytes]:
-    """The lines of a stream, none held beyond `limit` bytes: a longer one comes as a CutLine, its rest is dropped."""
-    while line := stream.readline(limit + 1):
-        if len(line) <= limit or line.endswith(b"\n"):
-            yield line
-            continue
-        while (rest := stream.readline(DRAIN)) and not rest.endswith(b"\n"):
-            pass
-        yield CutLine(line[:limit])
+    return document_from_row(row, Declared(date=options.date, language=options.language))
 
 
 def read_lines(lines: Iterable[bytes], reader: Reader, options: LineOptions, workers: int = 1) -> Iterator[Reading]:

@@ -2,35 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import BinaryIO
+import json
+from collections.abc import Iterator, Mapping
+from typing import IO, Any
 
 import msgspec
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
+from mercato.sources.dates import parse_moment
+from mercato.sources.normalise import normalise
 from mercato.sources.plain import Declared, document_from_text
 from mercato.sources.skips import Reason, RecordSkipped, skipped
 
 _DRAIN = 1 << 20
+"""Bytes at a time in which the rest of an over-long line is passed over."""
 
 
-class Record(msgspec.Struct):
-    """One line's fields; further ones are left alone."""
+class CutLine(bytes):
+    """The beginning of a line that is longer than allowed."""
+
+
+class _Required(msgspec.Struct):
+    """What a row must have."""
 
     id: str | int
     text: str
-    date: str | int | None = None
-    url: str | None = None
-    outlet: str | None = None
-    language: str | None = None
-    title: str | None = None
-    author: str | None = None
-    source: object = None
-    """What many collections call the outlet; others keep something else under it."""
-
-
-_DECODER = msgspec.json.Decoder(Record)
 
 
 def looks_like_records(line: bytes) -> bool:
@@ -46,63 +43,89 @@ def looks_like_records(line: bytes) -> bool:
     return isinstance(fields, dict)
 
 
+def bounded_lines(stream: IO[bytes], limit: int, first: bytes | None = None) -> Iterator[bytes]:
+    """The lines of a stream, none held beyond `limit` bytes: a longer one comes as a CutLine, its rest is dropped.
+
+    `first` is a line that was taken from the stream already.
+    """
+    line = first or stream.readline(limit + 1)
+    while line:
+        if len(line) <= limit or line.endswith(b"\n"):
+            yield line
+        else:
+            while (rest := stream.readline(_DRAIN)) and not rest.endswith(b"\n"):
+                pass
+            yield CutLine(line[:limit])
+        line = stream.readline(limit + 1)
+
+
 def read_lines(
-    stream: BinaryIO, name: str, declared: Declared, limit: int, first: bytes | None = None
+    stream: IO[bytes], name: str, declared: Declared, limit: int, first: bytes | None = None
 ) -> Iterator[Document | DocumentSkipped]:
     """The documents of a stream of JSON lines; a line that can't be read is a skip named `name:line`.
 
     `limit` is the greatest length of one line in bytes; `first` is a line that was taken from the stream already. Only
     one line is held at a time.
     """
-    number = 0
-    while line := first if number == 0 and first else stream.readline(limit + 1):
-        number += 1
+    for number, line in enumerate(bounded_lines(stream, limit, first), 1):
         where = f"{name}:{number}"
-        if len(line) > limit and not line.endswith(b"\n"):
-            while (rest := stream.readline(_DRAIN)) and not rest.endswith(b"\n"):
-                pass
+        if isinstance(line, CutLine):
             yield skipped(where, Reason.TOO_LARGE, f"The line is longer than {limit:,} bytes")
-            continue
-        if number == 1:
-            line = line.removeprefix(b"\xef\xbb\xbf")
-        if not line.isspace():
-            yield _read_record(line, where, declared)
+        elif not (bare := line.removeprefix(b"\xef\xbb\xbf")).isspace():
+            yield _read_record(bare, where, declared)
+
+
+def document_from_row(row: Mapping[str, Any], declared: Declared, name: str | None = None) -> Document:
+    """The document that a row with `id` and `text` is; `declared` holds for what the row leaves out.
+
+    A field of another form than text, and a date that can't be read, count as left out. `source` is what many
+    collections call the outlet. DocumentSkipped, under `name` or else the id, where there is no text.
+    """
+    date, authors = _words(row.get("date")), row.get("author")
+    if isinstance(authors, list):
+        authors = "; ".join(filter(None, map(_words, authors)))
+    source = (_words(row.get("source")) or "").removeprefix("www.")
+    return document_from_text(
+        row["text"],
+        key=str(row["id"]),
+        title=_words(row.get("title")) or declared.title,
+        date=date if date and parse_moment(date) else declared.date,
+        address=_words(row.get("url")) or declared.address,
+        outlet=_words(row.get("outlet")) or declared.outlet or source or None,
+        language=_words(row.get("language")) or declared.language,
+        author=_words(authors) or declared.author,
+        fetched=declared.fetched,
+        name=name,
+    )
+
+
+def _words(value: object) -> str | None:
+    """A field as text; a whole number is one too: a year, a day as 20250609, seconds since 1970."""
+    if isinstance(value, bool) or not isinstance(value, str | int):
+        return None
+    return normalise(str(value)).strip() or None
 
 
 def _read_record(line: bytes, where: str, declared: Declared) -> Document | DocumentSkipped:
     try:
-        record = _DECODER.decode(line)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
+        # Python's own parser, as it takes what Python's writes: NaN for an empty cell, half of a pictogram.
+        row = json.loads(line.decode("utf-8"))
+        key = normalise(str(msgspec.convert(row, _Required).id))
+    except (ValueError, msgspec.ValidationError, RecursionError) as error:
         return skipped(where, Reason.BROKEN_LINE, _what_is_wrong(line, error))
-    key = str(record.id)
     try:
-        return document_from_text(
-            record.text,
-            key=key,
-            title=record.title or declared.title,
-            date=str(record.date) if record.date is not None else declared.date,
-            address=record.url or declared.address,
-            outlet=record.outlet or declared.outlet or _outlet_in(record.source),
-            language=record.language or declared.language,
-            author=record.author or declared.author,
-            fetched=declared.fetched,
-            name=where,
-        )
+        return document_from_row(row | {"id": key}, declared, where)
     except DocumentSkipped as skip:
         return RecordSkipped(where, skip.reason, f"Its id is {key!r}. {skip.advice}", key)
-
-
-def _outlet_in(source: object) -> str | None:
-    return source.strip().removeprefix("www.") or None if isinstance(source, str) else None
 
 
 def _what_is_wrong(line: bytes, error: Exception) -> str:
     if isinstance(error, RecursionError):
         return "It is nested too deeply"
-    try:
-        line.decode("utf-8")
-    except UnicodeDecodeError as wrong:
-        return f"Byte {wrong.start + 1} is not UTF-8"
+    if isinstance(error, UnicodeDecodeError):
+        return f"Byte {error.start + 1} is not UTF-8"
     message = str(error).rstrip(".")
+    if isinstance(error, json.JSONDecodeError):
+        message = f"Its JSON is malformed at character {error.pos + 1}"
     shown = line[:60].decode("utf-8", "replace").strip()
     return f"{message}; it begins {shown!r}"

@@ -70,9 +70,9 @@ def language_of(text: str, blocks: tuple[Block, ...]) -> str | None:
 
 
 def language_code(declared: str | None) -> str | None:
-    """The two or three letters of a declared language ("en-GB", "IT_it"), or None where it is no language code."""
+    """The two letters of a declared language ("en-GB", "IT_it"); None for all else ("eng", "und"): the text tells."""
     code = (declared or "").strip().replace("_", "-").split("-")[0].lower()
-    return code if code.isascii() and code.isalpha() and 2 <= len(code) <= 3 else None
+    return code if code.isascii() and code.isalpha() and len(code) == 2 else None
 
 
 @cache

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 import io
 import json
 from pathlib import Path
@@ -9,6 +10,7 @@ from pathlib import Path
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from mercato.engines.lines import row_document
 from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document
 from mercato.sources import Declared, open_source
@@ -73,7 +75,7 @@ def test_broken_lines_are_named_and_the_rest_is_read(tmp_path: Path) -> None:
     for message, what in zip(
         told,
         [
-            "invalid character",
+            "malformed at character 26",
             "`text`",
             "$.text",
             "object",
@@ -124,3 +126,18 @@ def test_a_source_is_the_outlet_where_no_other_is_given() -> None:
     first, *_ = read(data, Declared(outlet="Given"))
     assert isinstance(first, Document)
     assert first.outlet == "Given"
+
+
+def test_read_and_extract_make_the_same_document_of_a_row() -> None:
+    row = {"id": 1, "text": "Milan want Perin.", "source": "www.desk.example", "author": ["A. Bright", "U. Penna"]}
+    (document,) = read(lines(row))
+    assert isinstance(document, Document)
+    assert (document.outlet, document.author) == ("desk.example", "A. Bright; U. Penna")
+    assert row_document(row) == dataclasses.replace(document, fetched=None)
+
+
+def test_what_a_table_writes_for_an_empty_cell_costs_no_row() -> None:
+    data = b'{"id": 1, "text": "Milan want Perin. \\ud83d", "title": NaN, "outlet": {}, "date": "yesterday"}'
+    (document,) = read(data, Declared(date="2025-06-09"))
+    assert isinstance(document, Document)
+    assert (document.title, document.outlet, str(document.published)) == (None, None, "2025-06-09")

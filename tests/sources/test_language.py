@@ -35,7 +35,7 @@ def test_a_given_language_is_not_looked_for() -> None:
 
 @pytest.mark.parametrize(
     ("declared", "code"),
-    [("en", "en"), ("en-GB", "en"), ("IT_it", "it"), ("", None), (None, None), ("x", None), ("english", None)],
+    [("en", "en"), ("en-GB", "en"), ("IT_it", "it"), *((no, None) for no in ("", None, "x", "english", "eng", "und"))],
 )
 def test_declared_codes(declared: str | None, code: str | None) -> None:
     assert language_code(declared) == code

@@ -111,8 +111,9 @@ def _extract_one(name: str, reader: Reader, options: Options) -> bool:
 
 
 def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
-    from mercato.engines.lines import bounded_lines, read_lines
+    from mercato.engines.lines import read_lines
     from mercato.sources.files import max_bytes
+    from mercato.sources.jsonl import bounded_lines
 
     talk = Talk(name)
     output = sys.stdout.buffer
