@@ -22,7 +22,7 @@ from mercato.forecasting.metrics import Interval, measured
 from mercato.forecasting.model import FOLDS, DataRecord, Model, TooLittle, train
 from mercato.forecasting.outcomes import end_of
 from mercato.forecasting.periods import Item, cases_between, items_of
-from mercato.forecasting.seasons import days
+from mercato.register.seasons import days
 
 Floats = NDArray[np.float64]
 
@@ -105,10 +105,10 @@ def _split(world: World, texts: Mapping[str, str], plan: Plan) -> Iterator[tuple
     items = [item for item in items_of(maker, teaching) if item.happened is not None]
     judged = cases_between(maker, plan.judge_since, plan.judge_until)
     for part in range(FOLDS):
-        others = [(c, label) for c, label in zip(teaching, labels, strict=True) if fold_of(c.saga, FOLDS) != part]
+        others = [(c, label) for c, label in zip(teaching, labels, strict=True) if fold_of(c.identity, FOLDS) != part]
         theirs = [item for item in items if fold_of(item.person, FOLDS) != part]
         model = train([c for c, _ in others], [label for _, label in others], plan.fit_until)
-        yield [c for c in judged if fold_of(c.saga, FOLDS) == part], Knowing(model, fitted(theirs, texts))
+        yield [c for c in judged if fold_of(c.identity, FOLDS) == part], Knowing(model, fitted(theirs, texts))
 
 
 def _replay(world: World, texts: Mapping[str, str], plan: Plan) -> Iterator[tuple[list[Case], Knowing]]:

@@ -10,9 +10,9 @@ from functools import cached_property
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, Seeker, club_key, end_of
 from mercato.forecasting.reports import Report, ReportBook
-from mercato.forecasting.seasons import Calendar, SeasonWindow
 from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.register import Person, Register
+from mercato.register.seasons import Calendar, SeasonWindow
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
@@ -66,7 +66,7 @@ class Case:
         return end_of(self.day)
 
     @property
-    def saga(self) -> str:
+    def identity(self) -> str:
         """The person's key by all reports, later ones too: for holding people out and resampling them, no signal."""
         return self.world.reports.key_of(self.key)
 

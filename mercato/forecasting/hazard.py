@@ -18,9 +18,9 @@ from scipy.optimize import minimize
 
 from mercato.forecasting.cases import ELSEWHERE, STAY, Case, Destination
 from mercato.forecasting.features import pair_signals, person_signals
-from mercato.forecasting.seasons import SeasonWindow
 from mercato.forecasting.signals import PAIR_SIGNALS, PERSON_SIGNALS, Learned, Signal
 from mercato.register import WindowKind
+from mercato.register.seasons import SeasonWindow
 
 Floats = NDArray[np.float64]
 

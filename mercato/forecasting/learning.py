@@ -40,9 +40,9 @@ def taught_by(cases: Iterable[tuple[Case, str | None]]) -> list[Taught]:
         if label is None:
             continue
         for destination in case.destinations:
-            key = (case.saga, destination.key, case.window)
+            key = (case.identity, destination.key, case.window)
             if key not in best or len(best[key].reports) < len(destination.reports):
-                best[key] = Taught(case.saga, destination.key, destination.reports, label == destination.key)
+                best[key] = Taught(case.identity, destination.key, destination.reports, label == destination.key)
     return list(best.values())
 
 

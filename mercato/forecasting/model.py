@@ -88,7 +88,7 @@ def train(cases: Sequence[Case], labels: Sequence[str | None], known_until: date
         )
     taught = taught_by(known)
     rows = _held_out_rows(known, taught)
-    people = [case.saga for case, _ in known]
+    people = [case.identity for case, _ in known]
     counted = saga_weights(people)
     weights = fit(rows, people, counted, Fit(draws=draws))
     sharpness, shift = calibrated(rows, people, counted)
@@ -108,7 +108,7 @@ def train(cases: Sequence[Case], labels: Sequence[str | None], known_until: date
 def _held_out_rows(known: Sequence[tuple[Case, str | None]], taught: Sequence[Taught]) -> Rows:
     parts = [learn([pair for pair in taught if fold_of(pair.person, FOLDS) != part]) for part in range(FOLDS)]
     cases, labels = [case for case, _ in known], [label for _, label in known]
-    return rows_of(cases, labels, [parts[fold_of(case.saga, FOLDS)] for case in cases])
+    return rows_of(cases, labels, [parts[fold_of(case.identity, FOLDS)] for case in cases])
 
 
 def _digest(known: Sequence[tuple[Case, str | None]]) -> str:

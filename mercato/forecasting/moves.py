@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from mercato.errors import DataFileError, Misused
-from mercato.forecasting.seasons import season_windows, window_name
 from mercato.model import ClubRef, PersonRef
 from mercato.register import WindowKind
+from mercato.register.seasons import season_windows, window_name
 
 
 class MoveKind(StrEnum):

@@ -13,9 +13,9 @@ from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from mercato.forecasting.moves import Move, MoveKind, changes_club
-from mercato.forecasting.seasons import Calendar, season_windows
 from mercato.model import ClubRef, PersonRef
 from mercato.model.folding import fold
+from mercato.register.seasons import Calendar, season_windows
 
 _AGE_SLACK = 1
 """Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""

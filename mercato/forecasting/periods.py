@@ -55,7 +55,7 @@ def items_of(maker: CaseMaker, cases: Sequence[Case], as_of: date | None = None)
                 continue
             yield Item(
                 number,
-                case.saga,
+                case.identity,
                 club_key(destination.club),
                 f"{case.person.name} to {destination.club.name}",
                 case.day,

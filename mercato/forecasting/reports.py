@@ -29,10 +29,10 @@ from mercato.model import (
     Stage,
 )
 from mercato.model.folding import fold
+from mercato.register.seasons import Calendar
 from mercato.rumours.entries import Entry, EntryMaker, published
 from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.verdicts import Judged
-from mercato.rumours.windows import Calendar
 
 
 class KnownBy(StrEnum):

@@ -9,11 +9,11 @@ from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import OutcomeBook
 from mercato.forecasting.reports import KnownBy, publisher, reports_from, with_id
-from mercato.forecasting.seasons import Calendar
 from mercato.ledger import StoredClaim
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.folding import fold
 from mercato.register import OutletKind, Register
+from mercato.register.seasons import Calendar
 from mercato.rumours.names import Names
 from mercato.rumours.verdicts import Judged
 

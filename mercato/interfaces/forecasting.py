@@ -86,7 +86,7 @@ def forecasts_for(world: World, asked: Asked, model_file: Path | None) -> list[F
     from mercato.forecasting.cases import CaseMaker
     from mercato.forecasting.forecasts import STALE_DAYS, forecast
     from mercato.forecasting.model import load
-    from mercato.forecasting.seasons import check_name
+    from mercato.register.seasons import check_name
 
     model, maker = load(model_file), CaseMaker(world)
     day = asked.day or datetime.now(UTC).date()

@@ -64,6 +64,15 @@ class CareerSpell:
     end: str = ""
     flags: frozenset[str] = frozenset()
 
+    def began_before(self, day: date) -> bool:
+        """Whether it surely began before the month of a day: a year alone may be its end."""
+        return bool(self.start) and f"{self.start}-12"[:7] < day.isoformat()[:7]
+
+    def may_run_on(self, day: date) -> bool:
+        """Whether a day may lie in it; the whole of a first or last year or month counts."""
+        today = day.isoformat()
+        return self.start <= today and (not self.end or self.end >= today[: len(self.end)])
+
 
 @dataclass(frozen=True, slots=True)
 class Person:

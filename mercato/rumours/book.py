@@ -14,6 +14,7 @@ from mercato.model import ClubRef
 from mercato.model.folding import fold
 from mercato.model.rumours import Report, Rumour
 from mercato.register import Register
+from mercato.register.seasons import order
 from mercato.rumours.chains import Chain, chains
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
@@ -26,7 +27,6 @@ from mercato.rumours.reading import claims_in_force
 from mercato.rumours.status import Standing, standing, status_of
 from mercato.rumours.store import Due, RumourStore
 from mercato.rumours.verdicts import judged, verdicts
-from mercato.rumours.windows import order
 
 _SHOWN = 5
 _PATIENCE = 0.03  # seconds that a book waits for another to join; an article takes a third of that
@@ -155,7 +155,7 @@ class RumourBook:
     def _naming(self, name: str | None, found: list[Chain]) -> list[Chain]:
         if name is None:
             return found
-        keys = {fold(name), fold(self._club_label(name))}
+        keys = {fold(name), fold(self.called(name))}
         return [part for chain in found if (part := chain.around(keys)).events]
 
     def all_chains(self, window: str | None = None) -> list[Chain]:
@@ -263,8 +263,9 @@ class RumourBook:
         """The key of a club by its id or one of its names."""
         return self._sieve.club_key(name)
 
-    def _club_label(self, name: str) -> str:
-        return self.names.club_name(self.names.club_key(ClubRef(name)), name)
+    def called(self, name: str) -> str:
+        """The register's name for a person's id, or for a club's id or other name; else the name as it is."""
+        return self.names.person_name(name, self.names.club_name(self.club_key(name), name))
 
 
 def latest_first(found: Iterable[Chain]) -> list[Chain]:

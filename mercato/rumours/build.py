@@ -21,6 +21,7 @@ from mercato.model.rumours import (
     SaidFee,
     TimelinePoint,
 )
+from mercato.register.seasons import Calendar, order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names, name_words
@@ -36,7 +37,6 @@ from mercato.rumours.paths import (
     with_stand_in,
 )
 from mercato.rumours.prints import Print
-from mercato.rumours.windows import Calendar, order
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
@@ -187,7 +187,7 @@ def _rumour(
     id_ = rumour_id(person, kind, club, window)
     follows = earlier is not None and order(window) - order(earlier.window) == 1
     country = names.country(club)
-    closing = tools.calendar.closes(country, window)
+    season = tools.calendar.window(window, country)
     fees = tuple(conflicts.fees_said(entries, {r.document_id: person_facts.club_of[r.document_id] for r in reports}))
     clash = conflicts.fee_conflict(fees)
     return Rumour(
@@ -200,8 +200,8 @@ def _rumour(
         window=window,
         saga=earlier.saga if earlier and follows else id_,
         stage=timeline[-1].stage if timeline else None,
-        closes=closing.day,
-        closes_certain=closing.certain,
+        closes=season.closes,
+        closes_certain=season.certain,
         reports=told,
         origins=nodes,
         lead=lead_of(nodes),

@@ -8,9 +8,9 @@ from datetime import date, datetime, timedelta
 from mercato.ledger import DocumentHead
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.rumours import TimeRange
+from mercato.register.seasons import Calendar, is_name
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged
-from mercato.rumours.windows import Calendar, is_label
 
 RUMOUR_KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
 _SETTLED = (Stage.DONE, Stage.AGREED)
@@ -72,9 +72,8 @@ class EntryMaker:
         goal = _goal(claim)
         club = self.names.club_key(goal) if goal else ""
         node = self._judged.key(self._node(claim, clubs))
-        return Entry(
-            number, claim, source, node, block_of(claim.person.name), club, self._window(claim, source, club), clubs
-        )
+        window = self.window(claim, source.published.day if source.published else source.seen_at.date())
+        return Entry(number, claim, source, node, block_of(claim.person.name), club, window, clubs)
 
     def _node(self, claim: Claim, clubs: frozenset[str]) -> str:
         """The person's key as this one claim gives it; a name of several people is told apart by its club."""
@@ -93,16 +92,15 @@ class EntryMaker:
         home = next((ref for ref in (claim.from_, claim.club, claim.to) if ref), None)
         return f"{plain}@{self.names.club_key(home)}" if home else plain
 
-    def _window(self, claim: Claim, source: DocumentHead, club: str) -> str:
-        """The window that a claim is for: the one it names, else the one of its day where the club is."""
-        when = claim.when
-        if when and when.window and is_label(when.window):
+    def window(self, claim: Claim, day: date) -> str:
+        """The window that a claim is for: the one it names, else the one of the day of its text where the club is."""
+        when, goal = claim.when, _goal(claim)
+        if when and when.window and is_name(when.window):
             return when.window
-        country = self.names.country(club)
+        country = self.names.country(self.names.club_key(goal) if goal else "")
         if when and when.date and len(when.date) == 10:
-            return self._calendar.window_of(country, datetime.fromisoformat(when.date).date())
-        day = source.published.day if source.published else source.seen_at.date()
-        return self._calendar.window_of(country, day - _lag(claim, day))
+            return self._calendar.current(datetime.fromisoformat(when.date).date(), country).name
+        return self._calendar.current(day - _lag(claim, day), country).name
 
 
 def _lag(claim: Claim, day: date) -> timedelta:

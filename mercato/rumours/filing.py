@@ -9,6 +9,7 @@ import msgspec
 
 from mercato.ledger.dialect import Database
 from mercato.model.rumours import Rumour
+from mercato.register.seasons import order
 from mercato.rumours.build import Tools, build_file, copies_among
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.finding import key_rows
@@ -17,7 +18,6 @@ from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import claims_numbered, marks, parts
 from mercato.rumours.tables import rumour_row
-from mercato.rumours.windows import order
 
 _TOGETHER = 4_000
 """Claims of the people who are done together: bounds the memory, whatever is said of them."""

@@ -11,11 +11,11 @@ from mercato.model import ClaimKind, ClubRef, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
+from mercato.register.seasons import order
 from mercato.rumours.finding import club_key_of, country_key_of, origins_key_of, said_key_of, word_key_of, words_of
 from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.reading import marks
 from mercato.rumours.store import RumourStore
-from mercato.rumours.windows import order
 
 HAS_WORDS = "r.words LIKE ? ESCAPE '\\'"
 """The SQL condition that a rumour's person is called by the words of a `words_pattern`."""

@@ -6,8 +6,8 @@ from collections.abc import Iterable
 
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
+from mercato.register.seasons import order
 from mercato.rumours.names import PLAIN
-from mercato.rumours.windows import order
 
 
 def words_of(rumour: Rumour) -> Iterable[str]:

@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
+from mercato.register.seasons import order
 from mercato.rumours.build import Earlier, Pair, Tools, build_file, copies_among
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.people import Mention, settle
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.verdicts import Judged
-from mercato.rumours.windows import order
 
 FileKey = tuple[str, str]
 """Person and window: the entries that are built together."""

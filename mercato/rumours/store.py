@@ -20,6 +20,7 @@ from mercato.ledger import Ledger
 from mercato.ledger.dialect import Database
 from mercato.model.rumours import Rumour
 from mercato.register import Register
+from mercato.register.seasons import Calendar
 from mercato.rumours.build import Tools
 from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.names import Names
@@ -32,7 +33,6 @@ from mercato.rumours.reading import (
 from mercato.rumours.tables import FORM, INDEXES, TABLES
 from mercato.rumours.taking import Taking
 from mercato.rumours.verdicts import judged, verdicts
-from mercato.rumours.windows import Calendar
 from mercato.version import __version__
 
 _FIRST_PAGE, _PAGE = 60, 500

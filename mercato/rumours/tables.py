@@ -6,12 +6,12 @@ import msgspec
 
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
+from mercato.register.seasons import order
 from mercato.rumours.entries import Entry
 from mercato.rumours.finding import words_of
 from mercato.rumours.joining import first_seen
-from mercato.rumours.windows import order
 
-FORM = "11"
+FORM = "12"
 """Counted up when the same ledger would give other rows; the store is then made again."""
 
 TABLES = {

@@ -36,7 +36,7 @@ def test_names_are_joined_from_the_day_on_which_reports_tell_it():
     cases = cases_between(maker, FIRST, THIRD)
     assert [len(case.reports) for case in cases] == [1, 1, 3]
     assert maker.case("ann other", "2021-summer", SECOND).reports == cases[0].reports
-    assert {case.saga for case in cases} == {"ann other"}
+    assert {case.identity for case in cases} == {"ann other"}
     assert maker.label(cases[1]) == "c:corby"
     assert here.reports.until(end_of(SECOND)).key_of(cases[1].key) == cases[1].key
 

@@ -5,10 +5,10 @@ from datetime import date
 from mercato.forecasting.cases import ELSEWHERE, STAY, CaseMaker
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import Fate, OutcomeBook, Seeker
-from mercato.forecasting.seasons import Calendar
 from mercato.forecasting.worlds import is_own_site
 from mercato.model import ClaimKind, ClubRef, PersonRef, Stage
 from mercato.register.register import load_shipped
+from mercato.register.seasons import Calendar
 from tests.forecasting.made import WINDOWS, club, moved, said, world
 
 DAY = date(2021, 7, 1)

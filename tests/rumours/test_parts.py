@@ -1,4 +1,4 @@
-"""Windows, names of people, conflicts, fees and rates, each by itself."""
+"""Names of people, conflicts, fees and rates, each by itself."""
 
 from __future__ import annotations
 
@@ -14,54 +14,17 @@ from mercato.errors import DataFileError
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Money, MoneyKind
 from mercato.model.rumours import SaidFee
-from mercato.register import Register, Window, WindowKind
+from mercato.register import Register
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import block_of, name_words
 from mercato.rumours.people import Mention, settle, within_edits
 from mercato.rumours.rates import fuse, load_rates, parse_daily
 from mercato.rumours.verdicts import VerdictKind, record
-from mercato.rumours.windows import Calendar, order
 from tests.rumours.made import book, move, say
 
 DAILY = (
     b"Date,USD,JPY,GBP,\n2025-06-10,1.1429,165.5,0.8461,\n2025-06-06,1.1411,164.6,0.84288,\n2025-06-05,1.1423,N/A,,\n"
 )
-
-
-@pytest.fixture(scope="module")
-def calendar() -> Calendar:
-    return Calendar(
-        [
-            Window("ENG", "2020/21", WindowKind.SUMMER, date(2020, 7, 27), date(2020, 10, 5)),
-            Window("ENG", "2020/21", WindowKind.WINTER, date(2021, 1, 2), date(2021, 2, 1)),
-        ]
-    )
-
-
-@pytest.mark.parametrize(
-    ("country", "day", "label"),
-    [
-        ("ENG", date(2020, 10, 5), "2020-summer"),
-        ("ENG", date(2020, 10, 6), "2021-winter"),
-        ("ENG", date(2021, 2, 1), "2021-winter"),
-        ("ENG", date(2021, 2, 2), "2021-summer"),
-        ("", date(2020, 9, 30), "2021-winter"),
-        ("", date(2020, 12, 31), "2021-winter"),
-    ],
-)
-def test_a_day_belongs_to_the_open_window_or_the_next(calendar: Calendar, country: str, day: date, label: str) -> None:
-    assert calendar.window_of(country, day) == label
-
-
-def test_a_country_without_dates_closes_at_about_the_usual_time(calendar: Calendar) -> None:
-    assert not calendar.closes("BRA", "2021-winter").certain
-
-
-@given(st.dates(date(2000, 1, 1), date(2090, 1, 1)))
-def test_windows_go_on_in_order(day: date) -> None:
-    calendar = Calendar(())
-    assert calendar.closes("", calendar.window_of("", day)).day >= day
-    assert order(calendar.window_of("", day)) <= order(calendar.window_of("", date.fromordinal(day.toordinal() + 1)))
 
 
 def test_name_words_and_blocks() -> None:

@@ -7,8 +7,14 @@ from datetime import date, timedelta
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import ClubMention
-from mercato.register import Person, Register
+from mercato.register import CareerSpell, Person, Register
 from mercato.register.index import fold_name
+
+_STAFF = frozenset({"coach", "director"})
+
+
+def _is_staff(person: Person, spell: CareerSpell) -> bool:
+    return person.role in _STAFF or not spell.flags.isdisjoint(_STAFF)
 
 
 class RegisterFacts:
@@ -24,25 +30,20 @@ class RegisterFacts:
         """Whether the register has the player at the club since before the month of publication."""
         if being.person is None or self.day is None:
             return False
-        month = self.day.isoformat()[:7]
         return any(
-            spell.club_id == club.key
-            and spell.start[:7] < month
-            and (not spell.end or spell.end[:7] >= month[: len(spell.end)])
+            spell.club_id == club.key and spell.began_before(self.day) and spell.may_run_on(self.day)
             for spell in being.person.spells
-            if spell.start
         )
 
     def is_settled_at(self, being: Being, club: ClubName) -> bool:
         """Whether the register has had the player at the club for more than half a year, and not on loan."""
         if being.person is None or self.day is None or being.former & {club.key}:
             return False
-        before = (self.day - timedelta(days=183)).isoformat()[:7]
+        before = self.day - timedelta(days=183)
         today = self.day.isoformat()
         return any(
             spell.club_id == club.key
-            and spell.start
-            and f"{spell.start}-12"[:7] < before  # a year alone may be its end
+            and spell.began_before(before)
             and (not spell.end or spell.end > today[: len(spell.end)])
             and not spell.flags & {"loan", "youth"}
             for spell in being.person.spells
@@ -53,12 +54,9 @@ class RegisterFacts:
         person = being.person
         if person is None or self.day is None:
             return None
-        today = self.day.isoformat()
         for spell in reversed(person.spells):
-            # A start of a year or a month says nothing of who is there in that year or month.
-            begun = spell.start and spell.start[:7] < today[: len(spell.start[:7])]
-            running = begun and (not spell.end or spell.end >= today[: len(spell.end)])
-            if running and not spell.flags & {"youth", "coach", "director"} and spell.club_id in self.first_spans:
+            running = spell.began_before(self.day) and spell.may_run_on(self.day)
+            if running and not spell.flags & {"youth", *_STAFF} and spell.club_id in self.first_spans:
                 club = self.register.clubs.get(spell.club_id)
                 return ClubName(club.name, club) if club is not None else None
         return None
@@ -67,15 +65,11 @@ class RegisterFacts:
         """ "Inter striker Thuram": of several with a surname the one who is with that club on the day, if one is."""
         if self.day is None or not being.current:
             return ()
-        today = self.day.isoformat()
         there = tuple(
             person
             for person in self.register.bearers.get(fold_name(being.name), ())
             if being.role in ("player", person.role)  # whom the text calls nothing counts as a player
-            if any(
-                s.club_id in being.current and s.start <= today and (not s.end or s.end >= today[: len(s.end)])
-                for s in person.spells
-            )
+            if any(spell.club_id in being.current and spell.may_run_on(self.day) for spell in person.spells)
         )
         return there if len(there) == 1 else ()
 
@@ -85,12 +79,11 @@ class RegisterFacts:
             return being.employer.key == club.key
         if self.day is None:
             return False
-        today = self.day.isoformat()
         return any(
             spell.club_id == club.key
-            and (spell.flags & {"coach", "director"} or person.role in ("coach", "director"))
-            and spell.start[:7] < today[: len(spell.start[:7])]
-            and (not spell.end or spell.end >= today[: len(spell.end)])
+            and _is_staff(person, spell)
+            and spell.began_before(self.day)
+            and spell.may_run_on(self.day)
             for person in being.people
             for spell in person.spells
         )
@@ -99,13 +92,10 @@ class RegisterFacts:
         """The club that a coach or official works for: as the text says, else as the register has it on the day."""
         if being.employer is not None or self.day is None:
             return being.employer or being.club
-        today = self.day.isoformat()
         for person in being.people:
             for spell in reversed(person.spells):
-                working = spell.flags & {"coach", "director"} or person.role in ("coach", "director")
-                running = spell.start <= today and (not spell.end or spell.end >= today[: len(spell.end)])
                 club = self.register.clubs.get(spell.club_id)
-                if working and running and club is not None:
+                if _is_staff(person, spell) and spell.may_run_on(self.day) and club is not None:
                     return ClubName(club.name, club)
         return being.club
 

@@ -2,34 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Sized
+from collections.abc import Iterable, Sized
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 import msgspec
 
-from mercato.errors import Misused, NotFound
+from mercato.errors import NotFound
+from mercato.forecasting.kept import KeptForecast
 from mercato.interfaces.api.envelope import paged
 from mercato.interfaces.claims import claims_asked, claims_of_source
+from mercato.interfaces.desk import Desk
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name, with_publisher
 from mercato.interfaces.wording.claims import as_record
 from mercato.interfaces.wording.rumours import record, what
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, StoredDocument
 from mercato.model import ClaimKind, Stage
+from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
+from mercato.register.seasons import check_name, is_name
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
-from mercato.rumours.windows import is_label
 
 NEWEST_CLAIMS = 50
 """Claims shown of a source, a person or a club; `/claims` has them all."""
+_NAMESAKES = 200
+"""People of one name whose forecasts are looked up; a database takes only so many conditions."""
 
 
 def checked_window(window: str | None) -> str | None:
-    """A window's label; Misused for what is none."""
-    if window is not None and not is_label(window):
-        raise Misused(f"{window[:40]!r} is no window. Write it as 2025-summer or 2026-winter.")
-    return window
+    """A window's label, also of "summer 2025" as pages write it; Misused for what is none."""
+    if window is not None and is_name(turned := "-".join(reversed(window.lower().split()))):
+        return turned
+    return None if window is None else check_name(window)
 
 
 def rumour_filter(
@@ -49,6 +55,11 @@ def rumour_filter(
 def rumour_record(book: RumourBook, rumour: Rumour) -> dict[str, Any]:
     """A rumour with where it stands."""
     return record(rumour, book.standing(rumour))
+
+
+def rumour_place(rumour: Rumour) -> str:
+    """What a cursor knows a rumour by. With news it moves to the top, and is no longer the row to go on from."""
+    return f"{rumour.id}/{rumour.last_news.document_id}"
 
 
 def change_record(change: Change) -> dict[str, Any]:
@@ -118,12 +129,16 @@ def source_claims(
 def source_record(book: RumourBook, publishers: Publishers, name: str) -> dict[str, Any]:
     """What a source published or is credited with, under all its names. Raises NotFound."""
     own, claims = source_claims(book, publishers, name, ClaimFilter(), NEWEST_CLAIMS)
+    return source_head(publishers, own, name) | {"claims": [claim_record(stored) for stored in claims]}
+
+
+def source_head(publishers: Publishers, own: Publisher | None, name: str) -> dict[str, Any]:
+    """What a source is called, and how many of its texts were read from when to when."""
     return {
-        "outlet": own.name if own else book.names.source_name(publishers.key(name), name),
+        "outlet": own.name if own else publishers.names.source_name(publishers.key(name), name),
         "documents": own.documents if own else 0,
         "first": own.first if own else None,
         "last": own.last if own else None,
-        "claims": [claim_record(stored) for stored in claims],
     }
 
 
@@ -144,6 +159,25 @@ def newest_claims(
     return [claim_record(stored) for stored in claims_asked(book, asked)]
 
 
+def records_of_source(publishers: Publishers, records: Iterable[dict[str, Any]], name: str) -> list[dict[str, Any]]:
+    """Of the kept records that of a source, by any of its names."""
+    key = publishers.key(name)
+    keys = {key, fold(name), fold(publishers.names.source_name(key, name))}
+    return [record for record in records if record["source"] in keys or fold(record["name"]) in keys]
+
+
+def kept_forecasts_of(
+    desk: Desk, person: str | None, window: str | None, moment: datetime | None, count: int
+) -> list[tuple[str, KeptForecast]]:
+    """Kept forecasts with their ids, the latest moment first; of everybody, or of whom a name means in rumours."""
+    people: list[str] = []
+    if person is not None:
+        with desk.book() as book:
+            people = [person, fold(person), *book.names.people_called(person)]
+            people += list(person_rumours(book, person)[0])[:_NAMESAKES]
+    return desk.kept.forecasts(people, checked_window(window), moment, count)
+
+
 def closed_page(
     closed: list[dict[str, Any]], limit: int, cursor: str | None
 ) -> tuple[list[dict[str, Any]], str | None]:
@@ -155,3 +189,14 @@ def something_said(name: str, *found: Sized) -> None:
     """Raise NotFound where nothing at all is said of a name."""
     if not any(len(part) for part in found):
         raise NotFound(f"Nothing is said of {name[:80]!r} in this ledger.")
+
+
+def club_is_named(book: RumourBook, name: str, claims: Sized) -> None:
+    """Raise NotFound where a club has neither these claims nor a rumour."""
+    something_said(name, claims, book.rumours(RumourFilter(club=name, limit=1)))
+
+
+def takes_part(book: RumourBook, name: str, chains: Sized) -> None:
+    """Raise NotFound where a name is in none of these chains, and no club or person of a rumour."""
+    if not len(chains):
+        club_is_named(book, name, book.rumours(RumourFilter(person=name, limit=1)))

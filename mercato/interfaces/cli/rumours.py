@@ -62,12 +62,11 @@ def rumours(
     rebuild: bool,
 ) -> None:
     """List rumours, those with the latest news first. `mercato rumour ID` tells one from its beginning."""
-    from mercato.errors import Misused
+    from mercato.register.seasons import check_name
     from mercato.rumours.filters import RumourFilter
-    from mercato.rumours.windows import is_label
 
-    if window is not None and not is_label(window):
-        raise Misused(f"--window {window!r} is no window. Write it as 2025-summer or 2026-winter.")
+    if window is not None:
+        check_name(window)
     asked = RumourFilter(
         person, to, from_, club, country, window, tuple(map(ClaimKind, kinds)), tuple(map(Stage, stages)),
         tuple(map(RumourStatus, statuses)), min_origins, changed_since, limit or (None if as_json else _SHOWN),

@@ -1,18 +1,22 @@
-"""Transfer windows as forecasts use them: a name ("2021-summer"), its days in each country, what is left of it."""
+"""Transfer windows of rumours and forecasts: a name ("2021-summer"), its days in each country, what is left of it."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
+from functools import lru_cache
+from statistics import median_high
 
 from mercato.errors import Misused
-from mercato.register import Window, WindowKind
+from mercato.register.records import Window, WindowKind
 
 REFERENCE = "ENG"
-"""Whose calendar stands in for a country that has none in the register: most of the big leagues keep close to it."""
+"""Whose calendar is meant where no country is named: most of the big leagues keep close to it."""
 
-_FALLBACK = {WindowKind.SUMMER: ((6, 10), (8, 31)), WindowKind.WINTER: ((1, 1), (1, 31))}
+_NAME = re.compile(r"[0-9]{4}-(?:winter|summer)")
+_USUAL = {WindowKind.SUMMER: ((6, 10), (9, 1)), WindowKind.WINTER: ((1, 1), (2, 1))}
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,6 +26,8 @@ class SeasonWindow:
     name: str
     opens: date
     closes: date
+    certain: bool = True
+    """Whether the register has its last day."""
 
     @property
     def kind(self) -> WindowKind:
@@ -48,46 +54,64 @@ def season_windows(season: str) -> tuple[str, str]:
     return window_name(season, "summer"), window_name(season, "winter")
 
 
+def is_name(text: str | None) -> bool:
+    """Whether a text is the name of a window."""
+    return bool(text and _NAME.fullmatch(text))
+
+
 def check_name(name: str) -> str:
     """The name of a window as it is, or Misused where it is none."""
-    year, _, kind = name.partition("-")
-    if not (year.isdigit() and len(year) == 4 and kind in set(WindowKind)):
-        raise Misused(f"{name!r} names no window; write the year and the kind, such as 2025-summer or 2026-winter.")
+    if not is_name(name):
+        raise Misused(f"{name[:40]!r} is no window. Write it as 2025-summer or 2026-winter.")
     return name
 
 
+@lru_cache(maxsize=1_000)
+def order(name: str) -> int:
+    """A number by which windows stand in the order of time, consecutive ones one apart."""
+    return int(check_name(name)[:4]) * 2 + name.endswith(WindowKind.SUMMER)
+
+
 class Calendar:
-    """The windows of all countries, as the register has them. A country or year that is missing goes by England's."""
+    """The windows of all countries, as the register has them.
+
+    One that is missing opens with England's and closes when most others of its name do, else on the usual days.
+    """
 
     def __init__(self, windows: Iterable[Window]) -> None:
-        self._known: dict[tuple[str, str], SeasonWindow] = {}
-        # England's come first: where a country's opening day is not known, England's is taken, else the usual one.
+        self._known: dict[str, dict[str, SeasonWindow]] = {}
         for window in sorted(windows, key=lambda window: window.country != REFERENCE):
             name = f"{window.closes.year}-{window.kind.value}"
             opens = window.opens or min(self.window(name).opens, window.closes)
-            self._known[window.country, name] = SeasonWindow(name, opens, window.closes)
+            self._known.setdefault(name, {})[window.country] = SeasonWindow(name, opens, window.closes)
+        # Documents of one day ask again and again.
+        self.current = lru_cache(maxsize=16_384)(self._current)
 
     def window(self, name: str, country: str = REFERENCE) -> SeasonWindow:
         """The window of that name in a country."""
-        found = self._known.get((country, name)) or self._known.get((REFERENCE, name))
-        return found or _usual(name)
+        known = self._known.get(name)
+        if not known:
+            return _usual(name)
+        if country in known:
+            return known[country]
+        opens = (known.get(REFERENCE) or _usual(name)).opens
+        return SeasonWindow(name, opens, median_high(window.closes for window in known.values()), certain=False)
 
-    def current(self, day: date, country: str = REFERENCE) -> SeasonWindow:
+    def _current(self, day: date, country: str = REFERENCE) -> SeasonWindow:
         """The window that is open on `day`, else the next to open."""
-        names = (f"{year}-{kind}" for year in (day.year, day.year + 1) for kind in ("winter", "summer"))
+        names = (f"{year:04}-{kind}" for year in (day.year, day.year + 1) for kind in ("winter", "summer"))
         return next(window for name in names if (window := self.window(name, country)).closes >= day)
 
     def last_close(self, name: str) -> date:
         """The day on which the last known country closes that window."""
-        closes = [window.closes for (_, other), window in self._known.items() if other == name]
-        return max([*closes, self.window(name).closes])
+        return max(window.closes for window in (self.window(name), *self._known.get(name, {}).values()))
 
 
 def _usual(name: str) -> SeasonWindow:
     """The window as it usually lies, for years that nobody has entered."""
     year = int(name[:4])
-    (month, first), (last_month, last) = _FALLBACK[WindowKind(name.split("-")[1])]
-    return SeasonWindow(name, date(year, month, first), date(year, last_month, last))
+    (month, first), (last_month, last) = _USUAL[WindowKind(name.split("-")[1])]
+    return SeasonWindow(name, date(year, month, first), date(year, last_month, last), certain=False)
 
 
 def days(first: date, last: date) -> Iterable[date]:
