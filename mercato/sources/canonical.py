@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import Any
-from urllib.parse import parse_qsl, quote, unquote_to_bytes, urlencode, urlsplit, urlunsplit
+from urllib.parse import parse_qsl, quote, unquote, unquote_to_bytes, urlencode, urlsplit, urlunsplit
 
 from mercato.errors import DataFileError
 
@@ -96,6 +96,23 @@ def host_of(address: str) -> str:
         return urlsplit(address).netloc.rpartition("@")[2].lower()
     except ValueError:
         return ""
+
+
+def leads_away(asked: str, other: str) -> bool:
+    """Whether an address that an article names as its own, or redirects to, is plainly not that of an article.
+
+    Such are the front page, the section above it, and a gate (consent, login) that is told where to send us back.
+    """
+    try:
+        article, there = urlsplit(asked), urlsplit(other)
+    except ValueError:
+        return False
+    path, other_path = unquote(article.path).strip("/"), unquote(there.path).strip("/")
+    if path == other_path:
+        return bool(article.query) and not there.query and not path
+    if there.query:
+        return bool(path) and any(f"/{path}" in value for _, value in parse_qsl(there.query))
+    return not other_path or (other_path.isalpha() and path.startswith(f"{other_path}/"))
 
 
 def _host_in_ascii(host: str) -> str | None:

@@ -8,8 +8,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple
 
 from mercato.errors import SourceUnusable
-from mercato.settings import USER_AGENT
-from mercato.sources.fetch import MAX_REDIRECTS, checked
+from mercato.sources.fetch import MAX_REDIRECTS, checked, user_agent
 
 if TYPE_CHECKING:
     import httpx2
@@ -40,7 +39,7 @@ def open_stream(
     """
     import httpx2
 
-    headers = {"User-Agent": USER_AGENT.value, "Accept-Encoding": "identity"}
+    headers = {"User-Agent": user_agent(), "Accept-Encoding": "identity"}
     if start and validator:
         headers |= {"Range": f"bytes={start}-", "If-Range": validator}
     try:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import string
 import time
 import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
+from urllib.parse import quote
 
 from mercato.errors import Misused, SourceUnusable
 from mercato.settings import TIMEOUT, USER_AGENT, Setting
@@ -134,6 +136,11 @@ def make_client(
     )
 
 
+def user_agent() -> str:
+    """What we call ourselves (MERCATO_USER_AGENT), in the letters that a header may hold."""
+    return quote(" ".join(USER_AGENT.value.split()), safe=string.punctuation + " ", errors="replace")
+
+
 def timeout_seconds(setting: Setting = TIMEOUT) -> float:
     """Seconds after which something asked for is given up: an address (MERCATO_TIMEOUT), or what a setting is for."""
     try:
@@ -156,7 +163,7 @@ class _Wish:
 
     @property
     def headers(self) -> dict[str, str]:
-        headers = {"User-Agent": USER_AGENT.value, "Accept": "text/html,*/*;q=0.5", "Accept-Encoding": "gzip, deflate"}
+        headers = {"User-Agent": user_agent(), "Accept": "text/html,*/*;q=0.5", "Accept-Encoding": "gzip, deflate"}
         if self.known.etag:
             headers["If-None-Match"] = self.known.etag
         if self.known.last_modified:
@@ -262,8 +269,8 @@ def max_age(value: str | None) -> float | None:
 
 
 def _short(value: str | None) -> str | None:
-    """A header that is kept and sent back; one of unreasonable length is not."""
-    return value if value and len(value) <= 500 else None
+    """A header that is kept and sent back; one of unreasonable length, or that can't be sent, is not."""
+    return value if value and value.isascii() and len(value) <= 500 else None
 
 
 def _decompressed(response: httpx2.Response, limit: int, address: str) -> Iterator[bytes]:

@@ -16,7 +16,7 @@ from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Document
 from mercato.sources import open_source
 from mercato.sources.dial import checked_addresses
-from mercato.sources.fetch import fetch, make_client
+from mercato.sources.fetch import Known, ask, fetch, make_client
 from mercato.sources.skips import Reason
 
 PAGE = (Path(__file__).parent / "pages" / "article_en.html").read_bytes()
@@ -251,3 +251,13 @@ def test_our_client_uses_no_proxy_and_follows_nothing_by_itself(monkeypatch: pyt
     with make_client() as ours:
         assert not ours.follow_redirects
         assert not ours.trust_env
+
+
+def test_letters_that_no_header_may_hold_stop_no_request(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("MERCATO_USER_AGENT", "Jürgen (j@desk.example)")
+
+    def answer(request: httpx2.Request) -> httpx2.Response:
+        assert request.headers["user-agent"] == "J%C3%BCrgen (j@desk.example)"
+        return httpx2.Response(200, headers=[(b"etag", b'"caf\xe9"')], content=PAGE)
+
+    assert ask(ADDRESS, len(PAGE), client=client(answer)).known == Known()

@@ -11,6 +11,7 @@ import pytest
 from click.testing import CliRunner
 
 from mercato.errors import DataFileError, NotFound
+from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.main import main
 from mercato.interfaces.cli.sources import sources as sources_command
 from mercato.interfaces.cli.watch import duration
@@ -169,6 +170,25 @@ def test_the_users_list_begins_as_the_shipped_one(user: Path) -> None:
     first = next(iter(starter_list().sources))
     assert main(["sources", "remove", first]) == 0
     assert len(read_list(user / "sources.yaml").sources) == len(starter_list().sources) - 1
+
+
+def test_a_source_is_removed_by_the_name_that_is_shown(user: Path) -> None:
+    listed = user / "sources.yaml"
+    names = {"https://a.example/": "Desk", "https://b.example/": "Paper", "https://c.example/": "Paper"}
+    write_list(WatchList({address: Source(address, name) for address, name in names.items()}), listed)
+    assert [main(["sources", "remove", one]) for one in ("desk", "Paper", "https://B.example")] == [0, 2, 0]
+    assert list(read_list(listed).sources) == ["https://c.example/"]
+
+
+def test_a_look_fails_where_no_source_answers_or_another_watch_runs(
+    user: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (user / "sources.yaml").write_text("sources: [{address: 'http://10.0.0.1/feed'}]")
+    assert main(["watch", "--once"]) == 1
+    assert "MERCATO_ALLOWED_HOSTS" in capsys.readouterr().out
+    with alone_with(user / "watch.sqlite", "watch"):
+        assert main(["watch", "--once"]) == 1
+    assert "another `mercato watch` is running" in capsys.readouterr().err
 
 
 def test_misuse_is_said(user: Path) -> None:

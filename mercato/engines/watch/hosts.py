@@ -14,8 +14,10 @@ from mercato.sources.robots import CLOSED, Robots
 class _Host:
     busy: bool = False
     rests_until: float = 0.0
+    wished_until: float = 0.0
     robots: Robots | None = None
     robots_until: float = 0.0
+    trouble: str = ""
 
 
 class Hosts:
@@ -36,27 +38,40 @@ class Hosts:
         """When the first resting host may be asked again; None where none rests."""
         return min((host.rests_until for host in self._hosts.values() if host.rests_until > now), default=None)
 
+    def unwilling(self, moment: float) -> list[str]:
+        """The hosts that have asked to be left alone until after a moment."""
+        return [name for name, host in self._hosts.items() if host.wished_until > moment]
+
+    def trouble(self, name: str) -> str:
+        """Why the host's rules could not be had; empty where they could."""
+        return self._host(name).trouble
+
     def robots(self, name: str, now: float) -> Robots | None:
         """The host's rules where they are known and fresh."""
         host = self._hosts.get(name)
         return host.robots if host and host.robots_until > now else None
 
-    def learn(self, name: str, robots: Robots, now: float) -> None:
-        """Keep a host's rules: for a day, or for half an hour where they could not be had."""
+    def learn(self, name: str, robots: Robots, now: float, trouble: str = "") -> None:
+        """Keep a host's rules: for a day, or for half an hour where some `trouble` kept them from us."""
         host = self._host(name)
-        host.robots = robots
+        host.robots, host.trouble = robots, trouble
         host.robots_until = now + (self._policy.robots_retry if robots is CLOSED else self._policy.robots_for)
 
     def begin(self, name: str) -> None:
         """A request to the host is under way."""
         self._host(name).busy = True
 
-    def end(self, name: str, now: float, wait: float | None = None) -> None:
-        """The request is done; the host rests, for `wait` seconds at least where it asked for that."""
+    def rest(self, name: str, until: float) -> None:
+        """The host has asked to be left alone."""
+        host = self._host(name)
+        host.wished_until, host.rests_until = until, max(host.rests_until, until)
+
+    def end(self, name: str, now: float) -> None:
+        """The request is done, and the host rests."""
         host = self._host(name)
         host.busy = False
         gap = max(self._policy.gap, min(host.robots.delay if host.robots else 0.0, self._policy.longest_gap))
-        host.rests_until = now + max(gap, wait or 0.0)
+        host.rests_until = max(now + gap, host.wished_until)
         self._forget(now)
 
     def _host(self, name: str) -> _Host:

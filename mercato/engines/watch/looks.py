@@ -51,9 +51,9 @@ class SourceLooks:
             return self._listed(due, answer)
         return ()
 
-    def refused(self, due: DueSource, unreachable: bool) -> None:
-        """Note that robots.txt closes the source to us, or can't be had."""
-        self._failed(due, "robots.txt can't be had" if unreachable else Reason.ROBOTS.value, None)
+    def refused(self, due: DueSource, trouble: str) -> None:
+        """Note that robots.txt closes the source to us, or can't be had for some trouble."""
+        self._failed(due, trouble or Reason.ROBOTS.value, None)
 
     def _listed(self, due: DueSource, answer: Answer) -> Sequence[str]:
         source = self._source(due)
@@ -74,16 +74,17 @@ class SourceLooks:
         asked = max(listing.pause, answer.max_age or 0.0)
         policy = self._policy_for(source)
         new = self._state.take_listing(due, listing.entries, self._now(), policy, source.full_text, asked, kept)
-        self._say(EventKind.POLLED, due, new, f"{len(listing.entries)} listed")
+        old = sum(policy.is_old(entry, self._now()) for entry in listing.entries)
+        listed = f"{len(listing.entries)} listed" + (f", {old} of them too old to be read" if old else "")
+        self._say(EventKind.POLLED, due, new, listed)
         return self._follow(source, due, listing)
 
     def _follow(self, source: Source, due: DueSource, listing: Listing) -> Sequence[str]:
         """Take up the newest sitemaps that an index names; one index deep."""
         if due.owner != due.address or source.kind is not SourceKind.SITEMAP:
             return ()
-        further = listing.more[: self._policy.sitemaps_of_an_index]
-        for address in further:
-            self._sources.setdefault(address, replace(source, address=address))
+        newest = listing.more[: self._policy.sitemaps_of_an_index]
+        further = [address for address in newest if address not in self._sources]
         self._state.know(further, due.address, self._now())
         return further
 
@@ -132,6 +133,6 @@ _REASONS = (
     ("answer can't be read", "sends what can't be read"),
     ("took longer than", "too slow"),
     ("no address is known", "no such host"),
-    ("not on the open internet", "leads inside"),
+    ("not on the open internet", "not on the open internet (see MERCATO_ALLOWED_HOSTS)"),
     ("name or password", "address with a password"),
 )

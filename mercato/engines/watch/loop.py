@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from typing import Any, Protocol
 
 from mercato.engines.watch.hosts import Hosts, robots_address
-from mercato.engines.watch.looks import SourceLooks
+from mercato.engines.watch.looks import SourceLooks, failure_reason
 from mercato.engines.watch.policy import DAY, Event, EventKind, Policy, Totals
 from mercato.engines.watch.readings import ItemReadings
 from mercato.engines.watch.records import DueItem, DueSource
@@ -26,13 +26,13 @@ from mercato.errors import DocumentSkipped, LedgerError, MercatoError, SourceUnu
 from mercato.model import Document
 from mercato.sources.canonical import host_of
 from mercato.sources.fetch import Answer, Known
-from mercato.sources.robots import CLOSED, robots_for
+from mercato.sources.robots import CLOSED, OPEN, Robots, robots_for
 from mercato.sources.watchlist import Source
 
 # Seconds after which the loop looks whether it was told to stop.
 _GLANCE = 0.5
 _LONGEST_SLEEP = 60.0
-_PLEASE_WAIT = (429, 503)
+_TOO_MANY, _UNAVAILABLE = 429, 503
 
 
 class Clock(Protocol):
@@ -129,6 +129,8 @@ class Watch:
         """
         clock = self._tools.clock
         self._state.start(self._sources, clock.now())
+        for host, rests_until in self._state.rests().items():
+            self._hosts.rest(host, rests_until)
         self._once = set(self._sources) if once else None
         try:
             while not self._over(until):
@@ -209,16 +211,23 @@ class Watch:
     def _sources_due(self, now: float, blocked: list[str], room: int) -> list[str]:
         if self._once is None:
             return self._state.sources_due(now, blocked, room)
-        hosts = set(blocked)
+        hosts, unwilling = set(blocked), self._unwilling(now)
         chosen: list[str] = []
         for address in sorted(self._once):
             source = self._state.due_source(address)
             if source is None:
                 self._once.discard(address)
+            elif host_of(source.asked) in unwilling:
+                self._once.discard(address)
+                self._tell(Event(EventKind.AGAIN, now, address, source.owner, detail="the site has asked for a pause"))
             elif host_of(source.asked) not in hosts and len(chosen) < room:
                 hosts.add(host_of(source.asked))
                 chosen.append(address)
         return chosen
+
+    def _unwilling(self, now: float) -> list[str]:
+        """The hosts that a single look doesn't wait for."""
+        return self._hosts.unwilling(now + self._policy.patience)
 
     def _begin(self, job: Job, now: float) -> bool:
         """Ask for robots.txt first where it isn't known, refuse what it refuses, else start the request."""
@@ -231,8 +240,8 @@ class Watch:
         if robots is None:
             self._start(_Flight(host, None), robots_address(address), Known())
             return True
-        if robots is CLOSED or not robots.allows(address):
-            self._refuse(job, unreachable=robots is CLOSED)
+        if not robots.allows(address):
+            self._refuse(job, self._hosts.trouble(host))
             return True
         self._start(_Flight(host, job), address, job.known)
         return True
@@ -241,12 +250,12 @@ class Watch:
         self._hosts.begin(flight.host)
         self._flights[self._tools.threads.submit(self._tools.fetch, address, known)] = flight
 
-    def _refuse(self, job: Job, unreachable: bool) -> None:
+    def _refuse(self, job: Job, trouble: str) -> None:
         if isinstance(job, DueSource):
             self._seen_once(job)
-            self._looks.refused(job, unreachable)
+            self._looks.refused(job, trouble)
         else:
-            self._readings.refused(job, unreachable)
+            self._readings.refused(job, trouble)
 
     # What came back
 
@@ -281,22 +290,21 @@ class Watch:
 
     def _set_free(self, fetched: _Fetched) -> _Fetched:
         """Let the host be asked again, once; what was fetched, without a host that is kept waiting."""
-        flight, answer = fetched.flight, fetched.answer
+        flight = fetched.flight
         if flight.is_free:
             return fetched
         # Only now, as the answer may have been the robots.txt that says how long to rest.
-        wished = answer.wait if answer and answer.status in _PLEASE_WAIT else None
-        self._hosts.end(flight.host, self._tools.clock.now(), wished)
+        self._hosts.end(flight.host, self._tools.clock.now())
         return dataclasses.replace(fetched, flight=dataclasses.replace(flight, is_free=True))
 
     def _take(self, fetched: _Fetched) -> None:
         flight, answer, failure = fetched.flight, fetched.answer, fetched.failure
         job = flight.job
+        if answer and not flight.is_free:
+            self._heed(flight.host, answer)
         if job is None:
-            # A robots.txt that is too long or no text forbids nothing; one that can't be had forbids all for now.
-            allowed = robots_for(answer.status, answer.data) if answer else None
-            unreadable = robots_for(404, b"") if isinstance(failure, DocumentSkipped) else CLOSED
-            self._hosts.learn(flight.host, allowed or unreadable, self._tools.clock.now())
+            robots, trouble = _robots_of(answer, failure)
+            self._hosts.learn(flight.host, robots, self._tools.clock.now(), trouble)
         elif isinstance(job, DueSource):
             self._seen_once(job)
             for child in self._looks.take(job, answer, failure):
@@ -304,6 +312,14 @@ class Watch:
                     self._once.add(child)
         else:
             self._readings.take(job, answer, failure)
+
+    def _heed(self, host: str, answer: Answer) -> None:
+        """Let a host rest that asks for it, in later runs too; "too many requests" asks for it without a figure."""
+        wait = self._policy.retry if answer.status == _TOO_MANY and answer.wait is None else answer.wait
+        if wait and answer.status in (_TOO_MANY, _UNAVAILABLE):
+            until = self._tools.clock.now() + wait
+            self._hosts.rest(host, until)
+            self._state.rest(host, until)
 
     def _seen_once(self, job: DueSource) -> None:
         if self._once is not None:
@@ -316,7 +332,7 @@ class Watch:
         now = self._tools.clock.now()
         free = self._hosts.next_free(now)
         if self._once is not None:
-            waiting = self._state.items_due(now, (), 1) or self._once
+            waiting = self._state.items_due(now, self._unwilling(now), 1) or self._once
             if not waiting:
                 return False
             due: float | None = free if free is not None else now
@@ -333,6 +349,14 @@ class Watch:
         if now - self._forgot_at >= DAY:
             self._state.forget_before(now - self._policy.forget)
             self._forgot_at = now
+
+
+def _robots_of(answer: Answer | None, failure: MercatoError | None) -> tuple[Robots, str]:
+    """A host's rules, and why they forbid all where they can't be had. One that is too long forbids nothing."""
+    if answer is None:
+        return (OPEN, "") if isinstance(failure, DocumentSkipped) else (CLOSED, failure_reason(failure))
+    robots = robots_for(answer.status, answer.data)
+    return robots, f"robots.txt answered with status {answer.status}" if robots is CLOSED else ""
 
 
 def _outcome(future: Future[Answer]) -> tuple[Answer | None, MercatoError | None]:

@@ -6,7 +6,12 @@ from collections import Counter
 from dataclasses import dataclass, field
 from enum import StrEnum
 
+from mercato.model import Moment
+from mercato.sources.entries import Entry
+
 MINUTE, HOUR, DAY = 60.0, 3600.0, 86_400.0
+# A program that has no date writes the year 1, 1900 or 1970; the web is younger.
+_FIRST_YEAR = 1990
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +24,7 @@ class Policy:
     before they were first listed are noted, but not read. An article that changed is read again after `gap_to_reread`,
     twice that the next time, and so on. One whose parsing takes too long is tried `parsings` times. `forget` is how
     long an article is remembered after it was last listed. What can't be written is tried again every `room_retry`.
+    A single look waits `patience` at most for a host that asks to be left alone.
     """
 
     interval: float = 15 * MINUTE
@@ -34,6 +40,7 @@ class Policy:
     gap_to_reread: float = 10 * MINUTE
     forget: float = 90 * DAY
     room_retry: float = 15.0
+    patience: float = MINUTE
     tries: int = 8
     parsings: int = 3
     workers: int = 8
@@ -50,6 +57,16 @@ class Policy:
         # Beyond 2^20 the cap holds anyway; without a bound the power would leave the range of a float.
         wait = min(self.retry * 2.0 ** min(failures - 1, 20), self.back_off)
         return max(wait, asked or 0.0)
+
+    def is_old(self, entry: Entry, now: float) -> bool:
+        """Whether every date that a source gives an article, and that can be true, lies beyond the horizon."""
+        dates = [moment for said in (entry.updated, entry.published) if (moment := believed(said, now))]
+        return bool(dates) and all(moment.latest.timestamp() < now - self.horizon for moment in dates)
+
+
+def believed(moment: Moment | None, now: float) -> Moment | None:
+    """A date that can be true of an article seen now; up to a day ahead it may be a local time without its zone."""
+    return moment if moment and moment.at.year >= _FIRST_YEAR and moment.at.timestamp() <= now + DAY else None
 
 
 class EventKind(StrEnum):

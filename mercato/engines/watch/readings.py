@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from mercato.engines.watch.looks import failure_reason
-from mercato.engines.watch.policy import Event, EventKind, Policy
+from mercato.engines.watch.policy import Event, EventKind, Policy, believed
 from mercato.engines.watch.records import DueItem
 from mercato.engines.watch.state import WatchState
 from mercato.errors import DocumentSkipped, MercatoError
 from mercato.model import Document, Moment, Precision
-from mercato.sources.canonical import canonical_address
+from mercato.sources.canonical import canonical_address, leads_away
 from mercato.sources.fetch import Answer, Known
 from mercato.sources.listing import read_article, read_entry
 from mercato.sources.plain import Declared
@@ -50,15 +51,17 @@ class ItemReadings:
             self._put_off(item, f"answered with status {answer.status}", answer.wait)
         elif not 200 <= answer.status < 300:
             self._leave(item, "skipped", f"answered with status {answer.status}")
+        elif leads_away(item.address, answer.address):
+            self._leave(item, "skipped", "redirects to a page that is no article")
         elif answer.content_type and not answer.content_type.startswith(_TEXT):
             self._leave(item, "skipped", Reason.BINARY.value)
         else:
             self._read(item, answer)
 
-    def refused(self, item: DueItem, unreachable: bool) -> None:
-        """Note that robots.txt closes the article to us, or can't be had for now."""
-        if unreachable:
-            self._put_off(item, "robots.txt can't be had", self._policy.robots_retry)
+    def refused(self, item: DueItem, trouble: str) -> None:
+        """Note that robots.txt closes the article to us, or can't be had for now for some trouble."""
+        if trouble:
+            self._put_off(item, trouble, self._policy.robots_retry)
         else:
             self._leave(item, "skipped", Reason.ROBOTS.value)
 
@@ -92,7 +95,7 @@ class ItemReadings:
             self._leave(item, "skipped", skip.reason)
 
     def _hand_in(self, item: DueItem, document: Document, known: Known) -> None:
-        document = _dated(document, item)
+        document = _dated(document, item, self._now())
         try:
             new, claims = self._tools.ingest(document)
         except DocumentSkipped as skip:
@@ -133,14 +136,10 @@ class ItemReadings:
 _FINENESS = (Precision.UNKNOWN, Precision.YEAR, Precision.MONTH, Precision.DAY, Precision.MINUTE, Precision.SECOND)
 
 
-def _dated(document: Document, item: DueItem) -> Document:
-    """The document with the source's date where the page has none, or a coarser one for the same time."""
-    import dataclasses
-
-    listed = item.entry.published
-    if listed is None or not _is_finer(listed, document.published):
-        return document
-    return dataclasses.replace(document, published=listed)
+def _dated(document: Document, item: DueItem, now: float) -> Document:
+    """The document with the source's date where the page has none to be believed, or a coarser one for that time."""
+    own, listed = believed(document.published, now), believed(item.entry.published, now)
+    return replace(document, published=listed if listed and _is_finer(listed, own) else own)
 
 
 def _is_finer(listed: Moment, own: Moment | None) -> bool:

@@ -13,7 +13,7 @@ import msgspec
 
 from mercato.engines.watch.policy import Policy
 from mercato.engines.watch.records import DueItem, DueSource, Health
-from mercato.engines.watch.tables import APPLICATION_ID, SCHEMA, VERSION
+from mercato.engines.watch.tables import APPLICATION_ID, RESTS, SCHEMA, VERSION
 from mercato.errors import LedgerError
 from mercato.sources.canonical import host_of
 from mercato.sources.entries import Entry
@@ -33,6 +33,12 @@ _FORGET = """
 DELETE FROM item WHERE listed_at < ? AND state != 'due' AND NOT EXISTS (
     SELECT 1 FROM listed l JOIN source s ON s.address = l.source AND l.at >= s.listed_at
     WHERE l.address = item.address OR l.address IN (SELECT a.address FROM alias a WHERE a.item = item.address))"""
+
+# An article waits to be read only while a source that listed it is watched.
+_WAITS = """state = 'due' AND (
+    EXISTS (SELECT 1 FROM source s WHERE s.address = item.source AND s.active) OR
+    EXISTS (SELECT 1 FROM listed l JOIN source s ON s.address = l.source AND s.active WHERE l.address = item.address)
+)"""
 
 
 class WatchState:
@@ -69,10 +75,27 @@ class WatchState:
         with self._transaction():
             self._db.execute("UPDATE source SET active = 0")
             self._know([(address, address) for address in addresses], now)
+            self._db.execute("UPDATE source SET active = 1 WHERE owner IN (SELECT address FROM source WHERE active)")
+            self._db.execute(RESTS)
+            self._db.execute("DELETE FROM rest WHERE until <= ?", (now,))
 
-    def know(self, addresses: Iterable[str], owner: str, now: float) -> None:
-        """Take up lists that a source on the list named; those that are new are due at once."""
+    def rest(self, host: str, until: float) -> None:
+        """Note that a host wants to be left alone, for later runs too."""
         with self._transaction():
+            self._db.execute("INSERT OR REPLACE INTO rest VALUES (?, ?)", (host, until))
+
+    def rests(self) -> dict[str, float]:
+        """Until when hosts want to be left alone; to be asked after `start`."""
+        return dict(self._rows("SELECT host, until FROM rest"))
+
+    def know(self, addresses: Sequence[str], owner: str, now: float) -> None:
+        """Take up the lists that a source names, in the place of those before; new ones are due at once."""
+        with self._transaction():
+            self._db.execute(
+                "DELETE FROM source WHERE owner = ? AND address != owner "
+                "AND address NOT IN (SELECT value FROM json_each(?))",
+                (owner, json.dumps(list(addresses))),
+            )
             self._know([(address, owner) for address in addresses], now)
 
     def _know(self, pairs: Sequence[tuple[str, str]], now: float) -> None:
@@ -176,12 +199,12 @@ class WatchState:
         if not self._db.changes():
             return self._add_item(source.owner, address, entry, now, policy, bodies)
         # Another source that lists a known article brings nothing; the same one with another stamp says it changed.
-        if before in (None, entry.stamp) or _is_old(entry, now, policy):
+        if before in (None, entry.stamp) or policy.is_old(entry, now):
             return False
         return self._change_item(address, entry, now, policy, bodies)
 
     def _add_item(self, owner: str, address: str, entry: Entry, now: float, policy: Policy, bodies: bool) -> bool:
-        old = _is_old(entry, now, policy)
+        old = policy.is_old(entry, now)
         self._db.execute(
             "INSERT INTO item(address, source, host, state, due_at, seen_at, listed_at, entry) "
             "VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
@@ -211,7 +234,7 @@ class WatchState:
         """Articles whose time has come: one for each host, leaving out some hosts."""
         rows = self._rows(
             "SELECT address, source, etag, last_modified, tries, entry, revision, min(due_at) FROM item "
-            "WHERE state = 'due' AND due_at <= ? AND host NOT IN (SELECT value FROM json_each(?)) "
+            f"WHERE {_WAITS} AND due_at <= ? AND host NOT IN (SELECT value FROM json_each(?)) "
             "GROUP BY host ORDER BY min(due_at) LIMIT ?",
             (now, json.dumps(list(without_hosts)), limit),
         )
@@ -261,7 +284,7 @@ class WatchState:
         """The moment at which the next source or article is due; None where nothing is."""
         due: float | None = self._value(
             "SELECT min(at) FROM (SELECT min(next_at) AS at FROM source WHERE ended IS NULL AND active "
-            "UNION ALL SELECT min(due_at) FROM item WHERE state = 'due')"
+            f"UNION ALL SELECT min(due_at) FROM item WHERE {_WAITS})"
         )
         return due
 
@@ -337,11 +360,6 @@ class WatchState:
     def _value(self, sql: str, parameters: Sequence[object] = ()) -> Any:
         rows = self._rows(sql, parameters)
         return rows[0][0] if rows else None
-
-
-def _is_old(entry: Entry, now: float, policy: Policy) -> bool:
-    moment = entry.updated or entry.published
-    return moment is not None and moment.latest.timestamp() < now - policy.horizon
 
 
 def _packed(entry: Entry, with_body: bool) -> bytes:

@@ -58,3 +58,9 @@ CREATE TABLE alias(
     address TEXT PRIMARY KEY, item TEXT NOT NULL) WITHOUT ROWID;
 CREATE INDEX alias_item ON alias(item);
 """
+
+# Made when a run begins, so that the file of an earlier version gets it too.
+RESTS = """
+-- Hosts that have asked to be left alone, and until when.
+CREATE TABLE IF NOT EXISTS rest(host TEXT PRIMARY KEY, until REAL NOT NULL) WITHOUT ROWID;
+"""

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import DataFileError, NotFound
+from mercato.errors import DataFileError, Misused, NotFound
 from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.cli.watch import list_option, state_option
@@ -89,19 +89,15 @@ def add(
 
 
 @sources.command()
-@click.argument("address", metavar="URL")
+@click.argument("source", metavar="URL_OR_NAME")
 @list_option
 @state_option
-def remove(address: str, list_file: Path | None, state_file: Path | None) -> None:
+def remove(source: str, list_file: Path | None, state_file: Path | None) -> None:
     """Remove a source from the list. What was read from it stays in the ledger."""
-    import difflib
-
     from mercato.engines.watch import WatchState
 
     watch_list, place = _own_list(list_file)
-    if address not in watch_list.sources:
-        near = tuple(difflib.get_close_matches(address, watch_list.sources, n=3))
-        raise NotFound(f"{place} has no source {address}. `mercato sources health` lists them.", near)
+    address = _address_of(source, watch_list, place)
     del watch_list.sources[address]
     _write(watch_list, place)
     memory = state_file or watch_path()
@@ -149,6 +145,23 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
     except OSError as error:
         raise DataFileError(f"{out}: can't be written ({error.strerror}). Give another path.") from None
     say(f"mercato: {out} written.")
+
+
+def _address_of(given: str, watch_list: WatchList, place: Path) -> str:
+    """The address of the one source that is meant by its address or its name. Raises NotFound, Misused."""
+    import difflib
+
+    from mercato.sources.canonical import canonical_address
+
+    sources, address = watch_list.sources.values(), canonical_address(given)
+    meant = [one.address for one in sources if one.address == address or one.name.casefold() == given.casefold()]
+    if len(meant) > 1:
+        raise Misused(f"{len(meant)} sources are called {given!r}: {', '.join(meant)}. Give the address of one.")
+    if not meant:
+        known = {word for one in sources for word in (one.address, one.name)}
+        near = tuple(difflib.get_close_matches(given, sorted(known), n=3))
+        raise NotFound(f"{place} has no source {given}. `mercato sources health` lists them.", near)
+    return meant[0]
 
 
 def _show(

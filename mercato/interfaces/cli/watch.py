@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import DataFileError
+from mercato.errors import DataFileError, SourceUnusable
+from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.opening import open_ledger
@@ -82,7 +83,7 @@ def watch(
     robots.txt, asks a host one thing at a time, and asks the less often the less changes. `mercato sources health`
     tells how each source does. Give sites a way to reach you: MERCATO_USER_AGENT="name (you@example.org)".
     """
-    from mercato.engines.watch import WatchState
+    from mercato.engines.watch import EventKind, WatchState
     from mercato.interfaces.readers import RenewedReader
     from mercato.interfaces.watching import names_no_contact, open_watch, watched
 
@@ -94,15 +95,20 @@ def watch(
         say("mercato: sites can't reach you. Set MERCATO_USER_AGENT to a name with your contact address.")
     say(f"mercato: watching {len(sources):,} sources of {place or 'the shipped list'}; Ctrl-C ends it.")
     tell = _print_event if as_json else _show_event
+    memory = state_file or watch_path()
     with (
         open_ledger(ledger_file, create=True) as ledger,
-        WatchState(state_file or watch_path()) as state,
+        WatchState(memory) as state,
+        alone_with(memory, "watch", "A second list needs a file of its own (--state)."),
         open_watch(sources, state, RenewedReader(), ledger, tell) as running,
     ):
         _stop_at_signals(running)
         until = datetime.now(UTC).timestamp() + seconds if seconds is not None else None
         totals = running.run(until, once)
     say(summary(totals))
+    kinds = totals.kinds
+    if once and kinds[EventKind.FAILED] and not kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED]:
+        raise SourceUnusable("No source could be read. `mercato sources health --failing` has the reasons.")
 
 
 def summary(totals: Totals) -> str:
@@ -110,8 +116,8 @@ def summary(totals: Totals) -> str:
     from mercato.engines.watch import EventKind
 
     kinds = totals.kinds
-    looks = kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED]
     failed = kinds[EventKind.FAILED] + kinds[EventKind.ENDED]
+    looks = kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED] + failed
     return (
         f"mercato: {looks:,} looks at sources ({failed:,} failed), {kinds[EventKind.READ]:,} articles read "
         f"({totals.documents_new:,} new), {totals.claims:,} claims, {kinds[EventKind.SKIPPED]:,} skipped, "

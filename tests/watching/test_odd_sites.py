@@ -1,0 +1,142 @@
+"""Sites that lie about dates and addresses, ask for a pause or are out of reach, and what a new start makes of them."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.engines.watch import EventKind
+from mercato.errors import SourceUnusable
+from mercato.sources.canonical import leads_away
+from mercato.sources.entries import SourceKind
+from mercato.sources.watchlist import Source
+from tests.watching.world import FEED, START, Site, World, page, rss
+
+A, B = (f"https://desk.example/football/{name}-1" for name in "ab")
+ROBOTS = "https://desk.example/robots.txt"
+HOUR = 3600.0
+
+
+@pytest.fixture
+def world() -> World:
+    made = World()
+    made.sites[FEED] = Site(rss((A, "Perin to Milan"), (B, "Perin stays")))
+    made.sites[A] = Site(page("Perin to Milan"))
+    made.sites[B] = Site(page("Perin stays"))
+    return made
+
+
+def keys(world: World) -> list[str]:
+    return sorted(document.key for document in world.documents)
+
+
+@pytest.mark.parametrize("date", ["Thu, 01 Jan 1970 00:00:00 GMT", "Mon, 01 Jan 2035 10:00:00 GMT"])
+def test_a_date_that_can_not_be_true_is_none(world: World, date: str) -> None:
+    world.sites[FEED] = Site(rss((A, "Perin to Milan", date)))
+    world.run(once=True)
+    assert [document.published for document in world.documents] == [None]
+
+
+def test_the_feeds_date_stands_in_for_a_page_from_the_future(world: World) -> None:
+    world.sites[FEED] = Site(rss((A, "Perin to Milan", "Mon, 09 Jun 2025 14:00:00 GMT")))
+    head = b'<head><meta property="article:published_time" content="2025-09-06">'
+    world.sites[A] = Site(page("Perin to Milan").replace(b"<head>", head))
+    world.run(once=True)
+    assert [str(document.published) for document in world.documents] == ["2025-06-09T14:00:00Z"]
+
+
+def test_what_is_too_old_to_be_read_is_told(world: World) -> None:
+    world.sites[FEED] = Site(rss((A, "Perin to Milan", "Mon, 05 May 2025 10:00:00 GMT"), (B, "Perin stays")))
+    world.run(once=True)
+    assert world.events[0].detail == "2 listed, 1 of them too old to be read"
+
+
+@pytest.mark.parametrize("own", ["https://desk.example/", "https://desk.example/football"])
+def test_articles_that_all_name_one_page_as_their_own_stay_apart(world: World, own: str) -> None:
+    world.sites[A] = Site(page("Perin to Milan", canonical=own))
+    world.sites[B] = Site(page("Perin stays", canonical=own))
+    world.run(once=True)
+    assert keys(world) == [A, B]
+
+
+def test_a_page_that_asks_for_consent_is_not_the_article(world: World) -> None:
+    world.sites[A] = Site(page("Your privacy"), moved_to="https://desk.example/consent?back=%2Ffootball%2Fa-1")
+    world.run(once=True)
+    assert keys(world) == [B]
+    assert world.kinds().count(EventKind.SKIPPED) == 1
+
+
+@pytest.mark.parametrize(
+    ("asked", "other", "away"),
+    [
+        ("/?p=12", "/", True),
+        ("/?p=12", "/perin-to-milan", False),
+        ("/perin-to-milan", "/?p=12", False),
+        ("/perin-to-milan/amp", "/perin-to-milan", False),
+        ("/1234/perin", "/1234", False),
+        ("/perin-to-milan", "/perin-to-milan/?from=/perin-to-milan", False),
+        ("/perin-to-milan", "/login?next=https://desk.example/perin-to-milan", True),
+    ],
+)
+def test_which_addresses_lead_away_from_an_article(asked: str, other: str, away: bool) -> None:
+    assert leads_away(f"https://desk.example{asked}", f"https://desk.example{other}") is away
+
+
+def test_too_many_requests_rests_the_host_without_a_figure_too(world: World) -> None:
+    world.sites[A] = world.sites[B] = Site(status=429)
+    world.run(seconds=world.policy.retry - 1)
+    assert len(world.times_asked(A) + world.times_asked(B)) == 1
+
+
+def test_a_single_look_does_not_sit_out_a_pause_and_the_next_run_keeps_it(world: World) -> None:
+    good = dict(world.sites)
+    world.sites[A] = world.sites[B] = Site(status=429, wait=HOUR)
+    world.run(once=True)
+    assert world.clock.at - START < 10
+    world.sites, asked = good, len(world.asked)
+    world.run(once=True)
+    assert world.events[-1].detail == "the site has asked for a pause"
+    world.run(seconds=HOUR - 60)
+    assert len(world.asked) == asked
+    world.run(seconds=HOUR)
+    assert keys(world) == [A, B]
+
+
+@pytest.mark.parametrize(
+    ("robots", "reason"),
+    [
+        (Site(failure=SourceUnusable("desk.example: no address is known for this name.")), "no such host"),
+        (Site(status=503), "robots.txt answered with status 503"),
+    ],
+)
+def test_why_a_site_is_out_of_reach_is_told(world: World, robots: Site, reason: str) -> None:
+    world.sites[ROBOTS] = robots
+    world.run(once=True)
+    assert world.state.health()[0].reasons == {reason: 1}
+
+
+def test_articles_of_a_source_that_is_off_the_list_are_not_asked_for(world: World) -> None:
+    good, other = dict(world.sites), "https://paper.example/rss"
+    world.sites[A] = world.sites[B] = Site(status=500)
+    world.run(once=True)
+    world.sites = good | {other: Site(rss((B, "Perin stays")))}
+    world.run(Source(other), seconds=HOUR)
+    assert keys(world) == [B]
+
+
+def index(*addresses: str) -> Site:
+    named = "".join(f"<sitemap><loc>{address}</loc></sitemap>" for address in addresses)
+    return Site(f"<sitemapindex>{named}</sitemapindex>".encode())
+
+
+def test_the_sitemaps_of_an_index_are_watched_after_a_new_start_and_while_it_names_them(world: World) -> None:
+    source = Source("https://desk.example/sitemap.xml", kind=SourceKind.SITEMAP)
+    june, july = "https://desk.example/june.xml", "https://desk.example/july.xml"
+    world.sites[source.address] = index(june)
+    world.sites[june] = Site(status=500)
+    world.run(source, seconds=60)
+    world.sites[june] = Site(f"<urlset><url><loc>{A}</loc></url></urlset>".encode())
+    world.run(source, seconds=world.policy.retry + 60)
+    assert keys(world) == [A]
+    world.sites[source.address] = index(july)
+    world.run(source, seconds=24 * HOUR)
+    assert max(world.times_asked(june)) < min(world.times_asked(july))
