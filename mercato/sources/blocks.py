@@ -7,16 +7,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from mercato.model import Block, BlockKind
+from mercato.sources.bylines import is_top_line
 from mercato.sources.cues import Cues, cues
-from mercato.sources.dates import date_line
-from mercato.sources.pieces import MAX_CAPTION, Piece, cut
+from mercato.sources.pieces import MAX_CAPTION, MAX_REQUEST, Piece, cut, is_credit
 
 # Widths in characters. Headlines of news sites stay under 150, headings inside a text under 100.
 _MAX_HEADLINE, _MAX_HEADING, _MAX_STANDFIRST = 160, 100, 260
-_MAX_STARTS, _MAX_INSIDE, _MAX_CREDIT, _MAX_POST = 300, 400, 100, 1000
-# Date lines stand among the first few lines.
-_TOP, _MAX_DATE_LINE = 6, 60
-_DIGIT = re.compile(r"\d")
+_MAX_INSIDE, _MAX_POST = 400, 1000
+# A box of links to other stories holds no more.
+_MAX_LINKS = 6
+# Date lines and bylines stand among the first few lines.
+_TOP = 6
 _NUMBERED = re.compile(r"(\d{1,2})[.)] ")
 _BULLET = re.compile(r"[-•*·▪►‣◦●] ")
 _POST_SIGNATURE = re.compile(r"[-–—] [^\n]{1,60}\(@\w{1,15}\)|pic\.(?:twitter|x)\.com/\w")
@@ -53,6 +54,7 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
     kinds = [piece.kind or _by_words(text, piece, words, found) for piece in pieces]
     _mark_date_lines(text, pieces, kinds)
     _mark_items(text, pieces, kinds)
+    _mark_links(text, pieces, kinds, words)
     _mark_top(text, pieces, kinds)
     _mark_headings(text, pieces, kinds)
     return tuple(
@@ -63,12 +65,14 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
 def _by_words(text: str, piece: Piece, words: Cues, found: _Found) -> BlockKind | None:
     """The kind that the block's own words give away."""
     width = piece.end - piece.start
-    if width <= _MAX_STARTS and words.starts.match(text, piece.start, piece.end):
+    if width <= MAX_REQUEST and any(cue.match(text, piece.start, piece.end) for cue in (words.starts, words.follow)):
         return BlockKind.BOILERPLATE
     if width <= _MAX_INSIDE:
         lowered = text[piece.start : piece.end].lower()
         if lowered.strip(" .:·|…") in words.whole or any(cue in lowered for cue in found.inside):
             return BlockKind.BOILERPLATE
+    if text[piece.start] == "©" and is_credit(text[piece.start : piece.end]):
+        return BlockKind.CREDIT
     if found.credits and width <= MAX_CAPTION and (kind := _by_credit(text, piece, words)):
         return kind
     if found.posts and width <= _MAX_POST and _POST_SIGNATURE.search(text, piece.start, piece.end):
@@ -78,24 +82,41 @@ def _by_words(text: str, piece: Piece, words: Cues, found: _Found) -> BlockKind 
 
 def _by_credit(text: str, piece: Piece, words: Cues) -> BlockKind | None:
     width = piece.end - piece.start
-    if width <= _MAX_CREDIT and words.photo.match(text, piece.start, piece.end):
+    if words.photo.match(text, piece.start, piece.end) and is_credit(text[piece.start : piece.end]):
         return BlockKind.CREDIT
     tail = text[max(piece.start, piece.end - 60) : piece.end].lower().rstrip(" .)]")
     if not tail.endswith(words.agencies):
         return None
     agency = max((name for name in words.agencies if tail.endswith(name)), key=len)
     before = tail[: -len(agency)].rstrip(" ")
-    if len(agency) == width or before.endswith(("/", "©", "|", "via", ":", "by")):
+    if " " not in before or before.endswith(("/", "©", "|", "via", ":", "by")):
         return BlockKind.CREDIT if width <= len(agency) + 40 else BlockKind.CAPTION
     return None
 
 
 def _mark_date_lines(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:
-    """Lines at the top that are nothing but a date."""
+    """Lines at the top that say nothing but when the text was written, or by whom."""
     for at, piece in enumerate(pieces[:_TOP]):
-        line = text[piece.start : piece.end] if piece.end - piece.start <= _MAX_DATE_LINE else ""
-        if kinds[at] is None and _DIGIT.search(line) and date_line(line):
+        if kinds[at] is None and is_top_line(text[piece.start : piece.end], first=at == 0):
             kinds[at] = BlockKind.DATELINE
+
+
+def _mark_links(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:
+    """The headlines of other stories, under a line that only announces them."""
+    for at, piece in enumerate(pieces):
+        if kinds[at] not in (BlockKind.BOILERPLATE, BlockKind.HEADING):
+            continue
+        label = words.links.match(text, piece.start, piece.end)
+        if label is None or any(map(str.isalnum, text[label.end() : piece.end])):
+            continue
+        kinds[at] = BlockKind.BOILERPLATE
+        below = range(at + 1, min(at + 1 + _MAX_LINKS, len(pieces)))
+        form = kinds[below[0]] if below else None
+        for link in below:
+            is_link = form is BlockKind.LIST_ITEM or (form is None and _is_open_line(text, pieces[link], _MAX_HEADLINE))
+            if kinds[link] is not form or not is_link:
+                break
+            kinds[link] = BlockKind.BOILERPLATE
 
 
 def _mark_items(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:
@@ -162,8 +183,8 @@ def _is_question(text: str, piece: Piece) -> bool:
 
 
 def _is_open_line(text: str, piece: Piece, width: int) -> bool:
-    """Whether the piece is one line of at most `width` characters that begins large and has no full stop."""
-    if piece.end - piece.start > width or "\n" in text[piece.start : piece.end]:
+    """Whether the piece is a line of at most `width` characters that begins large and has no full stop."""
+    if piece.end - piece.start > width:
         return False
     if _FULL_STOP.search(text, max(piece.start, piece.end - 12), piece.end):
         return False

@@ -11,7 +11,8 @@ from typing import Any
 from mercato.errors import DataFileError
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
-_LISTS = ("starts", "inside", "whole", "photo", "date_labels")
+_SHARED = ("agencies", "wires", "platforms", "joiners")
+_LISTS = ("links", "starts", "inside", "whole", "follow", "bylines", "photo", "date_labels")
 _FIELDS = (*_LISTS, "months")
 
 
@@ -19,11 +20,16 @@ _FIELDS = (*_LISTS, "months")
 class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
-    `starts`, `photo`, `date_label`, `place_date` and `dated` are matched at the start of a block, `credit` (a photo
-    credit in brackets) is searched. `inside`, `whole`, `credit_words` and `agencies` are lower case.
+    `links`, `starts`, `follow`, `photo`, `date_label`, `place_date` and `dated` are matched at the start of a block;
+    `byline`, `credit` (a photo credit in brackets) and `closing_credit` (one that ends a line) are searched. `inside`,
+    `whole`, `credit_words` and `agencies` are lower case.
     """
 
+    links: re.Pattern[str]
     starts: re.Pattern[str]
+    follow: re.Pattern[str]
+    byline: re.Pattern[str]
+    closing_credit: re.Pattern[str]
     photo: re.Pattern[str]
     date_label: re.Pattern[str]
     credit: re.Pattern[str]
@@ -50,15 +56,15 @@ def load_cues(path: Path) -> Cues:
         raw = yaml.load(path.read_text("utf-8"), Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     except (OSError, UnicodeDecodeError, yaml.YAMLError) as error:
         raise DataFileError(f"{path}: can't be read: {error}. Restore the file or reinstall mercato.") from error
-    if not isinstance(raw, dict) or set(raw) != {"agencies", "languages"}:
-        raise DataFileError(f"{path}: the top level must hold `agencies` and `languages`, nothing else.")
+    if not isinstance(raw, dict) or set(raw) != {*_SHARED, "languages"}:
+        raise DataFileError(f"{path}: the top level must hold {', '.join(_SHARED)} and languages, nothing else.")
     languages = raw["languages"]
     if not isinstance(languages, dict) or not languages:
         raise DataFileError(f"{path}: `languages` must hold a section for each language that it has words of.")
-    agencies = _words(path, "agencies", raw["agencies"])
+    shared = {field: _words(path, field, raw[field]) for field in _SHARED}
     for code, section in languages.items():
         _check_section(path, code, section)
-    return _compile(agencies, list(languages.values()), _months(path, languages))
+    return _compile(shared, list(languages.values()), _months(path, languages))
 
 
 def _check_section(path: Path, code: str, section: Any) -> None:
@@ -103,12 +109,30 @@ def _edge(words: list[str]) -> str:
     return rf"(?:{_either(words)})(?!\w)"
 
 
-def _compile(agencies: list[str], sections: list[dict[str, Any]], months: dict[str, int]) -> Cues:
+def _byline(labels: list[str], joiners: list[str]) -> re.Pattern[str]:
+    """A label at the start of a line or behind its date, then whole names: two words with capitals, or more."""
+    word = r"[A-ZÀ-ÞĀ-Ž][^\W\d_]*(?:[-'’][^\W\d_]+)*\.?"
+    name = rf"{word}(?: (?:(?:{_either(joiners)}) ){{0,2}}{word}){{1,6}}"
+    # Not in capitals, where every word looks like a name.
+    label = "|".join(re.escape(form) for one in labels for form in (one, one.lower()))
+    return re.compile(rf"(?:^|(?<=[\d|·•] ))(?:{label}):? ({name}(?: [&ey] {name})?)(?!\w)")
+
+
+def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], months: dict[str, int]) -> Cues:
     every = {field: [word for section in sections for word in section[field]] for field in _LISTS}
+    agencies, platform = shared["agencies"], _edge(shared["platforms"])
     month = _either(tuple(months))
     photo, agency = _either(every["photo"]), _either(agencies)
     return Cues(
-        starts=re.compile(rf"[\W_]{{0,3}}{_edge(every['starts'])}", re.IGNORECASE),
+        links=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'])}", re.IGNORECASE),
+        starts=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'] + every['starts'])}", re.IGNORECASE),
+        follow=re.compile(
+            rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
+        ),
+        byline=_byline(every["bylines"], shared["joiners"]),
+        closing_credit=re.compile(
+            rf"(?:(?<=[-–—.!|/] )(?:{photo}|©)[^:]{{2,80}}|/ ?(?:{_either(shared['wires'])})\.?)$", re.IGNORECASE
+        ),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),
         credit=re.compile(

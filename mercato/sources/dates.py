@@ -5,22 +5,30 @@ from __future__ import annotations
 import re
 from datetime import UTC, datetime, timedelta
 
-from mercato.model import Block, BlockKind, Moment, Precision
+from mercato.model import Moment, Precision
 from mercato.sources.cues import cues
 
-_ISO = re.compile(
-    r"(?P<year>\d{4})(?:-(?P<month>\d{1,2})(?:-(?P<day>\d{1,2}))?)?"
-    r"(?:[T ]+(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?"
-    r" ?(?P<zone>Z|UTC|GMT|[+-]\d{2}:?\d{2})?)?"
-)
+_ISO = re.compile(r"(?P<year>\d{4})(?:[-/](?P<month>\d{1,2})(?:[-/](?P<day>\d{1,2}))?)?")
 # With dots the day comes first wherever it is written so; with slashes it depends on the country.
-_DOTTED = re.compile(
-    r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})"
-    r"(?:,? (?P<hour>\d{1,2})[:.](?P<minute>\d{2})(?P<second>)(?P<zone>)(?: (?:Uhr|h))?)?"
-)
+_DOTTED = re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})")
+_SLASHED = re.compile(r"(\d{1,2})[/-](\d{1,2})[/-](\d{4})")
 _COMPACT = re.compile(r"(?P<year>\d{4})(?P<month>\d{2})(?P<day>\d{2})")
+# Seconds or milliseconds since 1970, from 2001 to 2033.
+_EPOCH = re.compile(r"(1\d{9})(?:\d{3})?")
+# A time behind a day: after a T, a comma, a dash, or up to two small words of whatever language.
+_CLOCK = re.compile(
+    r"(?<=\d)(?:T|,? (?:[-–] )?(?:[^\W\d_]{1,4} ){0,2})"
+    r"(?P<hour>\d{1,2})[:.h](?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?"
+    r"(?: ?(?P<half>[ap])\.?m\.?)?(?: ?(?P<zone>[^\W\d_]{1,4}))?(?: ?(?P<offset>[+-]\d{1,2}(?::?\d{2})?))?$",
+    re.IGNORECASE,
+)
+# Hours ahead of UTC, for the zones that the outlets of our languages name.
+_ZONES = {
+    "BST": 1, "WEST": 1, "CET": 1, "MEZ": 1, "CEST": 2, "MESZ": 2, "EET": 2, "EEST": 3, "BRT": -3, "ART": -3,
+    "EDT": -4, "EST": -5, "CDT": -5, "CST": -6, "MDT": -6, "MST": -7, "PDT": -7, "PST": -8,
+}  # fmt: skip
 _DAY_FIRST = re.compile(
-    r"(?:\w+\.?,? )?(?P<day>\d{1,2})(?:st|nd|rd|th|er|º|\.)?(?: de| of)? "
+    r"(?:[\w-]+\.?,? )?(?P<day>\d{1,2})(?:st|nd|rd|th|er|º|\.)?(?: de| of)? "
     r"(?P<name>[^\W\d_]+)\.?(?: de|,)? (?P<year>\d{4})"
 )
 _MONTH_FIRST = re.compile(r"(?:\w+\.?,? )?(?P<name>[^\W\d_]+)\.? (?P<day>\d{1,2})(?:st|nd|rd|th)?,? (?P<year>\d{4})")
@@ -32,57 +40,64 @@ _WITH_NAME = (_DAY_FIRST, _MONTH_FIRST, _MONTH_YEAR)
 def parse_moment(value: str) -> Moment | None:
     """The moment that `value` states, or None where it states none that is certain.
 
-    Read are ISO 8601 (from year to second, with or without a zone), RFC 822, and days with the month's name in any of
-    the six languages. A time without a zone is taken as UTC. "03/04/2025" is None: nobody knows which is the month.
+    Read are ISO 8601 (from year to second), RFC 822, seconds since 1970, and days in figures or with the month's name
+    in any of our languages, with a time and a zone or without. A time without a zone is taken as UTC. "03/04/2025" is
+    None: nobody knows which is the month.
     """
     value = " ".join(value.split())[:80]
     try:
-        return _from_numbers(value) or _from_mail(value) or _from_names(value)
+        if epoch := _EPOCH.fullmatch(value):
+            return Moment(datetime.fromtimestamp(int(epoch[1]), UTC))
+        clock = _CLOCK.search(value)
+        written = value[: clock.start()] if clock else value
+        day = _from_numbers(written) or _from_slashes(written) or _from_names(written)
+        if day is None:
+            return _from_mail(value)
+        return _at(day, clock) if clock else day
     except (ValueError, OverflowError):
         return None
-
-
-def moment_in(text: str, blocks: tuple[Block, ...]) -> Moment | None:
-    """The publication date that a text gives itself in a date line; never one from a caption."""
-    lines = (text[block.start : block.end] for block in blocks if block.kind is BlockKind.DATELINE)
-    return next((moment for line in lines if (moment := date_line(line))), None)
-
-
-def date_line(line: str) -> Moment | None:
-    """The day or finer moment that a line consists of, after a word such as "Published" or without one."""
-    label = cues().date_label.match(line)
-    moment = parse_moment(line[label.end() :] if label else line)
-    return moment if moment and moment.precision in (Precision.DAY, Precision.MINUTE, Precision.SECOND) else None
 
 
 def _from_numbers(value: str) -> Moment | None:
     match = _ISO.fullmatch(value) or _DOTTED.fullmatch(value) or _COMPACT.fullmatch(value)
     if match is None:
         return None
-    part = match.groupdict()
-    day, month = part["day"], part["month"]
-    if day is None or part.get("hour") is None:
-        precision = Precision.DAY if day else Precision.MONTH if month else Precision.YEAR
-        at = datetime(int(part["year"]), int(month or 1), int(day or 1), tzinfo=UTC)
-        return None if part.get("hour") else Moment(at, precision)
-    naive = datetime(
-        int(part["year"]), int(month or 0), int(day), int(part["hour"]), int(part["minute"]), int(part["second"] or 0)
-    )
-    at = (naive - _offset(part["zone"])).replace(tzinfo=UTC)
-    return Moment(at, Precision.SECOND if part["second"] else Precision.MINUTE)
+    day, month = match["day"], match["month"]
+    precision = Precision.DAY if day else Precision.MONTH if month else Precision.YEAR
+    return Moment(datetime(int(match["year"]), int(month or 1), int(day or 1), tzinfo=UTC), precision)
 
 
-def _offset(zone: str | None) -> timedelta:
-    if not zone or zone[0] not in "+-":
-        return timedelta()
-    hours, minutes = int(zone[1:3]), int(zone[-2:])
+def _from_slashes(value: str) -> Moment | None:
+    """A day such as "16/07/2025", where only one of its numbers can be the month."""
+    match = _SLASHED.fullmatch(value)
+    if match is None:
+        return None
+    month, day = sorted((int(match[1]), int(match[2])))
+    return Moment(datetime(int(match[3]), month, day, tzinfo=UTC), Precision.DAY) if day > 12 or day == month else None
+
+
+def _at(day: Moment, clock: re.Match[str]) -> Moment | None:
+    if day.precision is not Precision.DAY:
+        return None
+    hour = int(clock["hour"])
+    if clock["half"]:
+        hour = hour % 12 + (12 if clock["half"] in "pP" else 0)
+    local = day.at.replace(hour=hour, minute=int(clock["minute"]), second=int(clock["second"] or 0))
+    return Moment(local - _offset(clock), Precision.SECOND if clock["second"] else Precision.MINUTE)
+
+
+def _offset(clock: re.Match[str]) -> timedelta:
+    if not clock["offset"]:
+        return timedelta(hours=_ZONES.get((clock["zone"] or "").upper(), 0))
+    digits = clock["offset"][1:].replace(":", "")
+    hours, minutes = divmod(int(digits), 100) if len(digits) > 2 else (int(digits), 0)
     if hours > 14 or minutes > 59:
-        raise ValueError(zone)
-    return timedelta(hours=hours, minutes=minutes) * (-1 if zone[0] == "-" else 1)
+        raise ValueError(clock["offset"])
+    return timedelta(hours=hours, minutes=minutes) * (-1 if clock["offset"][0] == "-" else 1)
 
 
 def _from_mail(value: str) -> Moment | None:
-    """RFC 822 and its successors, as feeds write it: "Mon, 09 Jun 2025 14:05:00 +0200"."""
+    """The rarer forms of RFC 822 and its kin: "09 Jun 25 14:05 +0200", "Mon Jun 09 14:05:00 +0000 2025"."""
     if ":" not in value:
         return None
     # Imported here, as few dates need it and it costs more than the rest of this module.

@@ -43,10 +43,11 @@ def decode(data: bytes, name: str, declared: str | None = None) -> str:
         return data.decode(striped, "replace")
     if _is_binary(sample):
         raise skipped(name, Reason.BINARY)
-    text = _strict(data, declared)
-    if text is None:
-        text = _strict(data, "utf-8")
-    return _guessed(data) if text is None else text
+    # Accents are never valid UTF-8 by chance, while old templates go on calling their pages Latin-1.
+    for named in (declared, "utf-8") if data.isascii() else ("utf-8", declared):
+        if (text := _strict(data, named)) is not None:
+            return text
+    return _guessed(data)
 
 
 def page_charset(data: bytes) -> str | None:

@@ -6,6 +6,7 @@ import dataclasses
 import hashlib
 import io
 import os
+import re
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -21,6 +22,8 @@ from mercato.sources.worker import Parse, here
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
+_FEED = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?[^>]{0,300}>\s*){0,3}<(?:rss|feed|rdf:RDF|urlset|sitemapindex)[\s>]")
+_JSON = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
 
 
 def max_bytes() -> int:
@@ -86,6 +89,10 @@ def read_bytes(
 
     if not data.strip():
         raise skipped(name, Reason.EMPTY)
+    if _FEED.match(data):
+        raise skipped(name, Reason.FEED)
+    if not page and _JSON.match(data):
+        raise skipped(name, Reason.NO_LINES)
     if page or looks_like_page(data):
         return parse(name, _read_page, data, name, declared, key, charset)
     return document_from_text(

@@ -9,10 +9,12 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from mercato.errors import DocumentSkipped
-from mercato.model import Block, BlockKind, Document, document_id
+from mercato.model import Block, BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
+from mercato.sources.bylines import author_in, moment_in
+from mercato.sources.canonical import leads_away
 from mercato.sources.cues import cues
-from mercato.sources.dates import moment_in, parse_moment
+from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
 from mercato.sources.language import KNOWN, language_code, language_of
 from mercato.sources.normalise import normalise
@@ -24,7 +26,9 @@ from mercato.sources.skips import Reason, skipped
 # A character of the private use area, which no text means: it carries "this was a caption" through the main text
 # extraction, which knows no captions.
 _CAPTION_MARK = "\ue0ca"
-_PAGE_STARTS = (b"<!doctype", b"<head", b"<body", b"<?xml", b"<article", b"<div", b"<p>", b"<p ", b"<h1", b"<!--")
+_PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
+# A link of so many words that fills its paragraph is the headline of another story.
+_LEAST_LINK_WORDS = 4
 _LEVELS_TO_PICTURE = 3
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd")
 _WHITE = re.compile(r"\s+")
@@ -34,7 +38,7 @@ _Part = tuple[BlockKind | None, str]
 def looks_like_page(data: bytes) -> bool:
     """Whether bytes begin as a page does."""
     head = data[:1024].removeprefix(b"\xef\xbb\xbf").lstrip().lower()
-    return head.startswith(_PAGE_STARTS) or b"<html" in head
+    return _PAGE_START.match(head) is not None or b"<html" in head
 
 
 def document_from_html(
@@ -68,7 +72,9 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         tree = load_html(text)
         if tree is None:
             raise skipped(name, Reason.BROKEN_PAGE)
+        _part_spans(tree)
         head = read_head(_without_pictures(tree), address)
+        _drop_other_stories(tree)
         _keep_captions(tree)
         page = bare_extraction(
             tree, url=address, include_comments=False, include_tables=True, output_format="xml", with_metadata=False
@@ -80,6 +86,29 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         raise
     except Exception as error:
         raise skipped(name, Reason.BROKEN_PAGE, f"The parser gave up with {type(error).__name__}") from error
+
+
+def _part_spans(tree: Any) -> None:
+    """A space between a kicker and its headline, a caption and its credit: only their styles keep them apart."""
+    for holder in tree.iter("h1", "figcaption"):
+        for inner in holder.iter("span", "div", "small", "cite"):
+            if not inner.tail and inner.getnext() is not None:
+                inner.tail = " "
+
+
+def _drop_other_stories(tree: Any) -> None:
+    """Empty the paragraphs that are a link and no sentence, and WordPress's embedded articles."""
+    for element in list(tree.iter("p", "li", "blockquote")):
+        if "wp-embedded-content" in (element.get("class") or "") or _is_only_a_link(element):
+            element.clear(keep_tail=True)
+
+
+def _is_only_a_link(element: Any) -> bool:
+    link = element.find(".//a[@href]")
+    words = link.text_content().split() if link is not None else []
+    if len(words) < _LEAST_LINK_WORDS or words[-1].endswith("."):
+        return False
+    return not any(map(str.isalnum, element.text_content().replace(link.text_content(), "", 1)))
 
 
 def _without_pictures(tree: Any) -> Any:
@@ -199,30 +228,41 @@ def _assemble(
     blocks = classify(text, pieces)
     if not any(block.kind.is_read and block.kind is not BlockKind.HEADLINE for block in blocks):
         raise skipped(name, Reason.SCRIPTS_ONLY)
-    address = _canonical(head.address, declared.address)
-    canonical = address or key
+    address = _canonical(head.address, declared.address, key)
+    canonical, site = address or key, address or head.address
     return Document(
         id=document_id(canonical, text),
         key=canonical,
         text=text,
         blocks=blocks,
         address=address,
-        outlet=declared.outlet or head.outlet or (_host(address) if address else None),
+        outlet=declared.outlet or head.outlet or (_host(site) if site else None),
         title=next((words for kind, words in parts if kind is BlockKind.HEADLINE), None),
-        author=declared.author or head.author,
-        published=(parse_moment(declared.date) if declared.date else None) or head.published or moment_in(text, blocks),
+        author=declared.author or head.author or author_in(text, blocks),
+        published=(parse_moment(declared.date) if declared.date else None) or _published(head, text, blocks),
         fetched=declared.fetched,
         language=language_code(declared.language) or _language(text, blocks, page_language),
     )
 
 
-def _canonical(named: str | None, asked: str | None) -> str | None:
-    """The address that the page names as its own, unless it was asked for at another site: anybody can name any."""
-    if named is None or asked is None:
-        return named or asked
+def _published(head: PageHead, text: str, blocks: tuple[Block, ...]) -> Moment | None:
+    """What the page declares, else its date line, unless the page was there before that day."""
+    known = filter(None, (moment_in(text, blocks), head.touched))
+    return head.published or min(known, key=lambda moment: moment.latest, default=None)
+
+
+def _canonical(named: str | None, asked: str | None, key: str) -> str | None:
+    """The address that the page names as its own, unless it was asked for at another site: anybody can name any.
+
+    Nor is it the front page or the section, which some templates name on all their pages.
+    """
+    if named is None:
+        return asked
+    if asked is None:
+        return None if leads_away(key, named) else named
     one, other = _host(named), _host(asked)
     same_site = one == other or one.endswith(f".{other}") or other.endswith(f".{one}")
-    return named if same_site else asked
+    return named if same_site and not leads_away(asked, named) else asked
 
 
 def _host(address: str) -> str:

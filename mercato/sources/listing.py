@@ -45,7 +45,7 @@ def read_article(address: str, data: bytes, charset: str | None, is_page: bool, 
 def read_entry(entry: Entry, declared: Declared) -> Document:
     """The document of an article that its source gives whole."""
     body = (entry.body or "").encode("utf-8", "replace")
-    known = dataclasses.replace(declared, title=declared.title or entry.title)
+    known = dataclasses.replace(declared, title=declared.title or entry.title, author=declared.author or entry.author)
     is_page = b"<p" in body[:2_000].lower() or b"<div" in body[:2_000].lower()
     page = b"<html><body><article>" + body + b"</article></body></html>" if is_page else body
     return with_canonical_key(read_bytes(page, entry.address, known, key=entry.address, charset="utf-8", page=is_page))

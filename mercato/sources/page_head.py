@@ -2,25 +2,34 @@
 
 from __future__ import annotations
 
+import html
+import json
+import re
 from dataclasses import dataclass
 from typing import Any
 
-import msgspec
-
 from mercato.model import Moment
 from mercato.sources.dates import parse_moment
+from mercato.sources.normalise import normalise
 
 # Meta names and properties that hold the moment of first publication, surest first.
 _DATE_METAS = (
     "article:published_time", "og:published_time", "datepublished", "dc.date.issued", "dcterms.issued", "dc.date",
     "parsely-pub-date", "sailthru.date", "pubdate", "publishdate", "date",
 )  # fmt: skip
-_MAX_DEPTH = 6
+# Types of schema.org that a page's own text has (NewsArticle, LiveBlogPosting), and those of the page around it.
+_OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
+# What templates write for "no date" lies before the web: the years 1, 1900 and 1970.
+_FIRST_YEAR = 1990
+_Node = dict[str, Any]
 
 
 @dataclass(frozen=True, slots=True)
 class PageHead:
-    """The declarations of one page; each is None where the page makes none."""
+    """The declarations of one page; each is None where the page makes none.
+
+    `touched` is a day on which the page was there: that of its address, or of its last change.
+    """
 
     title: str | None = None
     author: str | None = None
@@ -28,6 +37,7 @@ class PageHead:
     outlet: str | None = None
     description: str | None = None
     published: Moment | None = None
+    touched: Moment | None = None
 
 
 def read_head(tree: Any, address: str | None) -> PageHead:
@@ -35,14 +45,25 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     from trafilatura.metadata import extract_metadata
 
     found = extract_metadata(tree, address, {"original_date": True, "extensive_search": False})
+    nodes = _linked_data(tree)
+    own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
+    outlet = _site_name(_clean(found.sitename), found.hostname)
     return PageHead(
-        title=_clean(found.title),
-        author=_clean(found.author),
+        title=_without_site(_clean(found.title), outlet),
+        author=_authors(own, nodes) or _clean(found.author),
         address=_clean(found.url),
-        outlet=_site_name(_clean(found.sitename), found.hostname),
+        outlet=outlet,
         description=_clean(found.description),
-        published=_published(tree) or (parse_moment(found.date) if found.date else None),
+        published=_published(tree, own),
+        touched=parse_moment(found.date) if found.date else None,
     )
+
+
+def _without_site(title: str | None, site: str | None) -> str | None:
+    """A title without the site's name behind it, which would be read as a club or a source."""
+    if not title or not site:
+        return title
+    return re.sub(rf" (?:[-–—|·»]|::) {re.escape(site)}$", "", title, flags=re.IGNORECASE)
 
 
 def _site_name(name: str | None, host: str | None) -> str | None:
@@ -55,50 +76,51 @@ def _clean(value: str | None) -> str | None:
     return " ".join(value.split()) or None if value else None
 
 
-def _published(tree: Any) -> Moment | None:
-    """The finest moment of publication in structured data, meta elements or a marked time element."""
-    for value in _declared_dates(tree):
-        moment = parse_moment(value)
-        if moment:
-            return moment
-    return None
+def _published(tree: Any, own: list[_Node]) -> Moment | None:
+    """The moment of publication in structured data, meta elements or a marked time element."""
+    moments = filter(None, map(parse_moment, _declared_dates(tree, own)))
+    return next((moment for moment in moments if moment.at.year >= _FIRST_YEAR), None)
 
 
-def _declared_dates(tree: Any) -> list[str]:
-    dates = [value for script in _linked_data(tree) for value in _published_values(script, _MAX_DEPTH)]
+def _declared_dates(tree: Any, own: list[_Node]) -> list[str]:
+    dates = [node["datePublished"] for node in own if isinstance(node.get("datePublished"), str)]
     metas: dict[str, str] = {}
     for meta in tree.iter("meta"):
         name = (meta.get("property") or meta.get("name") or meta.get("itemprop") or "").lower()
         if name and meta.get("content"):
             metas.setdefault(name, meta.get("content"))
     dates += [metas[name] for name in _DATE_METAS if name in metas]
-    dates += [
-        time.get("datetime")
-        for time in tree.iter("time")
-        if time.get("datetime") and (time.get("pubdate") is not None or time.get("itemprop") == "datePublished")
-    ]
-    return dates
+    return dates + [time.get("datetime") for time in tree.iter("time") if _is_publication(time)]
 
 
-def _linked_data(tree: Any) -> list[Any]:
-    found = []
+def _is_publication(time: Any) -> bool:
+    """Whether a time element is marked as that of publication, and not of another story in the margin."""
+    marks = (time.get("itemprop"), *(time.get("class") or "").split())
+    marked = time.get("pubdate") is not None or "datePublished" in marks or "published" in marks
+    return marked and bool(time.get("datetime")) and next(time.iterancestors("aside", "nav"), None) is None
+
+
+def _linked_data(tree: Any) -> list[_Node]:
+    """The outermost things that structured data describes; deeper lie other stories, comments and videos."""
+    found: list[_Node] = []
     for script in tree.iter("script"):
         if (script.get("type") or "").lower() == "application/ld+json" and script.text:
             try:
-                found.append(msgspec.json.decode(script.text))
-            except (msgspec.DecodeError, RecursionError, UnicodeEncodeError):
+                outer = _nodes(json.loads(script.text, strict=False))  # templates leave line ends in strings
+            except (ValueError, RecursionError):
                 continue
+            outer += [inner for node in outer for inner in _nodes(node.get("@graph"))]
+            found += outer + [inner for node in outer for inner in _nodes(node.get("mainEntity"))]
     return found
 
 
-def _published_values(value: Any, depth: int) -> list[str]:
-    """Values of `datePublished` in structured data, outermost first."""
-    if depth == 0:
-        return []
-    if isinstance(value, list):
-        return [date for item in value for date in _published_values(item, depth - 1)]
-    if not isinstance(value, dict):
-        return []
-    own = value.get("datePublished")
-    inner = [date for item in value.values() for date in _published_values(item, depth - 1)]
-    return ([own] if isinstance(own, str) else []) + inner
+def _nodes(value: Any) -> list[_Node]:
+    return [node for node in (value if isinstance(value, list) else [value]) if isinstance(node, dict)]
+
+
+def _authors(own: list[_Node], nodes: list[_Node]) -> str | None:
+    """The names of the article's authors, given in place or by the id of another node."""
+    named = {str(node["@id"]): node.get("name") for node in nodes if "@id" in node}
+    authors = next((found for node in own if (found := _nodes(node.get("author")))), [])
+    names = (author.get("name") or named.get(str(author.get("@id"))) for author in authors)
+    return _clean(normalise(html.unescape("; ".join(name for name in names if isinstance(name, str)))))

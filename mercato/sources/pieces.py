@@ -1,4 +1,4 @@
-"""A plain text is cut into pieces: paragraphs, single lines, and what stands on one line but is two things."""
+"""A plain text is cut into pieces: its lines, and what stands on one line but is two things."""
 
 from __future__ import annotations
 
@@ -11,11 +11,14 @@ from mercato.sources.cues import Cues
 
 # Longer blocks are prose, whatever they begin with; captions of agencies stay well below.
 MAX_CAPTION = 700
-_CHUNK = re.compile(r"\S[^\n]*(?:\n[^\n]*\S[^\n]*)*")
-_LIST_MARK = re.compile(r"(?:[-•*·▪►‣◦●]|\d{1,2}[.)]) ")
-_STOPS = frozenset(".!?…:;\"”»'’)")
-# Lines of a hard-wrapped text: how wide the widest may be, and how much shorter the others.
-_WRAP_MIN, _WRAP_MAX, _WRAP_SLACK = 50, 100, 25
+# Credits of photographers and requests to the reader stay under these widths; a paragraph of news is above the last.
+MAX_CREDIT, MAX_REQUEST, _LEAST_NEWS = 100, 300, 60
+# A caption that only its credit gives away is one sentence.
+_MAX_BARE_CAPTION = 160
+_POINTS = re.compile(r"\w? ?[:>|]")
+_LINE = re.compile(r"\S[^\n]*")
+_SENTENCE_END = re.compile(r"[.!?…][\"”»’)]? +")
+_SMALL_WORD = re.compile(r"(?<!\S)[a-zß-ÿ]+(?!\S)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,16 +32,18 @@ class Piece:
 
 def cut(text: str, start: int, words: Cues) -> Iterator[Piece]:
     """The pieces of `text` from `start` on, in order, without overlap; spaces between them belong to none."""
-    first = True
-    for chunk in _CHUNK.finditer(text, start):
-        for begin, end in _lines(text, chunk.start(), chunk.end()):
-            if first:
-                first = False
-                dated = words.dated.match(text, begin, end)
-                if dated:
-                    yield Piece(begin, dated.end(), BlockKind.DATELINE)
-                    begin = _skip_spaces(text, dated.end(), end)
-            yield from _captions(text, begin, end, words)
+    for number, line in enumerate(_LINE.finditer(text, start)):
+        begin, end = line.span()
+        if number == 0 and (dated := words.dated.match(text, begin, end)):
+            yield Piece(begin, dated.end(), BlockKind.DATELINE)
+            begin = _skip_spaces(text, dated.end(), end)
+        for piece in _captions(text, begin, end, words):
+            yield from (piece,) if piece.kind else _without_trailer(text, piece, words)
+
+
+def is_credit(line: str) -> bool:
+    """Whether what may be a photo credit is made of names: "FOTO: he has landed for his medical" is news."""
+    return len(line) <= MAX_CREDIT and ("/" in line or len(_SMALL_WORD.findall(line)) <= 3)
 
 
 def trimmed(text: str, start: int, end: int, kind: BlockKind | None = None) -> Iterator[Piece]:
@@ -56,42 +61,35 @@ def _skip_spaces(text: str, start: int, end: int) -> int:
     return start
 
 
-def _lines(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
-    """The lines of a run of lines, with hard-wrapped ones joined."""
-    if text.find("\n", start, end) < 0:
-        yield start, end
-        return
-    lines: list[tuple[int, int]] = []
-    position = start
-    while position <= end:
-        stop = text.find("\n", position, end)
-        stop = end if stop < 0 else stop
-        lines.append((position, stop))
-        position = stop + 1
-    wrapped = _is_wrapped(text, lines)
-    begin, until = lines[0]
-    for line in lines[1:]:
-        if _goes_on(text, until, line, wrapped):
-            until = line[1]
-        else:
-            yield begin, until
-            begin, until = line
-    yield begin, until
+def _without_trailer(text: str, piece: Piece, words: Cues) -> Iterator[Piece]:
+    """A paragraph apart from the link, request or notice of rights that ends its line; a caption by its credit."""
+    start, end = piece.start, piece.end
+    for stop in _SENTENCE_END.finditer(text, max(start + _LEAST_NEWS, end - MAX_REQUEST), end):
+        before = text[max(start, stop.end() - MAX_REQUEST) : stop.end()]
+        if _opens_trailer(text[stop.end() : end], words) and not _holds_notice(before, words):
+            yield from trimmed(text, start, stop.end())
+            yield Piece(stop.end(), end, BlockKind.BOILERPLATE)
+            return
+    credit = words.closing_credit.search(text, max(start, end - MAX_CREDIT), end)
+    if credit is None or not is_credit(credit.group()) or words.photo.match(text, start, end):
+        yield piece
+    elif credit.start() - start <= _MAX_BARE_CAPTION:
+        yield Piece(start, end, BlockKind.CAPTION)
+    else:
+        yield from trimmed(text, start, credit.start())
+        yield Piece(credit.start(), end, BlockKind.CREDIT)
 
 
-def _is_wrapped(text: str, lines: list[tuple[int, int]]) -> bool:
-    """Whether the lines are one paragraph that somebody's editor broke at a fixed width."""
-    widths = [end - start for start, end in lines[:-1]]
-    if len(widths) < 2 or not _WRAP_MIN <= max(widths) <= _WRAP_MAX or min(widths) < max(widths) - _WRAP_SLACK:
-        return False
-    open_ends = sum(text[end - 1] not in _STOPS for _, end in lines[:-1])
-    return 2 * open_ends >= len(widths)
+def _opens_trailer(rest: str, words: Cues) -> bool:
+    link = words.links.match(rest)
+    if link and (link.group().isupper() or _POINTS.match(rest, link.end() - 1)):
+        return True
+    return bool(words.follow.match(rest)) or _holds_notice(_SENTENCE_END.split(rest, 1)[0], words)
 
 
-def _goes_on(text: str, previous_end: int, line: tuple[int, int], wrapped: bool) -> bool:
-    if _LIST_MARK.match(text, *line):
-        return False
-    return wrapped or (text[_skip_spaces(text, *line)].islower() and text[previous_end - 1] not in _STOPS)
+def _holds_notice(line: str, words: Cues) -> bool:
+    lowered = line.lower()
+    return any(cue in lowered for cue in words.inside)
 
 
 def _captions(text: str, start: int, end: int, words: Cues) -> Iterator[Piece]:

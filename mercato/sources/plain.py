@@ -7,10 +7,12 @@ from datetime import datetime
 
 from mercato.model import Document, document_id
 from mercato.sources.blocks import blocks_of
-from mercato.sources.dates import moment_in, parse_moment
+from mercato.sources.bylines import author_in, moment_in
+from mercato.sources.dates import parse_moment
 from mercato.sources.language import language_code, language_of
 from mercato.sources.normalise import normalise
 from mercato.sources.skips import Reason, skipped
+from mercato.sources.wrapping import unwrapped
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +47,7 @@ def document_from_text(
     leaves `published` empty, as does one that is nowhere given. The language is looked for only where none is given.
     DocumentSkipped, under `name` or else `key`, where there is no text.
     """
-    text = normalise(text)
+    text = unwrapped(normalise(text))
     heading = " ".join(normalise(title).split()) if title else ""
     text, headline_end = _under_heading(text, heading) if heading else (text, 0)
     if not text or text.isspace():
@@ -59,7 +61,7 @@ def document_from_text(
         address=address,
         outlet=outlet,
         title=heading or None,
-        author=author,
+        author=author or author_in(text, blocks),
         published=parse_moment(date) if date else moment_in(text, blocks),
         fetched=fetched,
         language=language_code(language) or language_of(text, blocks),

@@ -16,6 +16,8 @@ class Reason(StrEnum):
     SCRIPTS_ONLY = "is a page without text of its own"
     BROKEN_PAGE = "is a page that can't be parsed"
     BROKEN_LINE = "is not a JSON object with `id` and `text`"
+    NO_LINES = "is JSON, but not one object a line"
+    FEED = "is a feed or a sitemap, not an article"
     REFUSED_ANSWER = "gave no page"
     BROKEN_FEED = "is no feed, sitemap or list of articles"
     ROBOTS = "is closed to robots"
@@ -34,6 +36,8 @@ _ADVICE = {
     Reason.SCRIPTS_ONLY: "Where scripts put the text there, save the page from a browser and read that file.",
     Reason.BROKEN_PAGE: "Save the page as plain text and read that.",
     Reason.BROKEN_LINE: "Correct the line; the other lines were read.",
+    Reason.NO_LINES: "Make JSON Lines of it: `jq -c '.[]'` does so for a list, `jq -c .` for one object.",
+    Reason.FEED: "To read its articles: `mercato sources add ADDRESS`, then `mercato watch`.",
     Reason.BROKEN_FEED: "`mercato sources add ADDRESS` finds the feed of a site.",
     Reason.ROBOTS: "The site's robots.txt asks us not to read it, and we don't.",
     Reason.PARSER_KILLED: "Save the page as plain text and read that.",

@@ -225,3 +225,11 @@ def test_single_byte_encodings_of_east_and_west(encoding: str, text: str, tmp_pa
     document = one(path)
     assert isinstance(document, Document)
     assert document.text == (text + "\n") * 3
+
+
+def test_a_piece_of_a_page_is_a_page_whatever_its_file_is_called(tmp_path: Path) -> None:
+    path = tmp_path / "piece.txt"
+    path.write_text(f"<figure><img src=a></figure><p>{TEXT}</p><p>{TEXT} Davvero.</p>", "utf-8")
+    document = one(path)
+    assert isinstance(document, Document)
+    assert "<" not in document.text

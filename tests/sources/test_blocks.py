@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import textwrap
+
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -35,6 +37,20 @@ ALONE = [
         "Mattia Perin takes a cross in training at the Continassa, A. Nother/Alamy",
         "caption",
     ),
+    ("credit that ends a caption", "Perin warms up in Turin. Photograph: A. Nother/EPA", "caption"),
+    ("credit behind a dash", "Perin em treino — Foto: N. Ninguém/Juventus", "caption"),
+    ("news agency behind a slash", "Perin, en un partido. / EFE", "caption"),
+    ("news agency as a source", "Milan have asked for Perin. (Reuters)", "paragraph"),
+    ("copyright sign", "© Reuters", "credit"),
+    ("one word and an agency", "Foto LaPresse", "credit"),
+    ("news of a picture", "FOTO: Perin è arrivato a Milano per le visite mediche.", "paragraph"),
+    ("Dutch source", "Bron: Voetbal International.", "paragraph"),
+    ("follow a journalist", "Follow Ugo Penna on X for more.", "boilerplate"),
+    ("follow an account", "You can follow Ugo at @ugopenna.", "boilerplate"),
+    ("follow an outlet", "Segui Tuttosport su Instagram", "boilerplate"),
+    ("following a player", "Sigue a Perin desde hace meses.", "paragraph"),
+    ("a word that only looks like following", "Folge des Instagram-Posts: Perin muss gehen.", "paragraph"),
+    ("a sentence that begins like a label", "Zum Thema Perin sagte er, Milan habe angefragt.", "paragraph"),
     ("read more", "Read more: Five keepers whom Milan looked at", "boilerplate"),
     ("read also in capitals", "READ ALSO: Chelsea close in on Maignan", "boilerplate"),
     ("Italian", "LEGGI ANCHE: Cinque portieri seguiti", "boilerplate"),
@@ -111,14 +127,64 @@ def test_numbers_that_count_on_are_items() -> None:
     assert [kind for kind, _ in found] == ["paragraph", "list_item", "list_item", "paragraph", "paragraph"]
 
 
-def test_hard_wrapped_lines_are_one_paragraph() -> None:
-    wrapped = (
-        "Milan would like to sign Mattia Perin, the second goalkeeper\n"
-        "of Juventus, before the season begins, and the papers of the\n"
-        "city have it that he would come for little or for nothing.\n"
-        "That much is known."
-    )
-    assert kinds(f"{wrapped}\n\n{MORE}") == [("paragraph", wrapped), ("paragraph", MORE)]
+def read(text: str) -> list[tuple[str, str]]:
+    document = document_from_text(text, key="a", language="en")
+    return [(block.kind.value, document.text[block.start : block.end]) for block in document.blocks]
+
+
+@pytest.mark.parametrize("width", [40, 48, 60, 68, 72, 90, 110])
+@pytest.mark.parametrize("gap", ["\n\n", " \r\n\r\n"])
+def test_hard_wrapped_lines_are_one_paragraph_without_line_ends(width: int, gap: str) -> None:
+    first, second = f"{PROSE} {MORE} {PROSE}", f"{MORE} {PROSE}"
+    text = gap.join(["Milan think of Perin", textwrap.fill(first, width), textwrap.fill(second, width)])
+    assert read(text) == [("headline", "Milan think of Perin"), ("paragraph", first), ("paragraph", second)]
+
+
+def test_one_sentence_that_is_broken_inside_a_name() -> None:
+    lines = ["Milan have made an offer of five million euros for Juventus's Mattia", "Perin, Tuttosport writes."]
+    assert read("\n".join(lines)) == [("paragraph", " ".join(lines))]
+
+
+def test_a_list_of_lines_alike_in_width_is_not_wrapped_text() -> None:
+    deals = [f"Mattia Perin to {club}, on loan from Juventus for a season" for club in ("Milan", "Genoa", "Torino")]
+    assert [words for _, words in read("\n".join([*deals, "https://desk.example/1"]))][:3] == deals
+
+
+@pytest.mark.parametrize(
+    ("line", "author"),
+    [
+        ("By Ada Bright and Ugo Penna", "Ada Bright and Ugo Penna"),
+        ("By ADA BRIGHT, Chief Football Writer", "ADA BRIGHT"),
+        ("di Ugo Di Penna", "Ugo Di Penna"),
+        ("10.06.2025 23:40 di Ugo Penna", "Ugo Penna"),
+        ("Par Léa Martin - Publié le 1 juillet 2025 à 18h30", "Léa Martin"),
+        ("Door Jan van der Pen", "Jan van der Pen"),
+        ("Von Real Madrid zu Milan", None),
+        ("Por Mattia Perin, el Milan ofrece cinco millones", None),
+        ("DI GREGORIO RESTA ALLA JUVE", None),
+    ],
+)
+def test_a_byline_names_the_author_and_is_not_read(line: str, author: str | None) -> None:
+    document = document_from_text(f"Milan think of Perin\n{line}\n\n{PROSE}", key="a", language="en")
+    assert document.author == author
+    assert document.blocks[1].kind.is_read is (author is None)
+
+
+def test_a_headline_that_begins_like_a_byline() -> None:
+    assert read(f"Di Gregorio Set For Milan Move\n\n{PROSE}")[0][0] == "headline"
+
+
+@pytest.mark.parametrize(
+    "trailer", ["© RIPRODUZIONE RISERVATA", "READ MORE: Chelsea want Maignan", "Follow Ugo Penna on Twitter."]
+)
+def test_boilerplate_at_the_end_of_a_paragraph_costs_itself_alone(trailer: str) -> None:
+    assert kinds(f"{PROSE} {trailer}") == [("paragraph", PROSE), ("boilerplate", trailer)]
+
+
+@pytest.mark.parametrize("mark", ["", "- "])
+def test_headlines_under_a_label_for_links_are_other_stories(mark: str) -> None:
+    found = kinds(f"{PROSE}\n\nLeggi anche:\n{mark}Chelsea want Maignan\n{mark}Inter want Lookman\n\n{MORE}")
+    assert [kind for kind, _ in found] == ["paragraph", *["boilerplate"] * 3, "paragraph"]
 
 
 def test_lines_that_are_paragraphs_stay_apart() -> None:
@@ -166,7 +232,7 @@ LINES = st.sampled_from(
 def test_blocks_cover_any_text_in_order(lines: list[str], joint: str, extra: str) -> None:
     text = joint.join([*lines, extra, PROSE])
     document = document_from_text(text, key="a", language="en")
-    assert document.text == normalise(text)
+    assert document.text.split() == normalise(text).split()
     check_cover(document)
 
 

@@ -27,8 +27,12 @@ def written(tmp_path: Path, raw: Any) -> Path:
 def test_every_cue_of_every_language_is_found_by_the_patterns() -> None:
     found = load_cues(CUES_FILE)
     for section in shipped()["languages"].values():
-        for cue in section["starts"]:
+        for cue in section["links"] + section["starts"]:
             assert found.starts.match(f"{cue.upper()} and on"), cue
+        for cue in section["follow"]:
+            assert found.follow.match(f"{cue} Ugo Penna, Instagram"), cue
+        for cue in section["bylines"]:
+            assert found.byline.fullmatch(f"{cue} Ugo Penna"), cue
         for cue in section["photo"]:
             assert found.credit.search(f"x ({cue} A. Nother)"), cue
         for label in section["date_labels"]:

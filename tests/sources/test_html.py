@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -12,8 +13,10 @@ from hypothesis import strategies as st
 from mercato.errors import DocumentSkipped
 from mercato.model import Document, Precision
 from mercato.sources import Declared, open_source
+from mercato.sources.entries import Entry
 from mercato.sources.html import document_from_html
-from tests.sources.test_blocks import check_cover
+from mercato.sources.listing import read_entry
+from tests.sources.test_blocks import MORE, PROSE, check_cover
 
 PAGES = Path(__file__).parent / "pages"
 
@@ -87,6 +90,73 @@ def test_the_same_page_read_twice_is_the_same_document() -> None:
     assert read("article_en.html").id == read("article_en.html").id
 
 
+def built(head: str = "", inside: str = "", headline: str = "Milan want Perin") -> Document:
+    article = f"<article><h1>{headline}</h1>{inside}<p>{PROSE} {MORE}</p><p>{MORE} {PROSE}</p></article>"
+    return document_from_html(f"<html><head>{head}</head><body>{article}</body></html>".encode(), key="/saved.html")
+
+
+def linked(*nodes: object) -> str:
+    return f'<script type="application/ld+json">{json.dumps({"@graph": nodes})}</script>'
+
+
+ARTICLE = {"@type": "NewsArticle", "datePublished": "2025-06-10T18:00:00+02:00"}
+OLDER = {**ARTICLE, "datePublished": "2019-01-01"}
+CHANGED = '<meta property="article:modified_time" content="2025-08-01T10:00:00Z">'
+DATED = {
+    "a video first": (linked({**OLDER, "@type": "VideoObject"}, ARTICLE), ""),
+    "other stories first": (linked({"@type": "ItemList", "itemListElement": [OLDER]}, ARTICLE), ""),
+    "no date, as templates write it": (linked({**ARTICLE, "datePublished": "0001-01-01T00:00:00Z"}, ARTICLE), ""),
+    "a line end in a string": (linked({**ARTICLE, "headline": "a\nb"}).replace("\\n", "\n"), ""),
+    "WordPress's time": (CHANGED, '<time class="entry-date published" datetime="2025-06-10T16:00:00Z"></time>'),
+    "a date line": (CHANGED, "<p>Published 10 June 2025, 17:00:00 BST</p>"),
+    "a time in the margin": (
+        "",
+        '<aside><time pubdate datetime="2019-01-01"></time></aside>'
+        '<time pubdate datetime="2025-06-10T16:00:00Z"></time>',
+    ),
+}
+
+
+@pytest.mark.parametrize(("head", "inside"), DATED.values(), ids=DATED)
+def test_the_date_is_that_of_this_articles_publication(head: str, inside: str) -> None:
+    assert str(built(head, inside).published) == "2025-06-10T16:00:00Z"
+
+
+def test_authors_in_place_and_by_their_id() -> None:
+    article = {**ARTICLE, "author": [{"name": "Léa Martin"}, {"@id": "#ugo"}]}
+    assert built(linked(article, {"@id": "#ugo", "name": "Ugo Penna"})).author == "Léa Martin; Ugo Penna"
+
+
+def test_a_title_is_without_the_sites_name_and_apart_from_its_kicker() -> None:
+    head = '<meta property="og:title" content="Milan want Perin | Inter Desk">'
+    assert built(head + '<meta property="og:site_name" content="Inter Desk">').title == "Milan want Perin"
+    assert built(headline="<span>Keepers</span><span>Milan want Perin</span>").title == "Keepers Milan want Perin"
+
+
+def test_a_saved_page_that_names_the_front_page_as_its_own_keeps_its_path() -> None:
+    document = built('<link rel="canonical" href="https://desk.example/">')
+    assert (document.key, document.address, document.outlet) == ("/saved.html", None, "desk.example")
+
+
+def test_links_to_other_stories_are_left_out_and_linked_news_is_not() -> None:
+    news = "Genoa have asked for him too, and would pay more."
+    link = '<a href="/other">Chelsea agree a deal for Maignan</a>'
+    others = f'<p><b>{link}</b></p><blockquote class="wp-embedded-content">{link}.</blockquote>'
+    text = built(inside=f'<p>{PROSE}</p>{others}<p>Yes, <a href="/genoa">{news}</a></p>').text
+    assert "Maignan" not in text
+    assert news in text
+
+
+def test_utf_8_under_a_template_that_says_latin_1() -> None:
+    assert built('<meta charset="iso-8859-1">', headline="Müller für Perin").title == "Müller für Perin"
+
+
+def test_a_wall_of_consent_is_no_article() -> None:
+    wall = "<p>We and our 143 partners keep data on your device for personalised advertising and to count visits.</p>"
+    with pytest.raises(DocumentSkipped):
+        document_from_html(f"<html><title>Milan want Perin</title><body>{wall}</body></html>".encode(), key="a")
+
+
 def test_a_nested_list_says_each_thing_once() -> None:
     page = b"<html><body><article><p>Two clubs are in the running for the keeper of Juventus, as of today.</p><ul>"
     page += b"<li>Milan, who need him<ul><li>only if Maignan goes</li></ul></li><li>Genoa, his first club</li></ul>"
@@ -130,3 +200,8 @@ def test_any_heap_of_marks_is_a_document_or_a_skip(pieces: list[str]) -> None:
     except DocumentSkipped:
         return
     check_cover(document)
+
+
+def test_an_article_that_a_feed_gives_whole_has_the_feeds_author() -> None:
+    entry = Entry("https://desk.example/1", "Milan want Perin", author="Ada Bright", body=PROSE)
+    assert read_entry(entry, Declared()).author == "Ada Bright"

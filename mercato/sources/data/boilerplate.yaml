@@ -1,11 +1,21 @@
 # Words by which parts of a page are told apart, for each language. All languages are looked for in every text.
-#   starts       a block of at most 300 characters that begins so is boilerplate (links to other pages, requests)
+#   links        words that announce links to other pages: as `starts`, and where they stand alone, the lines below too
+#   starts       a block of at most 300 characters that begins so is boilerplate (requests, buttons)
 #   inside       a block of at most 400 characters that holds these words is boilerplate (cookies, rights)
 #   whole        a block that consists of these words is boilerplate
+#   follow       a block of at most 300 characters that begins so and names a platform or an @account is boilerplate
+#   bylines      words before the author's name on a line at the top
 #   photo        words that open a photo credit: in brackets, or at the start of a block
 #   date_labels  words before the publication date on a line at the top ("date 2025-06-09", "Stand: 15.02.2024")
 #   months       the twelve months in order, each with its usual short forms
-# Upper and lower case don't matter. `agencies` holds picture agencies as they are credited in any language.
+# Upper and lower case don't matter. For all languages:
+#   agencies     picture agencies as they are credited
+#   wires        agencies of news and pictures: a credit only behind a slash, elsewhere a source
+#   platforms    where one is asked to follow somebody
+#   joiners      small words inside a name and between two names
+wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
+platforms: [Twitter, X.com, on X, su X, en X, auf X, sur X, no X, op X, Facebook, Instagram, TikTok, WhatsApp, Telegram, YouTube, Threads, Bluesky, Google, Twitch, social media]
+joiners: [and, und, et, en, de, del, della, di, da, do, dos, das, du, la, le, van, von, der, den, ten, ter]
 agencies:
   - Getty Images
   - Getty
@@ -25,16 +35,29 @@ agencies:
   - Picture Alliance
   - Sportimage
   - NurPhoto
+  - Ansa Foto
+  - Ansafoto
+  - Foto Ansa
+  - Pro Shots
 languages:
   en:
-    starts:
+    links:
       - Read more
       - Read also
       - Read next
       - Also read
       - More on this
-      - More from
       - See also
+      - Recommended articles
+      - Related articles
+      - "Related:"
+      - "More:"
+      - You may also like
+      - More stories
+      - Related stories
+      - "Recommended:"
+    starts:
+      - More from
       - Sign up to
       - Sign up for
       - Subscribe to
@@ -49,11 +72,6 @@ languages:
       - Watch on
       - Add us as
       - Share this
-      - Recommended articles
-      - Related articles
-      - "Related:"
-      - "More:"
-      - You may also like
     inside:
       - we use cookies
       - accept cookies
@@ -68,6 +86,9 @@ languages:
       - affiliate links
       - may earn a commission
       - gamble responsibly
+      - follow us on
+      - personalised advertising
+      - personalized advertising
     whole:
       - Advertisement
       - Advertising
@@ -75,13 +96,14 @@ languages:
       - Comments
       - Leave a comment
       - Related
-      - Related stories
       - Most read
       - Trending
       - Loading
       - Skip to content
-    photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:"]
-    date_labels: [date, published, published on, posted, posted on, first published]
+    follow: [Follow, You can follow, You can also follow, Like us, Find us]
+    bylines: [By, Written by, Words by, Story by]
+    photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Image caption,", "Pictures:", "Photos:"]
+    date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
     months:
       - [january, jan]
       - [february, feb]
@@ -96,18 +118,20 @@ languages:
       - [november, nov]
       - [december, dec]
   it:
-    starts:
+    links:
       - Leggi anche
-      - Leggi tutto
-      - Leggi di più
       - Ti potrebbe interessare
       - Potrebbe interessarti
+      - Guarda anche
+      - Articoli correlati
+      - Leggi qui
+    starts:
+      - Leggi tutto
+      - Leggi di più
       - Iscriviti
       - Seguici
       - Clicca qui
       - Scarica l'app
-      - Guarda anche
-      - Articoli correlati
     inside:
       - utilizziamo i cookie
       - accetta tutti i cookie
@@ -115,9 +139,13 @@ languages:
       - riproduzione riservata
       - tutti i diritti riservati
       - iscriviti alla newsletter
+      - seguici su
+      - pubblicità personalizzata
     whole: [Pubblicità, Condividi, Commenti, Correlati, I più letti]
+    follow: [Segui, Seguite, Seguiteci, Puoi seguire]
+    bylines: [Di, A cura di, Scritto da, Articolo di]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
-    date_labels: [data, pubblicato, pubblicato il]
+    date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento]
     months:
       - [gennaio, gen]
       - [febbraio]
@@ -132,20 +160,21 @@ languages:
       - [novembre]
       - [dicembre, dic]
   es:
-    starts:
+    links:
       - Lee también
       - Lea también
-      - Leer más
       - Te puede interesar
       - Te recomendamos
       - Ver también
       - Más información
+      - Noticias relacionadas
+      - Noticia relacionada
+    starts:
+      - Leer más
       - Suscríbete
       - Síguenos
       - Haz clic aquí
       - Descarga la app
-      - Noticias relacionadas
-      - Noticia relacionada
     inside:
       - utilizamos cookies
       - usamos cookies
@@ -154,9 +183,13 @@ languages:
       - política de cookies
       - todos los derechos reservados
       - suscríbete a nuestra newsletter
+      - síguenos en
+      - publicidad personalizada
     whole: [Publicidad, Compartir, Comentarios, Relacionado, Relacionadas, Lo más leído]
+    follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir]
+    bylines: [Por, Escrito por]
     photo: ["Foto de", "Foto:", "Fotografía:", "Imagen:", "Crédito:"]
-    date_labels: [fecha, publicado, publicado el]
+    date_labels: [fecha, publicado, publicado el, actualizado, actualizado a, actualizado el]
     months:
       - [enero, ene]
       - [febrero]
@@ -171,28 +204,32 @@ languages:
       - [noviembre]
       - [diciembre]
   de:
-    starts:
+    links:
       - Lesen Sie auch
       - Lies auch
       - Auch interessant
       - Mehr zum Thema
       - Mehr dazu
-      - Zum Thema
+      - Das könnte Sie auch interessieren
+      - "Zum Thema:"
+    starts:
       - Weiterlesen
       - Folgen Sie uns
       - Folgt uns
       - Jetzt abonnieren
       - Hier klicken
-      - Das könnte Sie auch interessieren
     inside:
       - wir verwenden cookies
       - alle cookies akzeptieren
       - datenschutzerklärung
       - alle rechte vorbehalten
       - newsletter abonnieren
-    whole: [Anzeige, Werbung, Teilen, Kommentare, Ähnliche Artikel, Meistgelesen]
+      - personalisierte werbung
+    whole: [Anzeige, Werbung, Teilen, Kommentare, Ähnliche Artikel, Meistgelesen, Zum Thema]
+    follow: [Folge, Folgt, Folgen Sie]
+    bylines: [Von, Ein Artikel von]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
-    date_labels: [datum, stand, veröffentlicht, veröffentlicht am]
+    date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
     months:
       - [januar, jän, jänner]
       - [februar]
@@ -207,14 +244,17 @@ languages:
       - [november]
       - [dezember, dez]
   fr:
-    starts:
+    links:
       - Lire aussi
       - À lire aussi
       - A lire aussi
-      - Lire la suite
       - Lire également
       - Voir aussi
       - Sur le même sujet
+      - À lire également
+      - À voir aussi
+    starts:
+      - Lire la suite
       - Abonnez-vous
       - Suivez-nous
       - Inscrivez-vous
@@ -226,9 +266,13 @@ languages:
       - politique de confidentialité
       - tous droits réservés
       - inscrivez-vous à notre newsletter
-    whole: [Publicité, Partager, Commentaires, Articles liés, Les plus lus]
+      - suivez-nous sur
+      - publicités personnalisées
+    whole: [Publicité, La suite après cette publicité, Partager, Commentaires, Articles liés, Les plus lus]
+    follow: [Suivez, Rejoignez]
+    bylines: [Par, Rédigé par, Écrit par]
     photo: ["Photo :", "Crédit photo", "Crédits photo", "Crédit :", "Crédit:", "Photo de"]
-    date_labels: [date, publié, publié le]
+    date_labels: [date, publié, publié le, mis à jour, mis à jour le]
     months:
       - [janvier, janv]
       - [février, févr]
@@ -243,16 +287,19 @@ languages:
       - [novembre]
       - [décembre, déc]
   pt:
-    starts:
+    links:
       - Leia também
       - Leia mais
-      - Ler mais
       - Saiba mais
       - Veja também
+    starts:
+      - Ler mais
       - Siga-nos
       - Siga o
       - Inscreva-se
-      - Assine
+      - Assine já
+      - Assine a newsletter
+      - Assine o jornal
       - Clique aqui
       - Baixe o app
     inside:
@@ -262,9 +309,13 @@ languages:
       - política de privacidade
       - todos os direitos reservados
       - assine a nossa newsletter
+      - siga-nos no
+      - publicidade personalizada
     whole: [Publicidade, Compartilhar, Partilhar, Comentários, Relacionadas, Mais lidas]
+    follow: [Siga, Segue o, Segue a]
+    bylines: [Por, Texto de]
     photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
-    date_labels: [data, publicado, publicado em]
+    date_labels: [data, publicado, publicado em, atualizado, atualizado em]
     months:
       - [janeiro]
       - [fevereiro, fev]
@@ -279,13 +330,14 @@ languages:
       - [novembro]
       - [dezembro]
   nl:
-    starts:
+    links:
       - Lees ook
       - Lees meer
-      - Lees verder
-      - Meer over
       - Meer nieuws
       - Bekijk ook
+    starts:
+      - Lees verder
+      - Meer over
       - Volg ons
       - Abonneer
       - Klik hier
@@ -297,9 +349,13 @@ languages:
       - privacyverklaring
       - alle rechten voorbehouden
       - schrijf je in voor de nieuwsbrief
+      - volg ons op
+      - gepersonaliseerde advertenties
     whole: [Advertentie, Delen, Reacties, Gerelateerd, Meest gelezen]
-    photo: ["Foto:", "Foto's:", "Beeld:", "Bron:"]
-    date_labels: [datum, gepubliceerd, gepubliceerd op, laatste update]
+    follow: [Volg]
+    bylines: [Door, Geschreven door]
+    photo: ["Foto:", "Foto's:", "Beeld:"]
+    date_labels: [datum, gepubliceerd, gepubliceerd op, laatste update, bijgewerkt, bijgewerkt op]
     months:
       - [januari, jan]
       - [februari, feb]

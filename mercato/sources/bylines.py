@@ -1,0 +1,56 @@
+"""The lines under a headline that say who wrote a text, and when."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from mercato.model import Block, BlockKind, Moment, Precision
+from mercato.sources.cues import cues
+from mercato.sources.dates import parse_moment
+
+_MAX_LINE = 120
+_PARTS = re.compile(r" [|·•] ")
+_DIGIT = re.compile(r"\d")
+_BETWEEN = " ,|·•-–—"
+
+
+def is_top_line(line: str, first: bool = False) -> bool:
+    """Whether a line is a date, a byline, or both. Behind a name may stand a post or an outlet, but no sentence.
+
+    The `first` line of a text may be a headline with a capital on each word: a byline there has one name of two words.
+    """
+    if len(line) > _MAX_LINE:
+        return False
+    if _moment_of(line):
+        return True
+    byline = cues().byline.match(line)
+    if byline is None or (first and byline[1].count(" ") > 1):
+        return False
+    rest = line[byline.end() :]
+    return not rest or (rest[:2].strip() in tuple(_BETWEEN) and all(not word.islower() for word in rest.split()))
+
+
+def moment_in(text: str, blocks: tuple[Block, ...]) -> Moment | None:
+    """The publication date that a text gives itself in a date line; the earliest, as others tell of changes."""
+    moments = filter(None, map(_moment_of, _top_lines(text, blocks)))
+    return min(moments, key=lambda moment: moment.latest, default=None)
+
+
+def author_in(text: str, blocks: tuple[Block, ...]) -> str | None:
+    """The names in a text's byline."""
+    return next((byline[1] for line in _top_lines(text, blocks) if (byline := cues().byline.search(line))), None)
+
+
+def _top_lines(text: str, blocks: tuple[Block, ...]) -> Iterator[str]:
+    return (text[block.start : block.end] for block in blocks if block.kind is BlockKind.DATELINE)
+
+
+def _moment_of(line: str) -> Moment | None:
+    """The day or finer moment that a line begins with, but for a byline and a word such as "Published"."""
+    if not _DIGIT.search(line):
+        return None
+    first = _PARTS.split(cues().byline.sub("", line).strip(_BETWEEN))[0]
+    label = cues().date_label.match(first)
+    moment = parse_moment(first[label.end() :] if label else first)
+    return moment if moment and moment.precision in (Precision.DAY, Precision.MINUTE, Precision.SECOND) else None

@@ -1,0 +1,59 @@
+"""Lines that an editor, a mail or a PDF broke at some width are joined again: a line end would part a name in two."""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+
+from mercato.sources.bylines import is_top_line
+
+_STOPS = frozenset(".!?…:;\"”»'’)")
+# What running text begins with, other than a list's mark, a pictogram or an address.
+_RUNS_ON = re.compile(r"(?!\d{1,2}[.)] |https?://|www\.|pic\.)[\w\"“«„'‘(£€$¿¡]")
+# Texts are wrapped at widths between these, in characters; where letters differ in breadth, full lines differ so much.
+_NARROWEST, _WIDEST, _SLACK = 35, 120, 0.15
+_USUAL = range(60, 81)
+
+
+def unwrapped(text: str) -> str:
+    """The normalised text with a space for each line end that stands inside a paragraph."""
+    lines = text.split("\n")
+    pairs = list(pairwise(line.strip() for line in lines))
+    widths = [len(line) for line, following in pairs if _breaks_a_sentence(line, following)]
+    if not widths and max(map(len, lines)) <= _USUAL[-1]:
+        # A short text may be broken before capitals alone; under a headline would stand a longer line.
+        widths = [len(line) for line, following in pairs if len(line) in _USUAL and _ends_below(line, following)]
+    if not widths:
+        return text
+    width = max(widths)
+    paragraphs = [[lines[0]]]
+    for (line, following), whole in zip(pairs, lines[1:], strict=True):
+        if _breaks_a_sentence(line, following) or _is_full(line, following, width):
+            paragraphs[-1].append(whole)
+        else:
+            paragraphs.append([whole])
+    return "\n".join(" ".join(map(str.strip, parts)) if len(parts) > 1 else parts[0] for parts in paragraphs)
+
+
+def _breaks_a_sentence(line: str, following: str) -> bool:
+    if not line or line[-1] in _STOPS or not (following[:1].islower() or line[-1] == ","):
+        return False
+    return _may_run_on(following)
+
+
+def _ends_below(line: str, following: str) -> bool:
+    return line[-1] not in _STOPS and ". " in f"{following} " and _may_run_on(following)
+
+
+def _may_run_on(line: str) -> bool:
+    return _RUNS_ON.match(line) is not None and not is_top_line(line)
+
+
+def _is_full(line: str, following: str, width: int) -> bool:
+    """Whether the next word had no room left on a line of a text that is wrapped at about `width`."""
+    if not _NARROWEST <= width <= _WIDEST or not _may_run_on(following):
+        return False
+    if max(len(line), len(following)) > width * (1 + 2 * _SLACK):
+        return False
+    needed = len(line) + 1 + len(following.partition(" ")[0])
+    return needed > (width if line[-1:] in _STOPS else width * (1 - _SLACK))
