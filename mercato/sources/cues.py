@@ -122,7 +122,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
     every = {field: [word for section in sections for word in section[field]] for field in _LISTS}
     agencies, platform = shared["agencies"], _edge(shared["platforms"])
     month = _either(tuple(months))
-    photo, agency = _either(every["photo"]), _either(agencies)
+    photo, agency, wire = _either(every["photo"]), _either(agencies), _either(shared["wires"])
     return Cues(
         links=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'])}", re.IGNORECASE),
         starts=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'] + every['starts'])}", re.IGNORECASE),
@@ -130,8 +130,11 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
         byline=_byline(every["bylines"], shared["joiners"]),
+        # "... Photo: A. Nother", "... / EFE", and "... (ANSA) - site.it", as networks of sites sign their pictures.
         closing_credit=re.compile(
-            rf"(?:(?<=[-–—.!|/] )(?:{photo}|©)[^:]{{2,80}}|/ ?(?:{_either(shared['wires'])})\.?)$", re.IGNORECASE
+            rf"(?:(?<=[-–—.!|/] )(?:{photo}|©)[^:]{{2,80}}|/ ?(?:{wire})\.?"
+            rf"|\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}})$",
+            re.IGNORECASE,
         ),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),

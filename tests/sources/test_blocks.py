@@ -40,6 +40,7 @@ ALONE = [
     ("credit that ends a caption", "Perin warms up in Turin. Photograph: A. Nother/EPA", "caption"),
     ("credit behind a dash", "Perin em treino — Foto: N. Ninguém/Juventus", "caption"),
     ("news agency behind a slash", "Perin, en un partido. / EFE", "caption"),
+    ("news agency and a site", "Perin in campo (ANSA) - Notte.it", "caption"),
     ("news agency as a source", "Milan have asked for Perin. (Reuters)", "paragraph"),
     ("copyright sign", "© Reuters", "credit"),
     ("one word and an agency", "Foto LaPresse", "credit"),
