@@ -29,7 +29,8 @@ Every answer has one shape, and so has every error:
 Where `next` is set there is more: ask again with it as `cursor`. Names of people and clubs are whole words or ids.
 `as_of` is a day (its end, UTC) or a moment; it answers as things stood then. Each answer has an `ETag`; sent back in
 `If-None-Match` it gives 304 as long as nothing has changed. Answers are compressed for whoever takes gzip. Addresses
-may have 2,000 characters and their questions 4,000; a body 2,000,000 bytes.
+may have 2,000 characters and their questions 4,000; a body 2,000,000 bytes. A parameter that an address does not take
+is refused.
 
 The fields of records are part of version 1 only where this page names them; further ones may be added.
 """

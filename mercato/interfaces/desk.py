@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 import threading
 from collections import OrderedDict
 from collections.abc import Iterator
@@ -36,6 +37,8 @@ _BETWEEN_TRIES = 5.0
 """Seconds before joining with a changed register is tried again, where another program was writing."""
 _LOG = logging.getLogger("mercato.serve")
 _FIRST_YEAR, _LAST_YEAR = 1990, 2100
+_LOST_PLUS = re.compile(r"(?<=:\d\d)(\.\d+)? (?=\d\d:\d\d$)")
+"""In an address the plus before a zone arrives as a space."""
 
 State = tuple[object, ...]
 
@@ -45,7 +48,7 @@ def as_moment(text: str, *, start: bool = False) -> datetime:
 
     Raises Misused for what is no moment between 1990 and 2100.
     """
-    text = text.strip()
+    text = _LOST_PLUS.sub(r"\1+", text.strip())
     try:
         found = datetime.combine(date.fromisoformat(text), time.min if start else time.max, UTC)
     except ValueError:

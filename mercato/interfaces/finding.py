@@ -11,10 +11,11 @@ from mercato.ledger.queries import Where, visible_documents
 from mercato.model.folding import fold
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from mercato.interfaces.publishers import Publisher, Publishers
     from mercato.ledger.dialect import Database
+    from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook
 
 _LOOKED_AT = 200
@@ -90,6 +91,14 @@ def _club_meant(book: RumourBook, publishers: Publishers, name: str, moment: dat
     numbers = names_meant(database, NameRole.CLUB, key) if key in book.register.clubs else ()
     hits = (_seen(database, publishers, NameRole.CLUB, number, key, moment) for number in numbers)
     return [hit for hit in hits if hit is not None][:1]
+
+
+def clubs_fitting(book: RumourBook, club: str, found: Iterable[Rumour]) -> list[str]:
+    """The clubs of some rumours in whose names these words stand; none where they name a club of the register."""
+    if book.club_key(club) in book.register.clubs:
+        return []
+    named = (pair for r in found for pair in ((r.club, r.club_name), *zip(r.from_keys, r.from_names, strict=True)))
+    return sorted({name for key, name in named if book.is_club(club, key, name)})
 
 
 def _fair(hits: list[Found], limit: int) -> list[Found]:

@@ -30,13 +30,12 @@ from mercato.register.records import (
 
 # A name may hold in one language only: "de:Mailand".
 LANGUAGES = frozenset(language_codes())
-POSITIONS = frozenset(
-    {
-        "goalkeeper", "right-back", "left-back", "centre-back", "defender", "defensive midfielder",
-        "central midfielder", "attacking midfielder", "midfielder", "right winger", "left winger", "winger",
-        "forward", "striker",
-    }
+LINE_UP = (
+    "goalkeeper", "right-back", "left-back", "centre-back", "defender", "defensive midfielder", "central midfielder",
+    "attacking midfielder", "midfielder", "right winger", "left winger", "winger", "forward", "striker",
 )  # fmt: skip
+"""The positions, from the goal forward."""
+POSITIONS = frozenset(LINE_UP)
 PERSON_ROLES = frozenset({"player", "coach", "director", "agent", "official", "owner"})
 SPELL_FLAGS = frozenset({"loan", "youth", "coach", "director"})
 

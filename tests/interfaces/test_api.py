@@ -68,6 +68,10 @@ def test_every_answer_is_as_described(client: TestClient, known: dict[str, dict[
         ("/rumours/nothing", 404),
         ("/people/Nobody%20Atall", 404),
         ("/sources/Nowhere", 404),
+        ("/clubs/Nowhere", 404),
+        ("/chains/Nowhere", 404),
+        ("/rumours?asof=2025-06-10", 400),
+        ("/today?club=Juventus", 400),
         ("/claims/zzz", 404),
         ("/documents/zzz", 404),
         ("/nothing", 404),
@@ -135,6 +139,34 @@ def test_a_page_goes_on_after_its_row_when_rows_came_in_above() -> None:
     later = ["new", *rows]
     second, _ = paged(lambda count: later[:count], str, 3, cursor)
     assert first + second == rows[:6]
+
+
+def test_a_page_does_not_begin_again_when_its_last_rumour_has_news(own_client: TestClient) -> None:
+    def tell(name: str, day: int) -> None:
+        text = f"Juventus are in talks to sign goalkeeper {name}."
+        sent = {"text": text, "outlet": f"Paper {day}", "published": f"2025-06-0{day}"}
+        assert own_client.post(f"{API}/documents", json=sent, headers=BEARER).status_code == 201
+
+    for day, name in enumerate(("Carlo Terzini", "Bruno Secondi", "Aldo Primetti"), 1):
+        tell(name, day)
+    cursor = own_client.get(f"{API}/rumours?limit=2").json()["next"]
+    text = "Juventus have agreed a deal to sign goalkeeper Bruno Secondi."
+    own_client.post(f"{API}/documents", json={"text": text, "published": "2025-06-09"}, headers=BEARER)
+    assert data(own_client, "/rumours")[0]["person_name"] == "Bruno Secondi"
+    assert [r["person_name"] for r in data(own_client, "/rumours", cursor=cursor)] == ["Carlo Terzini"]
+
+
+@pytest.mark.parametrize(
+    ("one", "other"),
+    [
+        ("/rumours?country=Italy", "/rumours?country=ITA"),
+        ("/windows?country=Italy", "/windows?country=ITA"),
+        ("/rumours?window=Summer 2025", "/rumours?window=2025-summer"),
+        ("/claims?as_of=2099-01-01T12:00:00.5+02:00", "/claims"),
+    ],
+)
+def test_values_are_taken_as_people_write_them(client: TestClient, one: str, other: str) -> None:
+    assert client.get(API + one).json()["data"] == client.get(API + other).json()["data"] != []
 
 
 def test_the_last_page_has_no_next() -> None:
@@ -232,6 +264,8 @@ def test_a_document_is_read_and_stays(own_client: TestClient) -> None:
         ({"text": "x", "more": 1}, 422),
         ({"text": "x", "address": "file:///etc/passwd"}, 422),
         ({"text": "x", "published": "soon"}, 400),
+        ({"text": "x", "language": "italian"}, 400),
+        ({"text": "<html><p>x</p></html>"}, 400),
         ({"text": "x" * 1_000_001}, 422),
         ({"text": "x" * 2_100_000}, 413),
     ],
@@ -240,6 +274,19 @@ def test_documents_that_are_none_are_refused(own_client: TestClient, body: dict[
     response = own_client.post(f"{API}/documents", json=body, headers=BEARER)
     assert response.status_code == status
     assert response.json()["status"] == status
+
+
+def test_the_same_text_of_another_outlet_is_another_report(own_client: TestClient) -> None:
+    for outlet in ("Somewhere", "Elsewhere"):
+        sent = own_client.post(f"{API}/documents", json=DOCUMENT | {"outlet": outlet}, headers=BEARER)
+        assert (sent.status_code, sent.json()["data"]["language"]) == (201, "en")
+    assert {report["outlet"] for report in data(own_client, "/rumours")[0]["reports"]} == {"Somewhere", "Elsewhere"}
+
+
+@pytest.mark.parametrize(("body", "kind"), [("{x", "application/json"), ('{"text": "x"}', "text/plain")])
+def test_a_body_that_is_no_json_is_told_so(own_client: TestClient, body: str, kind: str) -> None:
+    sent = own_client.post(f"{API}/documents", content=body, headers=BEARER | {"Content-Type": kind})
+    assert "Content-Type: application/json" in sent.json()["error"]
 
 
 def test_a_body_of_no_announced_length_is_limited_too(own_client: TestClient) -> None:

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from starlette.testclient import TestClient
 
 pytest.importorskip("mcp", reason="the extra `assistants` is not installed")
 
@@ -20,6 +21,7 @@ from mercato.forecasting.store import ForecastStore
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.assistants import Questions
 from mercato.interfaces.desk import Desk
+from mercato.model.rumours import RumourStatus
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
 from tests.interfaces.conftest import HOSTILE_PERSON
@@ -36,11 +38,11 @@ def test_a_question_leads_from_a_name_to_the_words(questions: Questions) -> None
     hit = questions.find("peri")["found"][0]
     assert hit["name"] == "Mattia Perin"
     listed = questions.rumours(person="Perin", to="AC Milan", window="2025-summer")["rumours"]
-    assert listed[0]["club_wikidata"] == "Q1543"
+    assert listed[0]["club_id"] == "Q1543"
     told = questions.rumour(listed[0]["id"])["rumour"]
     assert len(told["independent_origins"]) >= 3
     claims = questions.claims(person="Perin", club="AC Milan")["claims"]
-    assert claims[0]["more"]["evidence"]
+    assert claims[0]["words"]
 
 
 def test_as_of_a_day_before_everything_there_is_nothing(questions: Questions) -> None:
@@ -58,23 +60,39 @@ def test_limits_hold_and_what_is_wrong_is_said(questions: Questions) -> None:
 
 def test_every_tool_answers_on_the_samples(questions: Questions) -> None:
     assert questions.person("Perin")["rumours"]
-    assert questions.club("AC Milan")["in"]
+    assert questions.club("AC Milan", over=True)["in"]
     assert questions.changes("2001-01-01")["changes"]
-    assert questions.source("Tuttosport")["source"]["claims"]
+    assert questions.source("Tuttosport")["claims"]
     assert questions.chain("Maignan")["chains"]
-    assert not questions.chain("Maignan", as_of="2001-01-01")["chains"]
+    with pytest.raises(NotFound):
+        questions.chain("Maignan", as_of="2001-01-01")
     assert not questions.claims(person="Perin", as_of="2001-01-01")["claims"]
     assert questions.person(HOSTILE_PERSON.split()[0])["rumours"]
-    said_in = questions.claims(person="Perin")["claims"][0]["document"]["id"]
+    said_in = questions.claims(person="Perin")["claims"][0]["document_id"]
     assert "Perin" in questions.document(said_in)["document"]["text"]
-    assert "2025-09-01" in [str(window["closes"]) for window in questions.windows("ITA")["windows"]]
+    assert "2025-09-01" in [str(window["closes"]) for window in questions.windows("Italy")["windows"]]
+
+
+def test_answers_are_short_and_say_when_they_are_cut(questions: Questions) -> None:
+    for answer in (questions.claims(), questions.source("Tuttosport"), questions.club("Juventus", over=True)):
+        assert len(json.dumps(answer, default=str)) < 30_000
+    assert questions.claims(limit=2)["more"]
+    assert not questions.rumours(person="Perin", to="AC Milan")["more"]
+
+
+def test_a_club_and_a_status_mean_what_they_mean_to_the_api(questions: Questions, client: TestClient) -> None:
+    for over in (False, True):
+        told, asked = questions.club("AC Milan", over), client.get(f"/api/v1/clubs/AC Milan?over={over}").json()["data"]
+        for part in ("in", "out", "stay"):
+            assert [r["id"] for r in told[part]] == [r["id"] for r in asked[part]][:20]
+    assert {r["status"] for r in questions.rumours(status=RumourStatus.DONE)["rumours"]} == {"done"}
 
 
 def test_the_record_is_told_as_it_was_kept(tmp_path: Path) -> None:
     with ForecastStore(store_place(tmp_path / "ledger.sqlite")) as store:
-        store.keep(RECORDS, [{"name": "The Sun"}, {"name": "Marca"}])
+        store.keep(RECORDS, [sun := {"source": "the-sun", "name": "The Sun"}, {"source": "sunday", "name": "Sunday"}])
     with closing(Desk(tmp_path / "ledger.sqlite", load_register(user=False), load_rates(), create=True)) as desk:
-        assert Questions(desk).record("sun")["records"] == [{"name": "The Sun"}]
+        assert Questions(desk).record("sun")["records"] == [sun]
         assert Questions(desk).record(as_of="2001-01-01")["records"] == []
 
 
@@ -110,3 +128,4 @@ def test_the_protocol_is_spoken_and_every_tool_only_reads(ledger_file: Path, tmp
     told = json.loads(answers[3]["result"]["content"][0]["text"])
     assert {rumour["person"] for rumour in told["rumours"]} == {"Mattia Perin"}
     assert answers[4]["result"]["isError"] is True
+    assert "Write it as 2025-summer" in answers[4]["result"]["content"][0]["text"]

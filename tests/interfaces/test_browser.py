@@ -202,6 +202,14 @@ def test_a_narrow_window_gets_lists_in_the_place_of_drawings(browser: Any, saga_
             assert not watched.page.locator(hidden).first.is_visible()
 
 
+def test_a_narrow_window_has_the_whole_plot(browser: Any, samples_site: Site) -> None:
+    with Watched(browser, 360) as watched:
+        found = watched.page.request.get(f"{samples_site.url}/api/v1/rumours?limit=200").json()["data"]
+        longest = max(found, key=lambda rumour: len(rumour["timeline"]))
+        watched.page.goto(f"{samples_site.url}/rumour/{longest['id']}")
+        assert watched.page.locator(".plot").bounding_box()["width"] < 360
+
+
 def test_news_is_announced_and_its_time_is_the_readers(browser: Any, tmp_path: Path) -> None:
     app = make_app(tmp_path / "ledger.sqlite")
     with (

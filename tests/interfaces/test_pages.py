@@ -17,6 +17,7 @@ from starlette.testclient import TestClient
 from mercato.interfaces.web import show, stories
 from mercato.interfaces.web.visit import last_visit
 from mercato.ledger import Ledger
+from mercato.model import Stage
 from tests.interfaces.conftest import HOSTILE_CLUB, HOSTILE_OUTLET, TOKEN, hostile_document, make_app
 from tests.rumours.made import move, say
 
@@ -140,6 +141,37 @@ def test_the_chains_of_a_name(client: TestClient) -> None:
     page(client, "/chain/Mattia%20Perin?window=soon", 400)
 
 
+def test_an_id_leads_to_the_same_pages_as_its_name(client: TestClient) -> None:
+    perin = client.get("/api/v1/search?q=Mattia Perin").json()["data"][0]["key"]
+    for key, name in (("Q1543", "AC Milan"), (perin, "Mattia Perin")):
+        assert client.get(f"/api/v1/chains/{key}").json() == client.get(f"/api/v1/chains/{name}").json()
+        assert f"Chain: {name}" in page(client, f"/chain/{key}")
+    assert "What hangs on what" in page(client, "/club/Q1543?over=true")
+    assert "club: AC Milan" in page(client, "/claims?club=Q1543")
+    assert "<title>mercato: AC Milan<" in client.get("/feed/club/Q1543").text
+
+
+def test_a_club_is_told_from_the_goal_forward_and_namesakes_are_named(client: TestClient) -> None:
+    ins = page(client, "/club/Juventus?over=true").partition('id="out"')[2].partition("</section>")[0]
+    assert re.findall(r'class="position">([^<]+)', ins)[0] == "goalkeeper"
+    assert 'href="/club/Manchester%20City"' in page(client, "/club/Manchester?over=true")
+
+
+def test_another_span_of_days_keeps_the_filters(client: TestClient) -> None:
+    assert {"/?club=Juventus&since=30", "/?club=Juventus"} <= set(
+        Page(page(client, "/?club=Juventus&since=7")).addresses
+    )
+
+
+def test_a_status_is_not_read_as_part_of_the_stage(client: TestClient) -> None:
+    assert ">went elsewhere<" in page(client, "/?status=elsewhere")
+
+
+@pytest.mark.parametrize("path", ["/", "/feed"])
+def test_the_head_alone_can_be_asked_for(client: TestClient, path: str) -> None:
+    assert client.head(path).status_code == 200
+
+
 def test_a_day_without_it_can_be_left(client: TestClient, rumour_id: str) -> None:
     html = page(client, f"/rumour/{rumour_id}?as_of=2001-01-01", 404)
     assert f'<a href="/rumour/{rumour_id}">Back to today</a>' in html
@@ -158,6 +190,23 @@ def long_client(tmp_path_factory: pytest.TempPathFactory) -> Iterator[TestClient
             say(ledger, f"{day}", outlet, move("Ada Novello", "Arsenal"), text=f"Told for the {number}th time.")
     made = make_app(path)
     yield TestClient(made, raise_server_exceptions=False)
+    made.state.desk.close()
+
+
+def test_the_further_reports_of_a_source_share_a_box(long_client: TestClient) -> None:
+    (rumour,) = long_client.get("/api/v1/rumours").json()["data"]
+    html = page(long_client, f"/rumour/{rumour['id']}")
+    assert "Outlet 29: 2 more, to 2024-07-29" in html
+    assert "not drawn" not in html
+
+
+def test_the_plot_shows_where_a_story_ended(tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        for day, stage in (("2024-06-01", Stage.BID), ("2024-06-09", Stage.REJECTED)):
+            say(ledger, day, "A Paper", move("Ada Novello", "Arsenal", stage=stage))
+    made = make_app(tmp_path / "ledger.sqlite")
+    (rumour,) = TestClient(made).get("/api/v1/rumours").json()["data"]
+    assert 'class="dot s-rejected"' in page(TestClient(made), f"/rumour/{rumour['id']}")
     made.state.desk.close()
 
 

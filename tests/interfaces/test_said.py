@@ -21,6 +21,7 @@ from mercato.forecasting.kept import RECORDS, SCORES, Kept
 from mercato.forecasting.store import ForecastStore
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.api import said as routes_said
+from mercato.interfaces.assistants import Questions
 from mercato.interfaces.cli.demo import read_samples
 from mercato.ledger import Ledger
 from tests.interfaces.conftest import SCRIPT, TOKEN, make_app
@@ -129,6 +130,7 @@ def test_namesakes_keep_their_own_forecasts_and_the_name_finds_both(rumour: dict
 def test_a_day_shows_what_had_been_said_by_then(client: TestClient, rumour: dict[str, Any]) -> None:
     found = client.get(f"{API}/forecasts", params={"person": rumour["person_name"], "limit": 50}).json()["data"]
     assert [said["chances"][0]["probability"] for said in found] == [0.6, 0.4], "the latest moment first"
+    assert client.get(f"{API}/forecasts?person=Perin").json()["data"] == found
     assert client.get(f"{API}/forecasts?person=Nobody+Atall").json()["data"] == []
     # They were written down today: on a day before that nobody could know them, whatever day they are for.
     kept = client.get(f"{API}/forecasts?as_of=2026-01-01").json()["data"]
@@ -136,7 +138,7 @@ def test_a_day_shows_what_had_been_said_by_then(client: TestClient, rumour: dict
 
 
 def test_without_forecasts_a_page_says_how_to_make_one(bare: TestClient, rumour: dict[str, Any]) -> None:
-    assert "mercato forecast" in bare.get(f"/rumour/{rumour['id']}").text
+    assert "mercato forecast" not in bare.get(f"/rumour/{rumour['id']}").text, "its window is over"
     assert "mercato score" in bare.get("/record").text
     for path in ("/scores/closed", "/records"):
         answer = bare.get(API + path)
@@ -145,11 +147,23 @@ def test_without_forecasts_a_page_says_how_to_make_one(bare: TestClient, rumour:
     assert bare.get(f"{API}/forecasts").json()["data"] == []
 
 
+def test_a_rumour_that_is_open_says_how_to_forecast_it(own_client: TestClient) -> None:
+    own_client.post(f"{API}/documents", json={"text": "AC Milan want to sign Mattia Perin."}, headers=BEARER)
+    (found,) = own_client.get(f"{API}/rumours").json()["data"]
+    assert "mercato forecast" in own_client.get(f"/rumour/{found['id']}").text
+
+
+def test_assistants_get_the_last_forecast(client: TestClient) -> None:
+    (told,) = Questions(client.app.state.desk).forecast("Perin")["forecasts"]  # type: ignore[attr-defined]
+    assert told["chances"][0]["probability"] == 0.6
+
+
 def test_a_source_has_its_record(client: TestClient) -> None:
     html = client.get("/source/Tuttosport").text
     assert "8 of 20 came true" in html
     assert "<script>alert" not in html
     assert client.get(f"{API}/records?source=tuttosport").json()["data"] == [RECORD]
+    assert client.get(f"{API}/records?source=tuttosport.com").json()["data"] == [RECORD]
     assert client.get(f"{API}/records?source=nobody").json()["data"] == []
 
 
@@ -204,8 +218,10 @@ def test_an_outcome_is_kept_once(own_client: TestClient) -> None:
     assert (first.status_code, first.json()["data"]["new"]) == (201, True)
     again = own_client.post(f"{API}/outcomes", json=outcome, headers=BEARER)
     assert (again.status_code, again.json()["data"]["new"]) == (200, False)
-    for wrong in ({"day": "soon"}, {"from": "", "to": ""}, {"kind": "gift"}, {"day": ""}):
-        assert own_client.post(f"{API}/outcomes", json=outcome | wrong, headers=BEARER).status_code == 400, wrong
+    for wrong in ({"day": "soon"}, {"from": "", "to": ""}, {"kind": "gift"}, {"day": "", "season": "2025/26"}):
+        refused = own_client.post(f"{API}/outcomes", json=outcome | wrong, headers=BEARER)
+        assert (refused.status_code, "outcome:1" in refused.text) == (400, False), wrong
+    assert own_client.post(f"{API}/outcomes", json=outcome | {"person": " "}, headers=BEARER).status_code == 422
 
 
 def test_what_is_kept_needs_no_file(tmp_path: Path) -> None:

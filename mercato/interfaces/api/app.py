@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
-from fastapi import FastAPI, Request, Response
+from fastapi import Depends, FastAPI, Request, Response
+from fastapi.dependencies.models import Dependant
 from fastapi.exceptions import RequestValidationError
+from fastapi.routing import APIRoute
 from starlette.exceptions import HTTPException
 from starlette.middleware.gzip import GZipMiddleware
 
@@ -49,10 +51,8 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
         docs_url=None, redoc_url=None, redirect_slashes=False,
     )  # fmt: skip
     app.state.desk, app.state.token = desk, token
-    app.include_router(reading.router, prefix=PREFIX, responses=_FAILS)
-    app.include_router(judging.router, prefix=PREFIX, responses=_FAILS)
-    app.include_router(said.router, prefix=PREFIX, responses=_FAILS)
-    app.include_router(live.router, prefix=PREFIX, responses=_FAILS)
+    for room in (reading, judging, said, live):
+        app.include_router(room.router, prefix=PREFIX, responses=_FAILS, dependencies=[Depends(_nothing_unknown)])
     app.include_router(writing.router, prefix=PREFIX, responses=_FAILS | _WRITE_FAILS)
     _add_pages(app)
     app.add_exception_handler(MercatoError, _known)
@@ -68,10 +68,26 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
 def _add_pages(app: FastAPI) -> None:
     from mercato.interfaces.web import claims, feeds, judging, pages, stories, visit
 
-    for room in (pages, claims, stories, judging):
+    for room in (pages, claims, stories, judging, feeds):
+        for route in room.router.routes:
+            assert isinstance(route, APIRoute)
+            route.methods = {"GET", "HEAD"}  # monitors and readers of feeds ask for the head alone
         app.include_router(room.router, include_in_schema=False)
-    app.include_router(feeds.router, include_in_schema=False)
     app.mount("/static", visit.static_files())
+
+
+async def _nothing_unknown(request: Request) -> None:
+    """Raise Misused for a parameter that the address does not take: passed over, it would give a wrong answer."""
+    taken = sorted(set(_parameters(request.scope["route"].dependant)))
+    for name in request.query_params:
+        if name not in taken:
+            raise Misused(f"{name[:40]!r} is no parameter of this address. It takes: {', '.join(taken)}.")
+
+
+def _parameters(asked: Dependant) -> Iterator[str]:
+    yield from (field.alias for field in asked.query_params)
+    for part in asked.dependencies:
+        yield from _parameters(part)
 
 
 def _failed(request: Request, status: int, errors: Sequence[str]) -> Response:
@@ -102,8 +118,15 @@ async def _known(request: Request, error: Exception) -> Response:
 
 async def _malformed(request: Request, error: Exception) -> Response:
     assert isinstance(error, RequestValidationError)
-    found = [f"{'.'.join(map(str, row['loc'][1:])) or row['loc'][0]}: {row['msg']}." for row in error.errors()]
-    return _failed(request, 422, found)
+    return _failed(request, 422, [_wrong(row) for row in error.errors()])
+
+
+def _wrong(row: Mapping[str, Any]) -> str:
+    """One value of the wrong form, by its name; a body that is wrong as a whole has none."""
+    names = [part for part in row["loc"][1:] if isinstance(part, str)]
+    if not names:
+        return "The body is no JSON object. Send one, with `Content-Type: application/json`."
+    return f"{'.'.join(names)}: {row['msg']}."
 
 
 async def _http(request: Request, error: Exception) -> Response:

@@ -2,21 +2,22 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import Annotated, Any
 
 import msgspec
 from fastapi import APIRouter, Query, Response
 
 from mercato.forecasting.kept import BACKTEST, RECORDS, SCORES
-from mercato.interfaces.api.answers import checked_window
+from mercato.interfaces.api.answers import checked_window, takes_part
 from mercato.interfaces.api.envelope import Answer, answer, paged
 from mercato.interfaces.api.reading import AsOf, AtDesk, Cursor, Limit, Name, Part
-from mercato.interfaces.desk import as_moment
+from mercato.interfaces.desk import Desk, as_moment
+from mercato.interfaces.exports.calendar import windows_of
+from mercato.register import Window
 
 router = APIRouter()
 
-Countries = Annotated[list[str], Query(description="FIFA's code, ENG. May be repeated; else all.", max_length=50)]
+Countries = Annotated[list[str], Query(description="England, or ENG. May be repeated; else all.", max_length=50)]
 
 
 @router.get("/rumours/{rumour_id}/forecasts", response_model=Answer[list[dict[str, Any]]], tags=["forecasts"])
@@ -55,7 +56,9 @@ def all_chains(
 def chains(name: Part, desk: AtDesk, as_of: AsOf) -> Response:
     """The chains of conditions in which a person or a club takes part: events, their state, and what hangs on what."""
     with desk.book(as_of) as book:
-        return answer(msgspec.to_builtins(book.chains(name)))
+        found = book.chains(name)
+        takes_part(book, name, found)
+        return answer(msgspec.to_builtins(found))
 
 
 @router.get("/windows", response_model=Answer[list[dict[str, Any]]], tags=["windows"])
@@ -65,10 +68,9 @@ def windows(
     since: Annotated[str | None, Query(max_length=40, description="Those that close on this day or later.")] = None,
 ) -> Response:
     """The transfer windows that the register knows."""
-    from mercato.interfaces.exports.calendar import windows_of
     from mercato.interfaces.exports.rows import window_row
 
-    return answer([window_row(window) for window in windows_of(desk.register, country, _day(since))])
+    return answer([window_row(window) for window in _windows(desk, country, since)])
 
 
 @router.get("/windows.ics", response_class=Response, tags=["windows"])
@@ -78,11 +80,12 @@ def calendar(
     since: Annotated[str | None, Query(max_length=40)] = None,
 ) -> Response:
     """The same as a calendar to subscribe to (iCalendar)."""
-    from mercato.interfaces.exports.calendar import calendar, windows_of
+    from mercato.interfaces.exports.calendar import calendar
 
-    made = calendar(desk.register, windows_of(desk.register, country, _day(since)))
+    made = calendar(desk.register, _windows(desk, country, since))
     return Response(made, media_type="text/calendar")
 
 
-def _day(since: str | None) -> date | None:
-    return as_moment(since, start=True).date() if since else None
+def _windows(desk: Desk, countries: list[str], since: str | None) -> list[Window]:
+    codes = map(desk.publishers.names.country_code, countries)
+    return windows_of(desk.register, codes, as_moment(since, start=True).date() if since else None)

@@ -13,11 +13,13 @@ from mercato.interfaces.api.answers import (
     change_record,
     checked_window,
     claim_record,
+    club_is_named,
     document_of,
     document_record,
     newest_claims,
     person_rumours,
     rumour_filter,
+    rumour_place,
     rumour_record,
     something_said,
     source_record,
@@ -81,7 +83,7 @@ def rumours(
     to: Name | None = None,
     from_: Annotated[str | None, Query(alias="from", min_length=1, max_length=200)] = None,
     club: Name | None = None,
-    country: Annotated[str | None, Query(max_length=3)] = None,
+    country: Annotated[str | None, Query(max_length=60, description="Of the destination: England, or ENG.")] = None,
     window: Name | None = None,
     kind: Kinds = [],  # noqa: B006
     stage: Stages = [],  # noqa: B006
@@ -103,7 +105,7 @@ def rumours(
         )  # fmt: skip
 
     with desk.book(as_of) as book:
-        page, following = paged(found, lambda rumour: rumour.id, limit, cursor)
+        page, following = paged(found, rumour_place, limit, cursor)
         return answer([rumour_record(book, rumour) for rumour in page], following)
 
 
@@ -122,20 +124,25 @@ def club(
     window: Name | None = None,
     over: Annotated[bool, Query(description="Also what is over.")] = False,
 ) -> Response:
-    """A club's ins, outs, stays, contracts and the positions it looks for, newest claims. `name` is an id or a name."""
+    """A club's ins, outs, stays, contracts and the positions it looks for, newest claims. `name` is an id or a name.
+
+    Of each list the 200 with the latest news; `/rumours` has them all.
+    """
     import msgspec
 
     from mercato.rumours.club_view import club_view
 
     with desk.book(as_of) as book:
         view = club_view(book, name, checked_window(window), open_only=not over)
+        claims = newest_claims(book, club=name)
+        club_is_named(book, name, claims)
         parts = (("in", view.ins), ("out", view.outs), ("stay", view.stays))
         return answer(
             {
                 "club": book.names.club_name(book.club_key(name), name),
                 "contracts": msgspec.to_builtins(view.contracts),
                 "sought": msgspec.to_builtins(view.sought),
-                "claims": newest_claims(book, club=name),
+                "claims": claims,
             }
             | {part: [rumour_record(book, r) for r in found[:MAX_PAGE]] for part, found in parts}
         )

@@ -10,12 +10,18 @@ from fastapi import APIRouter, Query, Response
 
 from mercato.errors import NotFound
 from mercato.forecasting.kept import RECORDS, SCORES, KeptForecast
-from mercato.interfaces.api.answers import checked_window, closed_page, rumour_filter, rumour_record
+from mercato.interfaces.api.answers import (
+    closed_page,
+    kept_forecasts_of,
+    records_of_source,
+    rumour_filter,
+    rumour_place,
+    rumour_record,
+)
 from mercato.interfaces.api.envelope import Answer, answer, paged
 from mercato.interfaces.api.reading import AsOf, AtDesk, Cursor, Day, Limit, Name
 from mercato.interfaces.api.shapes import ForecastRecord, TodayRecord
 from mercato.interfaces.desk import Desk, as_moment
-from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 
 router = APIRouter()
@@ -47,7 +53,7 @@ def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, curso
         return book.rumours(rumour_filter(kinds=[], stages=[], statuses=[], limit=count, changed_since=start))
 
     with desk.book(as_of) as book:
-        page, following = paged(found, lambda rumour: rumour.id, limit, cursor)
+        page, following = paged(found, rumour_place, limit, cursor)
         cards = []
         for rumour in page:
             said = desk.kept.latest(rumour.person, rumour.window, as_of)
@@ -64,12 +70,9 @@ def forecasts(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> Response:
-    """Forecasts as they were kept, the latest moment first. `person` is an id or a whole name."""
-    with desk.book() as book:
-        people = [person, *book.names.people_called(person), fold(person)] if person else []
-    asked = checked_window(window)
+    """Forecasts as they were kept, the latest moment first. `person` is an id or whole words of a name."""
     page, following = paged(
-        lambda count: desk.kept.forecasts(people, asked, as_of, count), lambda row: row[0], limit, cursor
+        lambda count: kept_forecasts_of(desk, person, window, as_of, count), lambda row: row[0], limit, cursor
     )
     return answer([{"id": id_, **msgspec.to_builtins(said)} for id_, said in page], following)
 
@@ -78,14 +81,15 @@ def forecasts(
 def records(
     desk: AtDesk,
     as_of: AsOf,
-    source: Annotated[str | None, Query(min_length=1, max_length=200, description="A name or key.")] = None,
+    source: Annotated[
+        str | None, Query(min_length=1, max_length=200, description="Any of its names, or its domain.")
+    ] = None,
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> Response:
     """How often what sources told came true, as last worked out; those that told most first, and no ranking."""
     _, every = _whole(desk, RECORDS, as_of)
-    wanted = fold(source) if source else None
-    found = [r for r in every if wanted is None or wanted in (fold(r["source"]), fold(r["name"]))]
+    found = records_of_source(desk.publishers, every, source) if source else every
     page, following = paged(lambda count: found[:count], lambda row: str(row["source"]), limit, cursor)
     return answer(page, following)
 

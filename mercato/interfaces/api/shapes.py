@@ -97,6 +97,7 @@ class Added(BaseModel):
     id: str
     new: bool
     version: int
+    language: str | None = Field(description="As given or found. A text in a language that is not read has no claims.")
     claims_new: int
     claims: list[ClaimRecord]
 
@@ -115,19 +116,19 @@ class NewDocument(BaseModel):
 
     model_config = {"extra": "forbid"}
 
-    text: str = Field(min_length=1, max_length=1_000_000)
+    text: str = Field(min_length=1, max_length=1_000_000, description="Plain text, no HTML.")
     address: str | None = Field(None, max_length=2_000, pattern=r"^https?://")
     outlet: str | None = Field(None, max_length=200)
     title: str | None = Field(None, max_length=500)
     author: str | None = Field(None, max_length=200)
     published: str | None = Field(None, max_length=40, description="A date or moment, as 2025-06-09.")
-    language: str | None = Field(None, max_length=10)
+    language: str | None = Field(None, max_length=10, description="Its code, as en; else it is found.")
 
 
 class NewVerdict(BaseModel):
     """Somebody's word that two names are one person, or are not. A person is a name, an id, or NAME @ CLUB."""
 
-    model_config = {"extra": "forbid"}
+    model_config = {"extra": "forbid", "str_strip_whitespace": True}
 
     one: str = Field(min_length=1, max_length=300)
     other: str = Field(min_length=1, max_length=300)
@@ -138,7 +139,7 @@ class NewVerdict(BaseModel):
 class NewOutcome(BaseModel):
     """A completed move; one of `from` and `to` is needed, and a `day` or a `season` with its `window`."""
 
-    model_config = {"extra": "forbid", "populate_by_name": True}
+    model_config = {"extra": "forbid", "populate_by_name": True, "str_strip_whitespace": True}
 
     person: str = Field(min_length=1, max_length=200)
     from_club: str | None = Field(None, alias="from", max_length=200)

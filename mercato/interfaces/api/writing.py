@@ -8,7 +8,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, HTTPException, Request, Response
 
-from mercato.errors import Misused
+from mercato.errors import DocumentSkipped, Misused
 from mercato.interfaces.api.answers import claim_record, claims_of_document, document_of
 from mercato.interfaces.api.envelope import Answer, answer
 from mercato.interfaces.api.reading import AtDesk
@@ -20,6 +20,7 @@ from mercato.interfaces.api.shapes import (
     OutcomeTaken,
     VerdictGiven,
 )
+from mercato.model.folding import fold
 
 _REALM = {"WWW-Authenticate": "Bearer"}
 
@@ -40,9 +41,32 @@ def _same(given: str, token: str) -> bool:
     return hmac.compare_digest(one, other)
 
 
-def _key(text: str) -> str:
-    """What a text without an address is known by: the same text again is the same article."""
-    return "sent:" + hashlib.sha256(text.encode("utf-8", "replace")).hexdigest()[:16]
+def _key(sent: NewDocument) -> str:
+    """What a text is known by. Without an address the same text of the same outlet is the same article."""
+    from mercato.sources.canonical import canonical_address
+
+    if not sent.address:
+        told = "\n".join(filter(None, (fold(sent.outlet or ""), sent.text)))
+        return "sent:" + hashlib.sha256(told.encode("utf-8", "replace")).hexdigest()[:16]
+    if (key := canonical_address(sent.address)) is None:
+        raise Misused("`address` is no address of a page; leave it out, or write it as https://example.org/article.")
+    return key
+
+
+def _check(sent: NewDocument) -> None:
+    """Raise Misused for what would be kept for good, and be of no use."""
+    from mercato.sources.dates import parse_moment
+    from mercato.sources.html import looks_like_page
+    from mercato.sources.language import language_code
+
+    if not sent.text.strip():
+        raise DocumentSkipped("`text`", "holds no words", "Send the article's text in it.")
+    if looks_like_page(sent.text.encode("utf-8", "replace")):
+        raise Misused("`text` is a page in HTML. Send its plain text, or give the page to `mercato read`.")
+    if sent.published and parse_moment(sent.published) is None:
+        raise Misused(f"`published` {sent.published!r} is no date that is certain. Write it as 2025-06-09.")
+    if sent.language and language_code(sent.language) is None:
+        raise Misused(f"`language` {sent.language!r} is no code of a language. Write it as en, or leave it out.")
 
 
 router = APIRouter(dependencies=[Depends(_may_write)])
@@ -53,18 +77,15 @@ router = APIRouter(dependencies=[Depends(_may_write)])
     responses={200: {"model": Answer[Added], "description": "It was here already."}},
 )  # fmt: skip
 def add_document(sent: NewDocument, desk: AtDesk) -> Response:
-    """Read a text into the ledger. The same text again adds nothing, and is answered with 200."""
-    from mercato.sources import document_from_text
-    from mercato.sources.canonical import canonical_address
-    from mercato.sources.dates import parse_moment
+    """Read a text into the ledger. The same text again adds nothing, and is answered with 200.
 
-    if sent.published and parse_moment(sent.published) is None:
-        raise Misused(f"`published` {sent.published!r} is no date that is certain. Write it as 2025-06-09.")
-    key = canonical_address(sent.address) if sent.address else _key(sent.text)
-    if key is None:
-        raise Misused("`address` is no address of a page; leave it out, or write it as https://example.org/article.")
+    A text is known by its `address`; without one by its words and its `outlet`.
+    """
+    from mercato.sources import document_from_text
+
+    _check(sent)
     document = document_from_text(
-        sent.text, key=key, title=sent.title, date=sent.published, address=sent.address, outlet=sent.outlet,
+        sent.text, key=_key(sent), title=sent.title, date=sent.published, address=sent.address, outlet=sent.outlet,
         language=sent.language, author=sent.author,
     )  # fmt: skip
     claims, version = desk.read(document)
@@ -72,7 +93,12 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
         appended = book.ledger.append(document, claims, reader=version)
         stored = document_of(book.ledger, document.id)
         found = [claim_record(claim) for claim in claims_of_document(book, stored)]
-    said = {"id": document.id, "new": appended.document_new, "version": appended.version}
+    said = {
+        "id": document.id,
+        "new": appended.document_new,
+        "version": appended.version,
+        "language": stored.document.language,
+    }
     return answer(
         said | {"claims_new": appended.claims_new, "claims": found}, status=201 if appended.document_new else 200
     )
@@ -89,12 +115,14 @@ def add_outcome(sent: NewOutcome, desk: AtDesk) -> Response:
 
     if not (sent.from_club or sent.to):
         raise Misused("One of `from` and `to` is needed: the club left, or the club joined.")
+    if not (sent.day or (sent.season and sent.window)):
+        raise Misused("Say when: a `day` (2025-07-01), or a `season` (2025/26) with its `window` (summer).")
     cells = {name: value for name, value in sent.model_dump().items() if value and name != "author"}
     cells = {"from" if name == "from_club" else name: str(value) for name, value in cells.items()}
     try:
         move = one_move(f"told by {sent.author}", cells | {"player": sent.person})
     except DataFileError as error:
-        raise Misused(str(error)) from None
+        raise Misused(str(error).partition(": ")[2]) from None  # what stands before is a line of a file
     return answer({"id": move.id, "new": (new := desk.add_outcome(move))}, status=201 if new else 200)
 
 

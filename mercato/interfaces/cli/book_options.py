@@ -86,12 +86,12 @@ def join(book: RumourBook) -> Due:
 
 def doubts_about(book: RumourBook, club: str, found: Iterable[Rumour]) -> Iterator[str]:
     """What to say of a name that is no one club's: the clubs that it stands in, or the names that are near."""
+    from mercato.interfaces.finding import clubs_fitting
     from mercato.register.lookup import nearest
 
     if book.club_key(club) in book.register.clubs:
         return
-    named = (pair for r in found for pair in ((r.club, r.club_name), *zip(r.from_keys, r.from_names, strict=True)))
-    fitting = sorted({name for key, name in named if book.is_club(club, key, name)})
+    fitting = clubs_fitting(book, club, found)
     if len(fitting) > 1:
         yield f"{club!r} fits {', '.join(fitting)}. Give a fuller name for one of them."
     elif not fitting and (near := nearest(book.register, club)):

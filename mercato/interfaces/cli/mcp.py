@@ -20,7 +20,6 @@ def mcp(ledger_file: Path | str | None) -> None:
     """
     from mercato.interfaces.assistants import make_server
     from mercato.interfaces.desk import Desk
-    from mercato.interfaces.forecasting import kept_forecasts
     from mercato.register import load_register
     from mercato.rumours.rates import load_rates
 
@@ -29,6 +28,6 @@ def mcp(ledger_file: Path | str | None) -> None:
     try:
         with desk.book() as book:
             catch_up(book)
-        make_server(desk, lambda: kept_forecasts(place)).run("stdio")
+        make_server(desk).run("stdio")
     finally:
         desk.close()

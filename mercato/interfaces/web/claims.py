@@ -14,7 +14,7 @@ from mercato.interfaces.api.answers import claim_record
 from mercato.interfaces.api.envelope import paged
 from mercato.interfaces.claims import checked, claims_asked
 from mercato.interfaces.desk import as_moment
-from mercato.interfaces.web.visit import Asked, members
+from mercato.interfaces.web.visit import Asked, members, shown_filters
 from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
 
@@ -66,9 +66,10 @@ def claims(visit: Asked, wanted: Annotated[Wanted, Depends(Wanted)], cursor: str
             lambda count: claims_asked(book, replace(asked, limit=count), visit.desk.publishers),
             lambda stored: stored.claim.id, _CLAIMS, cursor,
         )  # fmt: skip
+        chosen = shown_filters(book, wanted.set)
     carried = wanted.set | visit.carried
     return visit.page(
-        "claims.html", claims=[claim_record(stored) for stored in found], filters=asdict(wanted), chosen=wanted.set,
+        "claims.html", claims=[claim_record(stored) for stored in found], filters=asdict(wanted), chosen=chosen,
         without={
             name: f"/claims?{urlencode({key: value for key, value in carried.items() if key != name})}"
             for name in wanted.set

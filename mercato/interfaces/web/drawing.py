@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from mercato.interfaces.web.show import Node, address
+from mercato.model.rumours import Report, ReportRole
 from mercato.rumours.chains import Chain
 
 _ACROSS, _DOWN, _EDGE = 32, 8, 6
@@ -118,15 +119,38 @@ def story(roots: Sequence[Node], carried: Mapping[str, str], link: Callable[[str
     """
 
     def twig(node: Node) -> Twig:
-        children, report = tuple(map(twig, node.children)), node.report
+        later, report = _follow_ups(node), node.report
+        children = tuple(twig(child) for child in node.children if not any(child.report is one for one in later))
+        if later:
+            last = Twig(
+                node.name,
+                f"{len(later)} more, to {_day(later[-1])}",
+                "repetition",
+                link(later[-1].document_id),
+                False,
+                (),
+            )
+            children = (*children, last)
         if report is None:
             note = "never read itself" + (f", {node.unseen.when}" if node.unseen else "")
             return Twig(node.name, note, "unseen", address("source", node.name, carried), False, children)
-        day = str(report.published)[:10] if report.published else f"seen {report.known_at:%Y-%m-%d}"
         role = report.role.value
-        return Twig(node.name, f"{role}, {day}", role, link(report.document_id), bool(report.echo_of), children)
+        return Twig(
+            node.name, f"{role}, {_day(report)}", role, link(report.document_id), bool(report.echo_of), children
+        )
 
     return _drawing(REPORTS, [twig(root) for root in roots])
+
+
+def _follow_ups(node: Node) -> list[Report]:
+    """A source's own further reports, where they are several: they share a box. A denial keeps its own."""
+    own = (child.report for child in node.children if child.name == node.name and not child.children)
+    found = [report for report in own if report and report.role is not ReportRole.DENIAL]
+    return found if len(found) > 1 else []
+
+
+def _day(report: Report) -> str:
+    return str(report.published)[:10] if report.published else f"seen {report.known_at:%Y-%m-%d}"
 
 
 def dominoes(strand: Chain, carried: Mapping[str, str]) -> Drawing:

@@ -15,12 +15,11 @@ from mercato.interfaces.api.answers import change_record, claim_record, source_c
 from mercato.interfaces.api.envelope import answer
 from mercato.interfaces.api.reading import AtDesk, Part
 from mercato.interfaces.desk import Desk
-from mercato.interfaces.exports.rows import trigger_words
 from mercato.interfaces.web.show import address
 from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
-from mercato.interfaces.wording.rumours import what
-from mercato.ledger import ClaimFilter, StoredClaim
+from mercato.interfaces.wording.news import claim_words, news_line, report_words
+from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
 from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 
@@ -37,19 +36,19 @@ Form = Annotated[Literal["atom", "json"], Query(alias="format")]
 @router.get("/feed")
 def everything(request: Request, desk: AtDesk, form: Form = "atom") -> Response:
     """The newest reports with news."""
-    return _feed(request, desk, form, "mercato", RumourFilter(limit=_RUMOURS))
+    return _feed(request, desk, form, RumourFilter(limit=_RUMOURS))
 
 
 @router.get("/feed/club/{name:path}")
 def club(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> Response:
     """Those on a club; a club of which nothing is said has an empty feed, as something may be said tomorrow."""
-    return _feed(request, desk, form, f"mercato: {name}", RumourFilter(club=name, limit=_RUMOURS))
+    return _feed(request, desk, form, RumourFilter(club=name, limit=_RUMOURS))
 
 
 @router.get("/feed/person/{name:path}")
 def person(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> Response:
     """Those on a person."""
-    return _feed(request, desk, form, f"mercato: {name}", RumourFilter(person=name, limit=_RUMOURS))
+    return _feed(request, desk, form, RumourFilter(person=name, limit=_RUMOURS))
 
 
 @router.get("/feed/source/{name:path}")
@@ -57,23 +56,25 @@ def source(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> R
     """The newest claims that a source published or is credited with. Raises NotFound for one that nobody knows."""
     with desk.book() as book:
         _, claims = source_claims(book, desk.publishers, name, ClaimFilter(), _ENTRIES)
-    if form == "json":
-        return answer([claim_record(stored) for stored in claims])
-    return _atom(request, f"mercato: {name}", [_of_claim(stored) for stored in claims])
+        if form == "json":
+            return answer([claim_record(stored) for stored in claims])
+        return _atom(request, f"mercato: {name}", [_of_claim(book.view, stored) for stored in claims])
 
 
-def _feed(request: Request, desk: Desk, form: str, title: str, asked: RumourFilter) -> Response:
+def _feed(request: Request, desk: Desk, form: str, asked: RumourFilter) -> Response:
     with desk.book() as book:
+        name = asked.club or asked.person
+        title = f"mercato: {book.called(name)}" if name else "mercato"
         changes = [
             Change(rumour, report)
             for rumour in book.rumours(asked)
             for report in rumour.reports
             if any(item.is_news for item in report.new)
         ]
-    newest = sorted(changes, key=lambda c: c.report.known_at, reverse=True)[:_ENTRIES]
-    if form == "json":
-        return answer([change_record(change) for change in newest])
-    return _atom(request, title, [_of_change(change) for change in newest])
+        newest = sorted(changes, key=lambda c: c.report.known_at, reverse=True)[:_ENTRIES]
+        if form == "json":
+            return answer([change_record(change) for change in newest])
+        return _atom(request, title, [_of_change(book.view, change) for change in newest])
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,20 +88,18 @@ class Entry:
     summary: str
 
 
-def _of_change(change: Change) -> Entry:
+def _of_change(view: LedgerView, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
-    stage = f" ({report.stage.value})" if report.stage else ""
-    title = f"{rumour.person_name}: {what(rumour)}{stage}"
-    said = f"{report.outlet}: {', '.join(item.value for item in report.new)}"
+    title, said = news_line(rumour, report), report_words(view, report)
     return Entry(f"{rumour.id}/{report.document_id}", title, report.known_at, address("rumour", rumour.id), said)
 
 
-def _of_claim(stored: StoredClaim) -> Entry:
+def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:
     claim = stored.claim
     stage = f" ({claim.stage.value})" if claim.stage else ""
     title = f"{claim.person.name}: {claim.kind.value} {clubs(claim)}{stage}"
     page = address("document", stored.source.id)
-    return Entry(f"claim/{claim.id}", title, stored.source.seen_at, page, trigger_words(claim) or "")
+    return Entry(f"claim/{claim.id}", title, stored.source.seen_at, page, claim_words(view, stored))
 
 
 def _atom(request: Request, title: str, entries: Sequence[Entry]) -> Response:

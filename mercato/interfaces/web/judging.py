@@ -16,9 +16,10 @@ from mercato.interfaces.api.answers import (
     checked_window,
     claim_record,
     closed_page,
-    person_rumours,
-    something_said,
+    records_of_source,
     source_claims,
+    source_head,
+    takes_part,
 )
 from mercato.interfaces.api.envelope import paged
 from mercato.interfaces.desk import as_moment
@@ -26,9 +27,7 @@ from mercato.interfaces.web import drawing, show
 from mercato.interfaces.web.visit import Asked, Part, Visit, members
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import ENDS, LADDER, Stage
-from mercato.model.folding import fold
 from mercato.rumours.book import RumourBook
-from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import PLAIN
 
 _CLOSED = 50
@@ -83,10 +82,9 @@ def source(
             return claims
 
         claims, following = paged(found, lambda stored: stored.claim.id, _CLAIMS, cursor)
-        called = own.name if own else book.names.source_name(visit.desk.publishers.key(name), name)
-    keys = {visit.desk.publishers.key(name), fold(name), fold(called)}
+    called = source_head(visit.desk.publishers, own, name)["outlet"]
     kept = visit.desk.kept.whole(RECORDS, visit.moment)
-    record = next((r for r in kept[1] if r["source"] in keys or fold(r["name"]) in keys), None) if kept else None
+    record = next(iter(records_of_source(visit.desk.publishers, kept[1], name)), None) if kept else None
     carried = narrowed.set | visit.carried
     return visit.page(
         "source.html", name=called, own=own, claims=[claim_record(stored) for stored in claims], record=record,
@@ -146,14 +144,15 @@ def _dominoes(visit: Visit, name: str | None, window: str, cursor: str | None) -
     with visit.desk.book(visit.moment) as book:
         every = book.strands(name)
         if name is not None:
-            something_said(name, every, book.rumours(RumourFilter(club=name, limit=1)), person_rumours(book, name)[1])
+            takes_part(book, name, every)
+        called = book.called(name) if name else None
     windows = list(dict.fromkeys(each.window for each in every))
     shown = asked or (windows[0] if windows else "")
     found = [each for each in every if each.window == shown]
     page, following = paged(lambda count: found[:count], lambda each: each.events[0].key, _CHAINS, cursor)
     path = show.address("chain", name) if name else "/chain"
     return visit.page(
-        "chain.html", name=name, window=shown, windows=windows, path=path,
+        "chain.html", name=called, window=shown, windows=windows, path=path,
         chains=[(each, drawing.dominoes(each, visit.carried)) for each in page],
         more=f"{path}?{urlencode({'window': shown} | visit.carried | {'cursor': following})}" if following else None,
     )  # fmt: skip

@@ -13,17 +13,17 @@ from starlette.responses import RedirectResponse, Response
 from mercato.errors import Misused
 from mercato.forecasting.kept import RECORDS
 from mercato.interfaces.api.answers import (
-    checked_window,
     claim_record,
     claims_of_document,
     document_of,
     rumour_filter,
+    rumour_place,
 )
 from mercato.interfaces.api.envelope import paged
 from mercato.interfaces.desk import as_moment
 from mercato.interfaces.finding import search, source_counts
 from mercato.interfaces.web import show
-from mercato.interfaces.web.visit import Asked, Part, members
+from mercato.interfaces.web.visit import Asked, Part, members, shown_filters
 from mercato.model import Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import RumourStatus
@@ -32,7 +32,7 @@ _CARDS = 24
 _SOURCES = 60
 _SEARCH_HITS = 50
 _LONGEST_DAYS = 3_650
-_SINCE = {"1": "the last day", "7": "the last week", "30": "the last month"}
+_SINCE = {"1": "Last day", "7": "Last week", "30": "Last month", "": "All"}
 
 router = APIRouter()
 
@@ -64,7 +64,7 @@ class Filters:
         """As a filter of the book. Raises Misused for a value that is none."""
         said = self.set
         return rumour_filter(
-            club=said.get("club"), person=said.get("person"), window=checked_window(said.get("window")),
+            club=said.get("club"), person=said.get("person"), window=said.get("window"),
             kinds=[], stages=members(Stage, said.get("stage")), statuses=members(RumourStatus, said.get("status")),
             min_origins=_number(said.get("min_origins", "0")), limit=limit, changed_since=self.since(now),
         )  # fmt: skip
@@ -90,22 +90,25 @@ def today(visit: Asked, filters: Annotated[Filters, Depends(Filters)], cursor: s
     """What is new, a card for each rumour."""
     with visit.desk.book(visit.moment) as book:
         found, following = paged(
-            lambda count: book.rumours(filters.asked(book.now, count)), lambda r: r.id, _CARDS, cursor
+            lambda count: book.rumours(filters.asked(book.now, count)), rumour_place, _CARDS, cursor
         )
         empty = not found and not book.view.counts().documents
         chosen = {name: value for name, value in filters.set.items() if name != "since" or value not in _SINCE}
+        here = filters.set | visit.carried
+        periods = [(days, words, _today(here | {"since": days})) for days, words in _SINCE.items()]
         cards = visit.cards(book, found)
         return visit.remembered(visit.page(
             "today.html", cards=cards, days=show.by_day(cards), filters=filters.values, narrowed=bool(filters.set),
-            empty=empty, stages=list(Stage), statuses=list(RumourStatus), periods=_SINCE, chosen=chosen,
-            without={name: f"/?{urlencode(_but(filters.set, name) | visit.carried)}" for name in filters.set},
-            more=f"/?{urlencode(filters.set | visit.carried | {'cursor': following})}" if following else None,
+            empty=empty, stages=list(Stage), statuses=list(RumourStatus), periods=periods,
+            chosen=shown_filters(book, chosen), without={name: _today(here | {name: ""}) for name in filters.set},
+            more=_today(here | {"cursor": following}) if following else None,
             place_is_empty=empty and visit.moment is None, before=visit.before,
         ))  # fmt: skip
 
 
-def _but(values: dict[str, str], name: str) -> dict[str, str]:
-    return {key: value for key, value in values.items() if key != name}
+def _today(asked: dict[str, str]) -> str:
+    """The address of Today with those fields that are not empty."""
+    return f"/?{urlencode({name: value for name, value in asked.items() if value})}".removesuffix("?")
 
 
 @router.get("/sources")

@@ -67,7 +67,7 @@ def step_place(step: Stage) -> float:
 
 def plot(rumour: Rumour, history: Sequence[KeptForecast], now: datetime) -> Plot | None:
     """The picture; None where fewer than two moments are known, as there is nothing to draw over time."""
-    steps = [p for p in rumour.timeline if p.stage in LADDER]
+    steps = rumour.timeline
     said = [(f.moment, chance) for f in history if (chance := f.of(rumour)) is not None]
     moments = [p.at.latest for p in steps] + [moment for moment, _ in said]
     if len(moments) < 2:
@@ -80,13 +80,11 @@ def plot(rumour: Rumour, history: Sequence[KeptForecast], now: datetime) -> Plot
     def across(at: datetime) -> float:
         return round(LEFT + (RIGHT - LEFT) * (at - start).total_seconds() / span, 1)
 
-    dots = tuple(
-        Dot(
-            across(p.at.latest), step_place(p.stage),
-            f"{p.at}: {p.stage.value}, {p.outlet}", tint(p.stage), p.document_id,
-        )
-        for p in steps
-    )  # fmt: skip
+    dots: list[Dot] = []
+    for p in steps:
+        # An end is no step: it stands where the story had come to.
+        y = step_place(p.stage) if p.stage in LADDER else dots[-1].y if dots else down(0)
+        dots.append(Dot(across(p.at.latest), y, f"{p.at}: {p.stage.value}, {p.outlet}", tint(p.stage), p.document_id))
     chances = tuple(
         Said(
             across(at), down(c.probability), down(c.probability if c.high is None else c.high),
@@ -96,7 +94,7 @@ def plot(rumour: Rumour, history: Sequence[KeptForecast], now: datetime) -> Plot
     )  # fmt: skip
     joined = "M" + " L".join(f"{each.x} {each.y}" for each in chances) if chances else ""
     deadline = across(closes) if start <= closes <= end else None
-    return Plot(dots, _stairs(dots), chances, joined, deadline, f"{start:%Y-%m-%d}", f"{end:%Y-%m-%d}")
+    return Plot(tuple(dots), _stairs(dots), chances, joined, deadline, f"{start:%Y-%m-%d}", f"{end:%Y-%m-%d}")
 
 
 def _stairs(dots: Sequence[Dot]) -> str:

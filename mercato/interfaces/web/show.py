@@ -28,7 +28,7 @@ from mercato.model import (
     Precision,
     Stage,
 )
-from mercato.model.rumours import ConditionLink, OriginNode, Report, Rumour
+from mercato.model.rumours import ConditionLink, OriginNode, Report, Rumour, RumourStatus
 
 MOST_REPORTS = 40
 """Reports of a rumour whose words stand on one page."""
@@ -143,6 +143,14 @@ def season(window: str) -> str:
     """A window's label as people say it: "summer 2025"."""
     year, _, part = window.partition("-")
     return f"{part} {year}" if part else window
+
+
+_STANDS = {RumourStatus.ELSEWHERE: "went elsewhere", RumourStatus.DONE: "happened"}
+
+
+def stands(status: RumourStatus) -> str:
+    """A status in words that can stand beside a stage, and are not read as part of it."""
+    return _STANDS.get(status, status.value)
 
 
 def percent(value: float) -> str:

@@ -10,13 +10,14 @@ from fastapi import APIRouter, Query
 from starlette.responses import Response
 
 from mercato.errors import NotFound
-from mercato.interfaces.api.answers import document_of, newest_claims, person_rumours, something_said
+from mercato.interfaces.api.answers import club_is_named, document_of, newest_claims, person_rumours, something_said
+from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
 from mercato.interfaces.web.visit import MOST_ROWS, Asked, Part, Visit
 from mercato.interfaces.wording.rumours import fee_words, lead_words
 from mercato.model.rumours import Report, Rumour
+from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
-from mercato.rumours.filters import RumourFilter
 
 _SOON = timedelta(days=365)
 _CHAINS = 6
@@ -45,7 +46,8 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
         nodes = show.path_nodes(found)
         history = visit.desk.kept.history(found.person, found.window, visit.moment)
         return visit.page(
-            "rumour.html", rumour=found, standing=standing, lead=lead_words(found.lead),
+            "rumour.html", rumour=found, standing=standing, closed=found.closes < book.now.date(),
+            lead=lead_words(found.lead),
             fee=fee_words(standing.fee) if standing.fee else "", nodes=nodes,
             drawing=drawing.story(nodes, visit.carried, link), plot=plot.plot(found, history, book.now),
             forecast=history[-1] if history else None, chance=history[-1].of(found) if history else None,
@@ -101,7 +103,7 @@ def club(visit: Asked, name: Part, over: bool = False) -> Response:
             over, view = True, club_view(book, name, open_only=False)
         key = book.club_key(name)
         claims = newest_claims(book, club=name, count=_CLAIMS)
-        something_said(name, claims, view.ins, view.outs, view.stays, book.rumours(RumourFilter(club=name, limit=1)))
+        club_is_named(book, name, claims)
         parts = [
             {"title": title, "lines": _by_position(visit, book, found[:MOST_ROWS]), "count": len(found)}
             for title, found in (("In", view.ins), ("Out", view.outs), ("Staying", view.stays))
@@ -110,18 +112,18 @@ def club(visit: Asked, name: Part, over: bool = False) -> Response:
         contracts = sorted(view.contracts, key=lambda contract: contract.until)
         return visit.page(
             "club.html", club=book.names.club_name(key, name), key=name, parts_list=parts, view=view, over=over,
-            closed=closed,
+            closed=closed, fitting=clubs_fitting(book, name, (*view.ins, *view.outs, *view.stays)),
             claims=claims, most=MOST_ROWS, contracts=[(c, _ends_soon(c.until, book.now.date())) for c in contracts],
             chains=[drawing.dominoes(chain, visit.carried) for chain in hanging[:_CHAINS]],
         )  # fmt: skip
 
 
 def _by_position(visit: Visit, book: RumourBook, found: Sequence[Rumour]) -> list[tuple[str, list[dict[str, Any]]]]:
-    """Cards by the position of the person, as the register has it; those without one last."""
+    """Cards by the position of the person, from the goal forward; those without one last."""
     groups: dict[str, list[dict[str, Any]]] = {}
     for card in visit.cards(book, found):
         groups.setdefault(book.names.position(card["rumour"].person), []).append(card)
-    return sorted(groups.items(), key=lambda group: (not group[0], group[0]))
+    return sorted(groups.items(), key=lambda group: LINE_UP.index(group[0]) if group[0] in LINE_UP else 99)
 
 
 def _ends_soon(until: str, day: date) -> bool:
@@ -141,7 +143,8 @@ def person(visit: Asked, name: Part) -> Response:
         ]
         many = any(len([r for r in found if r.person == key]) > MOST_ROWS for key in named)
         return visit.page(
-            "person.html", asked=name, people=people[:MOST_ROWS], claims=claims, many=many, most=MOST_ROWS
+            "person.html", asked=name, called=book.names.person_name(name, name), people=people[:MOST_ROWS],
+            claims=claims, many=many, most=MOST_ROWS,
         )  # fmt: skip
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import cache
 from pathlib import Path
@@ -45,6 +45,7 @@ def _templates() -> Any:
     environment.filters |= {
         "original": show.original, "when": when, "clock": show.clock, "percent": show.percent,
         "tint": show.tint, "claimed": show.claimed, "season": show.season,
+        "stands": show.stands,
     }  # fmt: skip
     environment.globals |= {
         "at": show.address, "at_report": show.at_report, "claim_words": show.claim_words, "field": plot,
@@ -152,3 +153,9 @@ def members(kind: Any, value: str | None) -> list[Any]:
         return [kind(value)] if value else []
     except ValueError:
         raise Misused(f"{value!r} is none of: {', '.join(kind)}.") from None
+
+
+def shown_filters(book: RumourBook, chosen: Mapping[str, str]) -> dict[str, str]:
+    """Filters as a reader is shown them: links carry people and clubs by their ids."""
+    known: dict[str, Mapping[str, object]] = {"person": book.register.people, "club": book.register.clubs}
+    return {name: book.called(value) if value in known.get(name, ()) else value for name, value in chosen.items()}
