@@ -19,6 +19,7 @@ from mercato.extraction.phrases.nodes import Mark, Row
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.binding import TermReader
 from mercato.extraction.terms.extras import ExtrasReader, Said, take_terms
+from mercato.extraction.terms.money_kinds import note_kinds
 from mercato.model import (
     ENDS,
     Attribution,
@@ -82,7 +83,7 @@ class Assembler:
         self.rows.append(row)
         self.attribution.read(number, row, noticed)
         self.conditions.drop_expiries(number, noticed)
-        self.extras.mark_wages(row.items, noticed)
+        note_kinds(row.items, noticed, self.language)
         amounts = self.terms.amounts(row.items)
         facts = list(self.terms.prices(nodes, amounts, noticed, number, topic))
         other = topic is not None and deal is not None and topic is not deal.being and _is_player(topic)
@@ -108,6 +109,7 @@ class Assembler:
         found[:] = [d for d in found if d.event not in told and not (d.event and d.event.aside)]
         said = Said(row.items, nodes, noticed, amounts, events, told, row.is_question)
         self.extras.bind(said, [*found, *facts])
+        self.extras.carry(said, carried)
         return facts
 
     def _carried(self, number: int, nodes: Row, found: list[Draft], deal: Draft | None) -> list[Draft]:

@@ -17,6 +17,9 @@ _PERCENT = re.compile(
 )
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d)\b")
 _MILLION = 1_000_000
+# Characters behind a sum in pounds in which "40 milioni" are pounds too: in the corpus 51 times of 55, beyond by half.
+_CURRENCY_REACH = 150
+_CHANGE_REACH = 30  # characters; the longest words for a change have fewer
 # The same sum in other money, between a sum and its add-ons: "22 milhões de euros (R$ 143 milhões) e mais 3".
 _OTHER = r"(?:\s?\([^()]{0,40}\)(?=\s))?"
 
@@ -64,6 +67,9 @@ class FigureReader:
         self._span = re.compile(rf"(?:{one_of(self._spans)})\b", re.I) if self._spans else None
         self._candidate = self._candidate_pattern()
         self._date = self._date_pattern(data)
+        changes = rf"\b(?:{one_of(data.get('changes', ()))})"
+        self._change = re.compile(rf"(?:(?P<range>{one_of(data.get('no_changes', ()))})|{changes})\s$", re.I)
+        self._counted = re.compile(rf"\s(?:{one_of(data.get('counted', ()))})\b", re.I)
         self._add_on_tail = re.compile(
             rf"\s?(?:of |in |as |potential |further |possible )*(?:{one_of(data['add_on_words'])})\b", re.I
         )
@@ -149,6 +155,7 @@ class FigureReader:
 
         Patterns are tried only where a digit, a number word or a month stands: most of a text holds none.
         """
+        named: Figure | None = None  # the last sum that names its currency, outside brackets
         found: list[Figure] = []
         reached = 0
         lowered = text.lower()
@@ -158,13 +165,23 @@ class FigureReader:
             start = candidate.start()
             if start < reached:
                 continue
-            figure = self._at(text, start)
+            near = named.money if named and start - named.end < _CURRENCY_REACH else None
+            figure = self._at(text, start, near.currency if near and self._default else self._default)
             if figure is not None:
                 found.append(figure)
                 reached = figure.end
+                named = figure if figure.money and self._names_currency(text, start) else named
         return found
 
-    def _at(self, text: str, start: int) -> Figure | None:
+    def _names_currency(self, text: str, start: int) -> bool:
+        match = self._amount.match(text, start)
+        return match is not None and self._currency_of(match) is not None and text[start - 1 : start] != "("
+
+    def is_count(self, text: str, end: int) -> bool:
+        """Whether the bare number that ends at `end` counts something else than money: "14 goals"."""
+        return self._counted.match(text, end) is not None
+
+    def _at(self, text: str, start: int, understood: str | None) -> Figure | None:
         """The figure that begins at `start`: a share, an age, a sum, a length of time or a date, in this order."""
         digit = text[start].isdigit()
         if digit and (match := _PERCENT.match(text, start)) is not None:
@@ -176,7 +193,7 @@ class FigureReader:
         if not digit and (figure := self._told_age(text, start)) is not None:
             return figure
         match = self._amount.match(text, start)
-        if match is not None and (figure := self._amount_figure(match)) is not None:
+        if match is not None and (figure := self._amount_figure(match, understood)) is not None:
             self._add_ons(text, figure)
             wage = self._wage.match(text, figure.end)
             if wage is not None:
@@ -210,8 +227,12 @@ class FigureReader:
             )
         return float(text.replace(other, "" if text.count(other) > 1 else ".").replace(self._decimal, "."))
 
-    def _amount_figure(self, match: re.Match[str]) -> Figure | None:
-        currency = self._currency.get((match["before"] or match["after"] or "").strip().lower())
+    def _currency_of(self, match: re.Match[str]) -> str | None:
+        return self._currency.get((match["before"] or match["after"] or "").strip().lower())
+
+    def _amount_figure(self, match: re.Match[str], understood: str | None) -> Figure | None:
+        """A sum; one that names no currency has that which is `understood`."""
+        currency = self._currency_of(match)
         magnitude = self._magnitude.get((match["mag"] or match["mag0"] or "").lower())
         before = (match["before"] or "").strip()
         if before.isalpha() and not before.isupper() and magnitude is None:
@@ -219,9 +240,9 @@ class FigureReader:
         if match["high"] and not before and re.fullmatch(r"20[0-4]\d", match["low"]):
             return None  # "fino al 2030 a 6 milioni"
         if currency is None:
-            if magnitude is None or self._default is None:
+            if magnitude is None or understood is None:
                 return None
-            currency = self._default
+            currency = understood
         low = self._number(match["low"]) * (self._magnitude.get((match["mag0"] or "").lower()) or magnitude or 1)
         if match["half"] and magnitude and not match["high"]:  # "un milione e mezzo"
             low += magnitude / 2
@@ -231,9 +252,16 @@ class FigureReader:
         if magnitude is None and (low < 1000 or 1900 <= low <= 2100):  # "Euro 2024" is no sum
             return None
         end = match.end()
+        if match["high"] and (match["mag"] or not magnitude) and self._is_change(match):
+            low = high
         if high < low:  # "£5m to 3" is no range
             high, end = low, match.end("mag0") if match["mag0"] else match.end("low")
         return Figure(ItemKind.MONEY, match.start(), end, money=Money(low, high, currency))
+
+    def _is_change(self, match: re.Match[str]) -> bool:
+        """ "cut from £35m to £24m" is no range: the second figure holds."""
+        before = self._change.search(match.string, max(match.start() - _CHANGE_REACH, 0), match.start())
+        return before is not None and not before["range"]
 
     def _add_ons(self, text: str, figure: Figure) -> None:
         """Adds what follows as "plus £5m in add-ons" or "rising to £50m" to the high end."""
@@ -247,7 +275,7 @@ class FigureReader:
         if match is None:
             self._add_in_words(text, link, figure)
             return
-        more = self._amount_figure(match) or self._like(match, figure.money)
+        more = self._amount_figure(match, figure.money.currency) or self._like(match, figure.money)
         if more is None or more.money is None or more.money.currency != figure.money.currency:
             return
         money = figure.money

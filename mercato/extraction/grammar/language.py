@@ -52,7 +52,7 @@ EVENT_KEYS = frozenset(
 )
 OVERLAY = (
     "deal", "contracts", "prices", "sell_on", "costs", "lengths", "attribution", "careers", "hedges",
-    "when", "seasons", "money_kinds", "wages", "lengths_left", "speculation", "reporting",
+    "when", "seasons", "money_kinds", "wages", "other_sums", "lengths_left", "speculation", "reporting",
 )  # fmt: skip
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
@@ -238,6 +238,7 @@ class _Compiler:
     def _terms(self) -> None:
         terms = self.data["terms"]
         self.add("terms", terms.get("final_years", ()), "contracts", "out", {"final": True})
+        self.add("terms", terms.get("no_obligation", ()), "deal", "past", {"denies": Deal.LOAN_OBLIGATION})
         for deal, phrases in terms["deals"].items():
             self.check("terms", deal, deal, (*Deal, "not_sure", "past"), "deal")
             self.add("terms", phrases, "deal", deal)
@@ -269,8 +270,10 @@ class _Compiler:
                 self.add("extras", phrases, group, name)
         for name in ("summers", "winters"):
             self.add("extras", extras.get(name, ()), "seasons", name.removesuffix("s"))
-        for group in ("costs", "lengths", "lengths_left", "sell_on", "speculation", "reporting"):
+        for group in ("costs", "lengths", "lengths_left", "sell_on", "other_sums", "speculation", "reporting"):
             self.add("extras", extras.get(group, ()), group, group)
+        for phrase, years in extras.get("lengths_in_words", {}).items():
+            self.add("extras", [phrase], "lengths", "lengths", {"years": float(years)})
 
 
 def _vocabulary(compiler: _Compiler, words: Mapping[str, frozenset[str]]) -> frozenset[str]:

@@ -21,6 +21,7 @@ from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.deals import denied_deals
+from mercato.extraction.terms.money_kinds import PURCHASES, may_top_up, or_usual
 from mercato.model import (
     ENDS,
     Attribution,
@@ -33,6 +34,7 @@ from mercato.model import (
     EvidenceRole,
     Link,
     Money,
+    MoneyKind,
     Role,
     Stage,
 )
@@ -48,7 +50,6 @@ _CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is to
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
 # What the rules say counts once more: in a language that training has seen little of, they know better.
 _VOICE = 0.7
-_ANY = -math.inf  # a contract needs its end and a price its sum, however unlikely
 _FACTS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
 
 
@@ -125,15 +126,18 @@ class Decisions:
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
         ties = range(self._first_tie[at], self._first_tie[at + 1])
-        terms = {tie: mention for tie in ties if (mention := self.candidates.at.get(self._tokens[tie]))}
+        near = ((tie, self.candidates.at.get(self._tokens[tie])) for tie in ties)
+        terms = {tie: mention for tie, mention in near if mention and not self._is_over(mention)}
         stage = None if kind in _FACTS else self._stage(at, candidate)
         deal = self._deal(at, candidate) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
         dated = kind in (ClaimKind.CONTRACT, ClaimKind.STAY) or deal in LOANS
-        sum_ = self._term(terms, Money, _ANY if kind in _FACTS else _BELONGS) if priced else None
-        date = self._term(terms, str, _ANY if kind in _FACTS and known is None else _BELONGS) if dated else None
+        sum_ = self._term(terms, Money, _BELONGS) if priced else None
+        sum_ = _loan_fee(sum_, terms) if deal in LOANS else sum_
+        date = self._term(terms, str, _BELONGS) if dated else None
         fee, until = _fee(sum_, known), str(date.value) if date else known.until if known and dated else None
-        fee, add_ons = self._with_add_ons(fee, sum_, terms)
+        fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
+        fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
         if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
             return None
         grounds = self._grounds(candidate, ties, (sum_ or date) if kind in _FACTS else None)
@@ -148,13 +152,18 @@ class Decisions:
             role=self._role(at, candidate),
             stage=stage,
             deal=deal or (Deal.PERMANENT if fee and leaves else None),
-            fee=fee,
+            fee=fee and or_usual(fee, kind, deal),
             until=until,
             certainty=_certainty(base.certainty, stage),
             attribution=self._sources(terms, base.attribution.chain),
             confidence=round(self.record.chance(self._claimed[at]), 4),
         )
         return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
+
+    def _is_over(self, mention: Mention) -> bool:
+        """Whether it is a date of a year gone by: no contract that is news ends then."""
+        day = self.candidates.trace.resolver.day
+        return isinstance(mention.value, str) and day is not None and mention.value < str(day.year)
 
     def _grounds(self, candidate: Candidate, ties: range, fact: Mention | None) -> Grounds:
         """Where a claim is told: a fact at its figure, a step where the network has looked most."""
@@ -210,7 +219,7 @@ class Decisions:
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:
         logits = dict(zip(DEALS, self.scores.deals[at].tolist(), strict=True))
         logits[None] -= _NO_DEAL
-        logits |= dict.fromkeys(self._denied, _ANY)
+        logits |= dict.fromkeys(self._denied, -math.inf)
         if candidate.proposed and candidate.proposed.deal:
             logits[candidate.proposed.deal] += _VOICE * _sure(candidate)
         return max(logits, key=logits.__getitem__)
@@ -222,13 +231,13 @@ class Decisions:
         return terms[best] if best is not None and self._belongs[best] >= least else None
 
     def _with_add_ons(
-        self, fee: Money | None, sum_: Mention | None, terms: dict[int, Mention]
+        self, fee: Money | None, sum_: Mention | None, terms: dict[int, Mention], deal: Deal | None
     ) -> tuple[Money | None, tuple[Evidence, ...]]:
         """A fee whose add-ons, or whose total with them, are told in its sentence or the next, with their words."""
         if fee is not None and sum_ is not None and fee.low == fee.high:
             for tie, told in terms.items():
                 more = told.value
-                if not isinstance(more, Money) or more.currency != fee.currency:
+                if not isinstance(more, Money) or not may_top_up(more, fee, deal):
                     continue
                 follows = 0 <= told.sentence - sum_.sentence <= 1
                 if follows and more.high != fee.low and self.scores.besides[tie] >= _BELONGS:
@@ -266,6 +275,16 @@ def _fee(sum_: Mention | None, known: Claim | None) -> Money | None:
     if theirs and theirs.low <= sum_.value.high <= theirs.high:
         return theirs
     return sum_.value
+
+
+def _loan_fee(sum_: Mention | None, terms: dict[int, Mention]) -> Mention | None:
+    """The fee of a loan is what the loan costs, where that is told right before the price of the purchase."""
+    if sum_ is None or not isinstance(sum_.value, Money) or sum_.value.kind not in PURCHASES:
+        return sum_
+    before = [(m, m.value) for m in terms.values() if isinstance(m.value, Money) and m.start < sum_.start]
+    if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
+        return before[-1][0]
+    return sum_
 
 
 def _certainty(known: Certainty, stage: Stage | None) -> Certainty:

@@ -87,7 +87,7 @@ class Trace:
         self._allusions = Allusions(clubs)
         self._by_name = {club.key for club in clubs if not club.nickname}  # a nickname alone may be another club's
         self._last_sum = -2  # the last sentence with a sum: behind one, "five more" is one too
-        self._numbers = rules.language.figures.number_words
+        self._figures = rules.language.figures
         size = f"sentences {min(len(read).bit_length(), 4)}"
         for number, reading in enumerate(read):
             row = reading.row
@@ -130,7 +130,7 @@ class Trace:
 
     def _add_words(self, start: int, end: int, notes: dict[int, Features]) -> None:
         word, noted = self._word, notes.get
-        clubs, numbers = self._allusions.by_word, self._numbers
+        clubs, numbers = self._allusions.by_word, self._figures.number_words
         for found in _WORD.finditer(self.text, start, end):
             lower = found[0].lower()
             if club := clubs.get(lower) or clubs.get(found[0]):
@@ -238,6 +238,7 @@ class Trace:
                 yield Mention(item.start, item.end, item.end, None, named("converted"))
             elif kind is ItemKind.MONEY:
                 money, self._last_sum = _sum(item), len(self.ends)
+                self._currency = money.currency if money else self._currency
                 notes = ("sum", f"sum {money.low < money.high} {money.low < _MILLION}") if money else ("wage",)
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
@@ -247,7 +248,8 @@ class Trace:
 
     def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
         """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
-        money = Money(millions * _MILLION, millions * _MILLION, self._currency or "")
+        amount, counts = millions * _MILLION, self._figures.is_count(self.text, end)
+        money = None if counts else Money(amount, amount, self._currency or "")
         return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:

@@ -14,7 +14,7 @@ from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import Amount, distance
 from mercato.extraction.terms.deals import told_deals
 from mercato.extraction.terms.term_dates import TermDates
-from mercato.extraction.terms.term_tools import index_after, is_money, is_paid, may_play
+from mercato.extraction.terms.term_tools import index_after, is_paid, may_play
 from mercato.model import ClaimKind, Deal, EvidenceRole, Money
 
 Span = tuple[int, int]
@@ -35,10 +35,7 @@ class TermReader(TermDates):
         self.resolver = resolver
         self.day = day
         self.text = text
-        self.roles = language.preposition_roles
-        self.lowering = language.words.get("lowering", frozenset())
         self.until_words = language.words.get("until_words", frozenset())
-        self.no_fee = language.words.get("no_fee_after", frozenset())
         self.fresh = language.words.get("fresh_contract_words", frozenset())
         self.elliptic = "dropped_subjects" in language.words["switches"]
         # A sentence in which one of these stands tells of no running contract.
@@ -162,20 +159,12 @@ class TermReader(TermDates):
             if item.kind is not ItemKind.MONEY or not isinstance(figure, Figure) or figure.money is None or figure.word:
                 continue
             before = items[at - 1].key if at else ""
-            if any(items[k].key in self.no_fee for k in range(max(0, at - 3), at)):
-                continue  # "a salary of £30m a year"
             if before == "(" and at >= 2 and items[at - 2].kind is ItemKind.MONEY:
                 continue  # "50m euros (£42m)"
             follow = items[at + 1].key if at + 1 < len(items) else ""
-            roles = self.roles
-            if roles.get(before) == "source" and roles.get(follow) == "goal" and is_money(items, at + 2):
-                continue  # "from £35m to £24m": the second figure holds
-            money = figure.money
-            if before in self.lowering and money.low != money.high:
-                money = Money(money.high, money.high, money.currency)  # "by £20m to £88m" is no range
             after = {item.key for item in items[at + 1 : at + 3]}
             aside = follow == "-" or not after.isdisjoint(self.asides) or self._is_of_old(items, at)
-            found.append(Amount(money, (figure.start, figure.end), aside))
+            found.append(Amount(figure.money, (figure.start, figure.end), aside))
         return found
 
     def _is_of_old(self, items: list[Item], at: int) -> bool:

@@ -16,12 +16,14 @@ def told_deals(marks: list[Mark]) -> list[Mark]:
         for m in deals
         if not any(o.start < m.start and m.end <= o.end for o in deals)
         and not any(o.entry.name == "past" and o.start <= m.start and m.end <= o.end for o in deals)
+        and not any(o.entry.get("denies") == m.entry.name and o.start < m.end <= o.end for o in deals)
     ]
 
 
 def denied_deals(sentences: list[list[Mark]]) -> set[Deal]:
     """Where a text names an option or an obligation only to rule it out: those of the two that it doesn't tell."""
-    named = {mark.entry.name for marks in sentences for mark in marks if mark.entry.category == "deal"}
+    deals = [mark.entry for marks in sentences for mark in marks if mark.entry.category == "deal"]
+    named = {entry.get("denies", entry.name) for entry in deals}
     told = {mark.entry.name for marks in sentences for mark in told_deals(marks)}
     untold = {deal for deal in _PURCHASES if deal not in told}
     return set() if named.isdisjoint(untold) else untold

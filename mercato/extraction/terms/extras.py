@@ -15,11 +15,12 @@ from mercato.extraction.grammar.times import Time, figure_in
 from mercato.extraction.phrases.nodes import Mark, Node
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.amounts import Amount
+from mercato.extraction.terms.money_kinds import OTHER, PURCHASES, or_usual
 from mercato.extraction.terms.scene import times_of
+from mercato.extraction.terms.term_tools import gap
 from mercato.model import (
     Certainty,
     ClaimKind,
-    Deal,
     EvidenceRole,
     Money,
     MoneyKind,
@@ -31,7 +32,6 @@ from mercato.model import (
 )
 
 Range = tuple[int, int]
-KIND_REACH = 30  # characters between an amount and the words for what it pays for
 WHEN_REACH = 120  # between a step and its window
 HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
@@ -40,6 +40,7 @@ AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
 _CUES = frozenset({"costs", "lengths", "sell_on", "when", "seasons", "speculation", "reporting"})
 _FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT, ItemKind.DATE})
 _STEPS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
+_PARTS = (MoneyKind.LOAN_FEE, *PURCHASES)
 _SURENESS = (Certainty.ASKED, Certainty.SPECULATED, Certainty.REPORTED, Certainty.FACT)
 _TERM_ROLES = frozenset(
     {EvidenceRole.COST, EvidenceRole.WAGE, EvidenceRole.LENGTH, EvidenceRole.SELL_ON, EvidenceRole.WHEN}
@@ -63,11 +64,6 @@ class Said:
         return [m for m in self.marks if m.entry.category in categories]
 
 
-def _gap(one: Range, other: Range) -> int:
-    """Characters between two runs of text, 0 where they meet."""
-    return max(one[0] - other[1], other[0] - one[1], 0)
-
-
 class ExtrasReader:
     """Reads the further terms in one document's sentences."""
 
@@ -80,21 +76,14 @@ class ExtrasReader:
         self.net = words.get("net", frozenset())
         self.gross = words.get("gross", frozenset())
 
-    def mark_wages(self, items: list[Item], marks: list[Mark]) -> None:
-        """Notes the period of sums that are pay and don't show it themselves: "€5m net per season"."""
-        for mark in marks:
-            if mark.entry.category == "wages":
-                figure = figure_in(items, mark.start, mark.end, ItemKind.MONEY)
-                if figure is not None:
-                    figure.word = figure.word or mark.entry.name
-
     def bind(self, said: Said, drafts: list[Draft]) -> None:
         """Gives the drafts of a sentence what else it says of them."""
         if not drafts:
             return
         for draft in drafts:
             if draft.kind is ClaimKind.PRICE and draft.fee is not None:
-                self._price_kind(said, draft)
+                draft.fee = or_usual(draft.fee, draft.kind, draft.deal)
+                draft.terms = replace(draft.terms, amounts=(draft.fee,))
         if said.question:
             for draft in drafts:
                 draft.certainty = Certainty.ASKED
@@ -112,40 +101,33 @@ class ExtrasReader:
         self._when(said, steps, drafts)
         self._hedges(said, steps)
 
+    def carry(self, said: Said, moves: list[Draft]) -> None:
+        """Gives the move spoken of before the terms in a sentence that has no step of its own."""
+        if not moves or any(time.past for time in times_of(said.items, said.marks, self.day, behind=False)):
+            return
+        for move in moves:
+            own = [a for a in said.amounts if a.money is move.fee or a.money.kind in _PARTS]
+            self._sums(replace(said, amounts=own), [move], [])
+        self._lengths(said, moves)
+        self._sell_on(said, moves)
+        if said.group("lengths"):  # pay that is told alone is as often what he has now
+            self._wages(said, moves)
+
     # Which step
 
     def _owners(self, said: Said, span: Range, steps: list[Draft], strict: bool = False) -> list[Draft]:
         """The drafts of the step nearest to the words: none where that step lies behind, or (`strict`) has no draft."""
         if not said.events:
-            return []
-        event = min(said.events, key=lambda e: _gap(e.span, span))
+            return steps
+        event = min(said.events, key=lambda e: gap(e.span, span))
         own = [d for d in steps if d.event is not None and d.event.span == event.span]
         if own or strict or any(event is other for other in said.told):
             return own
         spans = [d.event.span for d in steps if d.event is not None]
-        nearest = min(spans, key=lambda other: _gap(other, span))
+        nearest = min(spans, key=lambda other: gap(other, span))
         return [d for d in steps if d.event is not None and d.event.span == nearest]
 
     # Money
-
-    def _kind(self, said: Said, amount: Amount, default: MoneyKind) -> MoneyKind:
-        """What an amount pays for, by the nearest words for that with no other amount between."""
-        best: tuple[int, str] | None = None
-        for mark in said.group("money_kinds"):
-            span = (mark.start, mark.end)
-            gap = _gap(span, amount.span)
-            low, high = min(span[1], amount.span[1]), max(span[0], amount.span[0])
-            between = any(low <= other.span[0] < high and other is not amount for other in said.amounts)
-            if gap <= KIND_REACH and not between and (best is None or gap < best[0]):
-                best = (gap, mark.entry.name)
-        return MoneyKind(best[1]) if best else default
-
-    def _price_kind(self, said: Said, draft: Draft) -> None:
-        span = next((span for role, span in draft.spans if role is EvidenceRole.FEE), None)
-        amount = next((a for a in said.amounts if a.span == span), None)
-        if amount is not None and draft.fee is not None:
-            draft.fee = replace(draft.fee, kind=self._kind(said, amount, MoneyKind.ASKING_PRICE))
-            draft.terms = replace(draft.terms, amounts=(draft.fee,))
 
     def _sums(self, said: Said, steps: list[Draft], drafts: list[Draft]) -> None:
         prices = {
@@ -158,9 +140,7 @@ class ExtrasReader:
             if not takers and amount.span in prices:
                 continue
             for draft in takers or self._owners(said, amount.span, steps):
-                loan = draft.deal is Deal.LOAN
-                kind = self._kind(said, amount, MoneyKind.LOAN_FEE if loan else MoneyKind.FEE)
-                money = replace(amount.money, kind=kind)
+                money = or_usual(amount.money, draft.kind, draft.deal)
                 if draft in takers:
                     draft.fee = money
                 else:
@@ -172,9 +152,9 @@ class ExtrasReader:
         nearest: dict[int, tuple[int, Draft, Range]] = {}
         for span in self._cost_phrases(said):
             for draft in self._owners(said, span, steps):
-                gap = _gap(draft.event.span, span) if draft.event is not None else 0
-                if id(draft) not in nearest or gap < nearest[id(draft)][0]:
-                    nearest[id(draft)] = (gap, draft, span)
+                apart = gap(draft.event.span, span) if draft.event is not None else 0
+                if id(draft) not in nearest or apart < nearest[id(draft)][0]:
+                    nearest[id(draft)] = (apart, draft, span)
         for _, draft, (start, end) in nearest.values():
             if draft.fee is None and draft.terms.cost is None:
                 draft.terms = replace(draft.terms, cost=self.text[start:end])
@@ -205,7 +185,7 @@ class ExtrasReader:
     def _wages(self, said: Said, steps: list[Draft]) -> None:
         for at, item in enumerate(said.items):
             figure = item.value
-            if item.kind is not ItemKind.MONEY or not isinstance(figure, Figure) or not figure.word:
+            if item.kind is not ItemKind.MONEY or not isinstance(figure, Figure) or figure.word in ("", OTHER):
                 continue
             mark = next((m for m in said.group("wages") if m.start <= item.start < m.end), None)
             span = (item.start, max(mark.end, item.end) if mark else item.end)
@@ -224,9 +204,11 @@ class ExtrasReader:
         left = said.group("lengths_left")
         for mark in said.group("lengths"):
             figure = figure_in(said.items, mark.start, mark.end, ItemKind.LENGTH)
-            if figure is None or not figure.number or any(m.start <= mark.start < m.end for m in left):
+            years = mark.entry.get("years")
+            if figure is not None and figure.number:
+                years = figure.number if figure.word == "year" else round(figure.number / 12, 2)
+            if years is None or any(m.start <= mark.start < m.end for m in left):
                 continue
-            years = figure.number if figure.word == "year" else round(figure.number / 12, 2)
             for draft in self._owners(said, (mark.start, mark.end), steps):
                 borrowed = draft.deal is not None and draft.deal.value.startswith("loan")
                 if draft.kind is not ClaimKind.EXIT and not borrowed and draft.terms.length_years is None:
@@ -236,10 +218,10 @@ class ExtrasReader:
     def _sell_on(self, said: Said, steps: list[Draft]) -> None:
         for mark in said.group("sell_on"):
             shares = [i for i in said.items if i.kind is ItemKind.PERCENT and isinstance(i.value, Figure)]
-            near = [i for i in shares if _gap((i.start, i.end), (mark.start, mark.end)) <= SELL_ON_REACH]
+            near = [i for i in shares if gap((i.start, i.end), (mark.start, mark.end)) <= SELL_ON_REACH]
             if not near:
                 continue
-            item = min(near, key=lambda i: _gap((i.start, i.end), (mark.start, mark.end)))
+            item = min(near, key=lambda i: gap((i.start, i.end), (mark.start, mark.end)))
             span = (min(item.start, mark.start), max(item.end, mark.end))
             for draft in self._owners(said, span, steps):
                 if draft.terms.sell_on_percent is None and isinstance(item.value, Figure):
@@ -254,12 +236,12 @@ class ExtrasReader:
         taken = [span for d in drafts for role, span in d.spans if role is EvidenceRole.UNTIL]
         for time in times_of(said.items, said.marks, self.day, behind=False):
             span = (time.start, time.end)
-            if any(_gap(span, other) == 0 for other in taken) or not self._is_for_a_step(said, time):
+            if any(gap(span, other) == 0 for other in taken) or not self._is_for_a_step(said, time):
                 continue
             for draft in self._owners(said, span, steps, strict=True):
                 assert draft.event is not None
                 finite = _is_finished(said, draft.event)
-                if draft.when is None and _gap(draft.event.span, span) <= WHEN_REACH and (finite or not time.past):
+                if draft.when is None and gap(draft.event.span, span) <= WHEN_REACH and (finite or not time.past):
                     text = self.text[time.start : time.end]
                     draft.when = Timing(text, time.window, None if time.window else time.date, Span(*span, text))
                     draft.spans.append((EvidenceRole.WHEN, span))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from mercato.extraction.grammar.items import Figure, Item, ItemKind
+from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 
@@ -10,6 +10,11 @@ from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 def index_after(nodes: list[Node], offset: int) -> int:
     """The first node that begins at or after a character."""
     return next((at for at, node in enumerate(nodes) if node.start >= offset), len(nodes))
+
+
+def gap(one: tuple[int, int], other: tuple[int, int]) -> int:
+    """Characters between two runs of text, 0 where they meet."""
+    return max(one[0] - other[1], other[0] - one[1], 0)
 
 
 def figure_of(node: Node, kind: ItemKind) -> Figure | None:
@@ -31,8 +36,3 @@ def is_paid(nodes: list[Node], mark: Mark) -> bool:
 def may_play(being: Being) -> bool:
     """Not somebody whom the register knows as a coach or an official only."""
     return bool(being.positions) or not being.people or any(p.role == "player" for p in being.people)
-
-
-def is_money(items: list[Item], at: int) -> bool:
-    """Whether the item at `at` is a sum of money."""
-    return at < len(items) and items[at].kind is ItemKind.MONEY

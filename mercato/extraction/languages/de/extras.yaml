@@ -18,8 +18,8 @@ summers: ["sommer", "im sommer"]
 winters: ["winter", "im winter", "januar"]
 money_kinds:
   loan_fee: ["leihgebühr", "leihgebühr von", "für die leihe"]
-  option: ["kaufoption", "kaufoption in höhe von", "kaufoption von|über|liegt"]
-  obligation: ["kaufpflicht", "kaufpflicht in höhe von", "kaufverpflichtung"]
+  option: ["kaufoption", "kaufoption in höhe von", "kaufoption von|über|liegt", "kaufrecht"]
+  obligation: ["kaufpflicht", "kaufpflicht in höhe von", "kaufverpflichtung", "pflichtkauf"]
   add_ons: ["boni", "bonuszahlungen", "bonus", "an boni", "in boni", "prämien", "zusatzzahlungen"]
   asking_price: ["{fordern}", "{verlangen}", "forderung", "preisschild"]
   valuation: ["marktwert", "wert", "{taxieren}", "{bewerten}"]
@@ -27,6 +27,8 @@ money_kinds:
 costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "symbolische ablöse", "überschaubare ablöse", "schnäppchenpreis", "rekordablöse", "für eine geringe ablöse"]
 cost_openers: ["eine", "einer", "für", "zu", "der", "die", "zum"]
 cost_links: ["oder", "und", "für", "eine", "einer", "vielleicht", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden von|über|beträgt|betragen rund|etwa|knapp? <money>", "handgeld|provision|beraterhonorar|beraterprovision|gehalt in höhe von rund|etwa|knapp? <money>", "er verdient|verdiente rund|etwa|knapp? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>"]
 wages:
   week: ["<money> pro woche", "<money> netto|brutto pro woche"]
   month: ["<money> pro monat", "<money> netto|brutto pro monat"]
@@ -34,7 +36,8 @@ wages:
   season: ["<money> pro saison", "<money> netto|brutto pro saison", "<money> gehalt"]
 net: ["netto"]
 gross: ["brutto"]
-lengths: ["vertrag über <length>", "kontrakt über <length>", "für <length> unterschrieben"]
+lengths: ["vertrag über <length>", "kontrakt über <length>", "für <length> unterschrieben", "<length> - vertrag|kontrakt", "{unterschreiben}|{unterzeichnen} für <length>", "vertrag|kontrakt für <length>"]
+lengths_in_words: {einjahresvertrag: 1, zweijahresvertrag: 2, dreijahresvertrag: 3, vierjahresvertrag: 4, fünfjahresvertrag: 5, sechsjahresvertrag: 6}
 lengths_left: ["noch <length> vertrag"]
 sell_on: ["weiterverkauf", "weiterverkaufsbeteiligung", "am weiterverkauf", "an einem weiterverkauf"]
 speculation: ["könnte", "könnten", "möglicherweise", "vielleicht", "gerüchte", "spekulationen", "eventuell", "womöglich"]

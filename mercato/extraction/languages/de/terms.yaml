@@ -1,13 +1,14 @@
 # The form of a deal, contracts and prices.
 deals:
-  loan: ["keine kaufoption", "ohne kaufoption", "kaufoption .. nicht", "kaufoption .. gibt es nicht", "auf leihbasis", "leihweise", "leihe", "leihgeschäft", "leihgeschäfts", "ausleihe", "leihvertrag", "leihdeal", "leih-deal", "zur leihe", "per leihe", "als leihgabe", "leihspieler", "leihgabe", "{ausleihen}", "{leihen}", "{verleihen}", "einjährige leihe", "leihfrist", "leihgebühr", "leiht .. aus", "leihen .. aus", "lieh .. aus"]
-  loan+option: ["kaufoption", "mit kaufoption", "inklusive kaufoption", "leihe mit kaufoption", "leihgeschäft mit kaufoption", "option auf .. verpflichtung|kauf|übernahme", "option zum kauf", "kauf-option", "anschließender kaufoption", "anschließende kaufoption", "option auf einen festen transfer"]
-  loan+obligation: ["kaufpflicht", "mit kaufpflicht", "inklusive kaufpflicht", "leihe mit kaufpflicht", "kaufverpflichtung", "kauf-pflicht", "kaufzwang", "anschließender kaufpflicht", "anschließende kaufpflicht", "pflicht zum kauf", "verpflichtende|verpflichtender|verpflichtenden kaufoption"]
+  loan: ["keine kaufoption", "ohne kaufoption", "kaufoption .. nicht", "kaufoption .. gibt es nicht", "auf leihbasis", "leihweise", "leihe", "leihgeschäft", "leihgeschäfts", "ausleihe", "leihvertrag", "leihdeal", "leih-deal", "zur leihe", "per leihe", "als leihgabe", "leihspieler", "leihgabe", "{ausleihen}", "{leihen}", "{verleihen}", "einjährige leihe", "leihfrist", "leihgebühr", "leiht .. aus", "leihen .. aus", "lieh .. aus", "leihjahr", "kein|ohne kaufrecht", "kaufrecht .. nicht"]
+  loan+option: ["kaufoption", "mit kaufoption", "inklusive kaufoption", "leihe mit kaufoption", "leihgeschäft mit kaufoption", "option auf .. verpflichtung|kauf|übernahme", "option zum kauf", "kauf-option", "anschließender kaufoption", "anschließende kaufoption", "option auf einen festen transfer", "kaufrecht"]
+  loan+obligation: ["kaufpflicht", "mit kaufpflicht", "inklusive kaufpflicht", "leihe mit kaufpflicht", "kaufverpflichtung", "kauf-pflicht", "kaufzwang", "anschließender kaufpflicht", "anschließende kaufpflicht", "pflicht zum kauf", "verpflichtende|verpflichtender|verpflichtenden kaufoption", "pflichtkauf"]
   free: ["keine ablöse", "ablöse .. nicht fällig", "ablösefrei", "ablösefreie", "ablösefreien", "ablösefreier", "zum nulltarif", "ohne ablöse", "ohne ablösesumme", "vertragslos", "vertragslose", "vertragslosen", "vereinslos", "vereinslose", "vereinslosen", "nach auslaufen .. vertrags|vertrages|kontrakts", "nach vertragsende", "vertragsauflösung", "{auflösen}", "löste .. auf", "auflösung .. vertrags|vertrages", "free agent", "kostenlos"]
   swap: ["tauschgeschäft", "tauschdeal", "tausch-deal", "spielertausch", "im tausch", "tausch", "verrechnet"]
   permanent: ["fest", "dauerhaft", "permanent", "endgültig", "fester transfer", "festen transfer", "feste verpflichtung", "fest verpflichten|verpflichtet|übernommen|übernehmen", "nicht ablösefrei"]
   not_sure: ["leihe oder kauf", "leihweise oder fest", "fest oder leihweise", "leihe oder ein? fester? transfer", "leihe oder verkauf"]
-past_loans: []
+# Words that rule out an obligation to buy; they end where the words for one end.
+no_obligation: ["keine|ohne kaufpflicht|kaufverpflichtung|kaufzwang", "kaufpflicht|kaufverpflichtung gibt|besteht es? nicht"]
 contracts:
   # a contract that is signed with the step told of: no fact of its own
   new: ["{unterschreiben}", "{unterzeichnen}", "{erhalten} .. vertrag|kontrakt", "vertrag .. erhalten|erhält|unterschrieben|unterschreiben|unterschreibt|unterzeichnet|unterzeichnen", "{bekommen} .. vertrag", "{ausstatten} mit .. vertrag", "einigung auf .. vertrag", "{einigen} .. vertrag", "{verlängern}", "{anbieten} .. vertrag", "neuen vertrag", "neuer vertrag", "{verständigen} .. vertrag", "{binden} sich bis"]
@@ -24,4 +25,4 @@ prices:
   cost: ["{kosten}", "{kosten} rund|etwa|knapp|bis zu"]
 sell_on: ["weiterverkaufsbeteiligung", "weiterverkauf", "beteiligung"]
 costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "symbolische ablöse", "überschaubare ablöse", "schnäppchenpreis"]
-lengths: ["vertrag über <length>", "<length> vertrag", "einjahresvertrag", "zweijahresvertrag", "dreijahresvertrag", "vierjahresvertrag", "fünfjahresvertrag"]
+lengths: ["vertrag über <length>", "<length> vertrag"]

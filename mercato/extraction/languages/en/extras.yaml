@@ -21,6 +21,7 @@ when:
 summers: ["the summer", "summer", "in the summer", "in summer", "late summer", "last summer", "during the summer"]
 winters: ["the winter", "winter", "in the winter", "in winter", "january window", "winter window"]
 money_kinds:
+  fee: ["deal|bid|offer|move|package|transfer worth"]
   loan_fee: ["loan fee", "fee for the loan", "to loan him|her"]
   option: ["option to buy|purchase", "buy option", "purchase option", "buy clause", "right to buy", "option to make", "option to sign", "option of"]
   obligation: ["obligation to buy|purchase", "buy obligation", "mandatory purchase|buy", "compulsory purchase", "obligation"]
@@ -33,6 +34,8 @@ costs: ["nominal fee|figure|sum", "small fee", "undisclosed fee|sum|figure", "ma
 # Words before such a phrase that belong to it.
 cost_openers: ["a", "an", "the", "for", "either", "on", "just", "only"]
 cost_links: ["or", "either", "and", "for", "a", "an", "the", "maybe", "perhaps", "possibly", "even", "at", "most", "on", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus of|worth around|about|over? <money>", "agent|agents 's|' fee|fees of|worth around|about|over? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|losses|turnover|revenue|gap|difference of|is|worth around|about|over? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "earns|earning around|about|over? <money>", "<length> contract worth around|about|over? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>"]
 wages:
   week: ["<money> net|gross a|per week"]
   month: ["<money> net|gross a|per month"]
@@ -42,7 +45,7 @@ net: ["net", "after tax"]
 gross: ["gross", "before tax"]
 # A contract that is signed or offered for so long; one with so much of it left is another thing.
 lengths: ["<length> contract", "<length> deal", "<length> agreement", "<length> extension", "contract of <length>", "deal of <length>", "<length> contract|deal offer", "contract|deal for <length>", "contract|deal worth .. over <length>"]
-lengths_left: ["<length> contract|deal left|remaining", "left|remaining on .. <length>"]
+lengths_left: ["<length> contract|deal left|remaining", "left|remaining on .. <length>", "through|into a|an|his|her <length> contract|deal", "year|<length> of a|an|his|her <length> contract|deal"]
 sell_on: ["sell-on", "sell-on clause|fee", "sell on clause|fee", "of any|a future|next sale|transfer|fee|profit", "of any sale|profit", "future sale", "next sale"]
 # Words by which the text itself only supposes, and those by which it passes on what others say.
 speculation: ["could", "may", "might", "possibly", "potentially", "perhaps", "rumoured", "speculation", "speculated", "it remains to be seen", "tipped", "could yet", "conceivably"]

@@ -41,6 +41,11 @@ number_words:
   half a: 0.5
 compound_numbers: "{tens}-{unit}"
 range_words: ["to", "and", "or"]
+# A bare number before one of these is no fee.
+counted: ["goals", "assists", "games", "matches", "appearances", "caps", "starts", "points", "instalments", "installments", "seasons", "clubs", "players", "days", "weeks", "times", "in commission", "in agent fees"]
+# Behind one of these two figures are an old sum and a new one, and no range.
+changes: ["by", "from"]
+no_changes: ["ranging from", "range from", "ranges from", "anywhere from", "anything from", "could rise from", "can rise from", "could climb from"]
 add_on_links: ["plus", ",", "and", "with", "+", "plus a further", "plus another", "and another", "and up to", "plus up to", "with up to", "and a further", "with a further", "with another", "now and", "at once and", "now, and", "at once, and", "up front and", "up front, and", "now, plus", "now plus", "at once plus", "at once and up to", "now and up to", "up front plus"]
 add_ons_within: ["including", "of which", "which includes"]
 add_on_words: ["add-ons", "add ons", "addons", "bonuses", "bonus", "in add-ons", "in bonuses", "in potential add-ons", "in variables", "variables", "in extras", "add-ons package", "more in add-ons", "more in bonuses", "more", "to follow", "later", "more later", "extra", "further", "more to follow", "in future add-ons", "in performance-related add-ons", "on top", "in easily achievable bonuses"]

@@ -19,8 +19,8 @@ summers: ["verano de", "el verano de", "en verano de"]
 winters: ["enero de", "invierno de", "en enero de"]
 money_kinds:
   loan_fee: ["por la cesión", "coste de la cesión", "precio de la cesión"]
-  option: ["opción de compra", "opción a compra", "derecho de compra"]
-  obligation: ["obligación de compra", "compra obligatoria"]
+  option: ["opción de compra", "opción a compra", "derecho de compra", "opción no obligatoria"]
+  obligation: ["obligación de compra", "compra obligatoria", "opción obligatoria"]
   add_ons: ["en variables", "variables", "en bonus", "en objetivos", "incentivos"]
   asking_price: ["{pedir}", "{exigir}", "precio de salida", "{reclamar}"]
   valuation: ["{valorar} en", "{tasar} en", "valor de mercado"]
@@ -28,6 +28,8 @@ money_kinds:
 costs: ["precio simbólico", "cantidad simbólica", "precio de ganga", "precio de saldo", "cifra récord", "traspaso récord", "a coste cero", "gratis", "cantidad no revelada", "precio módico"]
 cost_openers: ["un", "una", "el", "la", "por", "a"]
 cost_links: ["o", "y", "por", "un", "una", "quizá", "incluso", "a", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["prima de|por fichaje|firma de unos? <money>", "<money> de|en|como prima|comisión|comisiones|salario|sueldo|ficha|presupuesto|deuda", "comisión|comisiones|presupuesto|deuda|pérdidas de|por unos? <money>", "que|donde cobra|cobraba|gana|ganaba unos? <money>", "con una? opción de recompra de|por unos? <money>"]
 wages:
   week: ["<money> netos|brutos a la semana"]
   month: ["<money> netos|brutos al mes", "salario|sueldo mensual de <money>"]

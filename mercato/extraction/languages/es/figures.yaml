@@ -17,9 +17,13 @@ magnitudes:
 number_words: {uno: 1, un: 1, una: 1, dos: 2, tres: 3, cuatro: 4, cinco: 5, seis: 6, siete: 7, ocho: 8, nueve: 9, diez: 10, once: 11, doce: 12, quince: 15, veinte: 20, veinticinco: 25, treinta: 30, cuarenta: 40, cincuenta: 50, sesenta: 60, setenta: 70, ochenta: 80, cien: 100, ciento veinte: 120, decena: 10, docena: 12, quincena: 15, veintena: 20, treintena: 30, noventa: 90, medio: 0.5}
 compound_numbers: "{tens} y {unit}"
 range_words: ["a", "y", "o"]
+# A bare number before one of these is no fee.
+counted: ["goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima"]
+# Behind one of these two figures are an old sum and a new one, and no range.
+changes: ["pasa de", "pasó de", "pasará de", "pasado de", "sube de", "subió de", "baja de", "bajó de"]
 add_on_links: ["más", "más otros", "y otros", "y", "+", "más unos", "con", "a los que se sumarían", "más hasta"]
 add_ons_within: ["de los cuales", "de los que", "de ellos", "incluidos"]
-add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos"]
+add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras"]
 fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "en fijo"]
 rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de"]
 periods:

@@ -19,8 +19,8 @@ summers: ["été", "l'été", "à l'été"]
 winters: ["janvier", "hiver", "l'hiver", "à l'hiver"]
 money_kinds:
   loan_fee: ["prêt payant", "indemnité de prêt", "pour le prêt"]
-  option: ["option d'achat", "option d'achat fixée"]
-  obligation: ["obligation d'achat", "option d'achat obligatoire"]
+  option: ["option d'achat", "option d'achat fixée", "option non obligatoire"]
+  obligation: ["obligation d'achat", "option d'achat obligatoire", "option obligatoire"]
   add_ons: ["bonus", "de bonus", "en bonus"]
   asking_price: ["{réclamer}", "{exiger}", "{demander}", "prix"]
   valuation: ["{évaluer} à", "{valoriser} à", "estimé à", "valeur marchande"]
@@ -28,6 +28,8 @@ money_kinds:
 costs: ["euro symbolique", "somme symbolique", "prix cassé", "montant non divulgué", "transfert record", "somme modique", "gratuitement", "montant record"]
 cost_openers: ["un", "une", "le", "la", "pour", "à", "contre"]
 cost_links: ["ou", "et", "pour", "un", "une", "peut-être", "même", "à", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["prime à|de la? signature de|d' environ? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget", "commission|commissions|salaire|budget|dette|déficit de|d' environ? <money>", "qui|il gagne|gagnait environ? <money>"]
 wages:
   week: ["<money> nets|bruts par semaine"]
   month: ["<money> nets|bruts par mois", "<money> nets|bruts mensuels", "salaire mensuel de <money>"]

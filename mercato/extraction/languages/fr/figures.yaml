@@ -17,9 +17,13 @@ magnitudes:
 number_words: {un: 1, une: 1, deux: 2, trois: 3, quatre: 4, cinq: 5, six: 6, sept: 7, huit: 8, neuf: 9, dix: 10, onze: 11, douze: 12, treize: 13, quatorze: 14, quinze: 15, seize: 16, dix-sept: 17, dix-huit: 18, dix-neuf: 19, vingt: 20, vingt-deux: 22, vingt-cinq: 25, trente: 30, trente-cinq: 35, quarante: 40, quarante-cinq: 45, cinquante: 50, soixante: 60, soixante-cinq: 65, soixante-dix: 70, quatre-vingts: 80, quatre-vingt: 80, quatre-vingt-dix: 90, cent: 100, dizaine: 10, quinzaine: 15, vingtaine: 20, trentaine: 30, quarantaine: 40, cinquantaine: 50, soixantaine: 60, centaine: 100, douzaine: 12, un demi: 0.5}
 compound_numbers: "{tens}-{unit}"
 range_words: ["à", "et", "ou"]
+# A bare number before one of these is no fee.
+counted: ["buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions"]
+# Behind one of these two figures are an old sum and a new one, and no range.
+changes: ["passe de", "passé de", "passée de", "passera de", "passant de"]
 add_on_links: ["plus", "+", "et", "auxquels s'ajouteraient", "auxquels pourraient s'ajouter", "auxquels pourront s'ajouter", "auxquels s'ajoutent", "auxquels peut s'ajouter", "auxquels peuvent s'ajouter", "auxquels s'ajouteront", "auxquels il faut ajouter", "auxquels il faudra ajouter", "assortis de", "assorti de", "avec", "hors", "agrémentés de", "ainsi que", "en plus de", "plus environ", "complétés par", "augmentés de", "accompagnés de"]
 add_ons_within: ["dont", "incluant"]
-add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables"]
+add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables", "en primes"]
 fee_words: ["fixes", "fixe", "hors bonus", "de base", "cash", "garantis", "de fixe"]
 rising_words: ["pouvant grimper à", "pouvant grimper jusqu'à", "pouvant monter à", "pouvant monter jusqu'à", "pouvant atteindre", "qui pourrait grimper à", "qui pourraient devenir", "qui pourrait monter à", "qui peuvent grimper à", "susceptibles de grimper à"]
 periods:

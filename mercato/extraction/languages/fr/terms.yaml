@@ -7,8 +7,8 @@ deals:
   swap: ["échange", "échange de joueurs", "en échange de", "monnaie d' échange", "contrepartie", "{inclure} .. dans l' opération|la transaction|le deal", "troc"]
   permanent: ["transfert définitif", "à titre définitif", "transfert sec", "définitivement", "vente définitive", "{vendre}", "achat définitif"]
   not_sure: ["prêt ou transfert", "en prêt ou à titre définitif", "transfert ou prêt", "prêt ou vente", "prêt ou un transfert", "prêté ou vendu", "transféré ou prêté"]
-# A stay of the past is no deal: "prêté la saison dernière".
-past_loans: ["était|fut|avait|saison|retour|après|dernier|dernière|passée|revenu|revient"]
+# Words that rule out an obligation to buy; they end where the words for one end.
+no_obligation: ["non|pas obligatoire", "non-obligatoire", "sans|aucune obligation d' achat", "pas d' obligation d' achat"]
 contracts:
   until: ["sous contrat jusqu' à|en|au", "sous contrat .. jusqu' à|en|au", "sous contrat", "contrat jusqu' à|en|au", "contrat .. jusqu' à|en|au", "contrat court|courait|expire|expirait|expirera|prend|prendra|prenait|s' achève|s'achevait|se termine|terminait|arrive|arrivera|arrivait|prévu", "contrat .. expire|expirait|court|courait|s' achève|se termine|arrive", "lié .. jusqu' à|en|au", "liée .. jusqu' à|en|au", "lié .. par contrat", "lie|liait|liant .. jusqu' à|en|au", "bail .. court|courait|expire|jusqu'|prend", "bail", "engagé jusqu' à|en|au", "encore? engagé .. jusqu' à|en", "contrat", "en fin de contrat en|le", "fin de contrat en|le", "engagement court|jusqu'"]
   out: ["en fin de contrat", "fin de contrat", "arrive en fin de contrat", "dernière année de contrat", "dernière année", "un an de contrat", "reste un an|<length> de contrat", "libre en|de tout .. en", "contrat .. expire .. cet été|en", "fin de bail"]

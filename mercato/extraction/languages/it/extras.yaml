@@ -27,14 +27,17 @@ money_kinds:
 costs: ["cifra simbolica", "cifra irrisoria", "piccolo indennizzo", "cifra contenuta", "prezzo di saldo", "gratis", "a costo zero", "cifra modesta", "cifra record", "a prezzo di saldo"]
 cost_openers: ["un", "una", "il", "la", "per", "a", "solo"]
 cost_links: ["o", "e", "per", "un", "una", "al", "massimo", "forse", "anche", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["<money> di|in commissioni|commissione|provvigioni|debiti|perdite|ricavi|budget", "<money> di? bonus|premio? alla firma", "<money> agli|all' agenti|agente|procuratori|procuratore", "commissioni|commissione|provvigioni|debito|debiti|perdite|ricavi|fatturato|budget|differenza|distanza è? di|da|per circa|oltre? <money>", "bonus|premio alla firma di|da circa|oltre? <money>", "che|dove guadagna|guadagnava|guadagnerà|guadagnerebbe circa|oltre? <money>", "percepisce|percepirà|percepiva|percepirebbe circa|oltre? <money>", "stipendio|stipendi|ingaggio|ingaggi è? di|da|a|sui circa|oltre? <money>", "con diritto? di? recompra|riacquisto|controriscatto fissato|fissata? a|di|da <money>"]
 wages:
   week: ["<money> netti|lordi a settimana"]
   month: ["<money> netti|lordi al mese"]
   year: ["<money> netti|lordi all'anno", "<money> netti|lordi annui", "<money> netti|lordi l'anno"]
-  season: ["<money> netti|lordi a stagione", "<money> netti", "ingaggio|stipendio da|di <money>", "biennale|triennale|quadriennale|quinquennale da <money>"]
+  season: ["<money> netti|lordi a stagione", "<money> netti", "ingaggio|stipendio da|di <money>", "biennale|triennale|quadriennale|quinquennale da|a|sui <money>"]
 net: ["netti", "netto"]
 gross: ["lordi", "lordo"]
 lengths: ["contratto di|per|da <length>", "accordo di|per|da <length>", "<length> di contratto", "{firmare} per <length>"]
+lengths_in_words: {"contratto|accordo annuale": 1, biennale: 2, triennale: 3, quadriennale: 4, quinquennale: 5}
 lengths_left: ["ancora <length> di contratto", "altri <length> di contratto"]
 sell_on: ["futura rivendita", "sulla rivendita", "su una futura rivendita", "sulla futura rivendita", "su una rivendita futura"]
 speculation: ["potrebbe", "potrebbero", "forse", "magari", "voci", "si vocifera", "si mormora", "non è da escludere", "eventuale", "eventualmente"]

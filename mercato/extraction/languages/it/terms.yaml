@@ -1,13 +1,14 @@
 # The form of a deal, contracts and prices.
 deals:
   loan: ["in prestito", "prestito", "prestito secco", "prestito oneroso", "prestito gratuito", "a titolo temporaneo", "in prestito secco", "prestito biennale", "prestito annuale", "prestiti", "formula del prestito", "scambio di prestiti", "senza diritto|obbligo di riscatto"]
-  loan+option: ["diritto di riscatto", "con diritto", "prestito con diritto", "diritto di acquisto", "opzione di riscatto", "opzione per il riscatto", "opzione d' acquisto", "riscatto facoltativo", "prestito con opzione", "tra prestito e riscatto", "fra prestito e riscatto", "prestito e riscatto", "diritto a", "diritto di riscatto fissato"]
+  loan+option: ["diritto di riscatto", "con diritto", "prestito con diritto", "diritto di acquisto", "opzione di riscatto", "opzione per il riscatto", "opzione d' acquisto", "riscatto facoltativo", "prestito con opzione", "tra prestito e riscatto", "fra prestito e riscatto", "prestito e riscatto", "diritto a", "diritto di riscatto fissato", "riscatto non obbligatorio"]
   loan+obligation: ["obbligo di riscatto", "con obbligo", "prestito con obbligo", "riscatto obbligatorio", "obbligo d' acquisto", "obbligo condizionato", "obbligo di acquisto", "riscatto obbligato"]
   free: ["a parametro zero", "parametro zero", "a costo zero", "a zero", "svincolato", "da svincolato", "svincolati", "free agent", "libero dopo la scadenza", "alla scadenza .. contratto", "dopo la scadenza", "senza contratto", "si libera .. scadenza", "rescissione .. contratto", "dopo aver rescisso", "ha rescisso", "risoluzione consensuale", "a scadenza di contratto"]
   swap: ["scambio", "scambio tra|fra|con|alla", "contropartita tecnica?", "in cambio", "come contropartita", "pedina di scambio", "scambio di cartellini"]
   permanent: ["a titolo definitivo", "titolo definitivo", "definitivamente", "acquisto definitivo", "trasferimento definitivo", "in via definitiva", "per sempre", "con diritto di recompra|riacquisto"]
   not_sure: ["in prestito o a titolo definitivo", "a titolo definitivo o in prestito", "prestito o titolo definitivo"]
-past_loans: []
+# Words that rule out an obligation to buy; they end where the words for one end.
+no_obligation: ["non|senza|nessun un|l'|alcun? obbligo di? riscatto?", "non è? obbligatorio"]
 contracts:
   until: ["va|andrà|andava|vanno in scadenza a|al|nel|il", "contratto .. fino a|al|alla", "contratto fino a|al|alla", "contratto scade|scadrà|scada|scadente", "contratto .. scade|scadrà|scada", "contratto in scadenza", "contratto .. in scadenza", "sotto contratto fino a|al", "sotto contratto", "legato .. fino a|al", "legato .. da un contratto|accordo", "in scadenza a|al|nel", "scade|scadrà|scada a|al|nel|il", "in scadenza", "scadenza a|al|nel|di|del|fissata", "vincolato fino", "accordo fino a|al", "contratto con", "contratto", "contratto a"]
   out: ["a scadenza", "si {liberare} a parametro zero|zero", "ultimo anno di contratto", "va a scadenza", "in scadenza di contratto", "{andare} in scadenza"]
@@ -21,4 +22,4 @@ prices:
   cost: ["{costare}", "operazione da", "affare da", "costo di|dell'operazione", "base di", "sulla base di", "cifra di|intorno|vicina|attorno"]
 sell_on: ["futura rivendita", "percentuale sulla rivendita", "sulla rivendita", "rivendita"]
 costs: ["cifra simbolica", "cifra irrisoria", "indennizzo", "cifra contenuta", "prezzo di saldo", "gratis", "a costo zero", "piccolo indennizzo", "cifra modesta"]
-lengths: ["contratto di <length>", "contratto per <length>", "contratto da <length>", "accordo di|per <length>", "<length> di contratto", "quinquennale", "quadriennale", "triennale", "biennale", "annuale"]
+lengths: ["contratto di <length>", "contratto per <length>", "contratto da <length>", "accordo di|per <length>", "<length> di contratto"]

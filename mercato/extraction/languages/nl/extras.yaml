@@ -26,6 +26,8 @@ money_kinds:
 costs: ["transfervrij", "gratis", "symbolisch bedrag", "klein bedrag", "recordbedrag"]
 cost_openers: ["een", "de", "voor", "tegen"]
 cost_links: ["of", "en", "voor", "een", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["tekengeld|commissie|salaris|jaarsalaris|budget|schuld van <money>", "<money> aan? tekengeld|commissie|salaris", "hij verdient|verdiende <money>"]
 wages:
   week: ["<money> per week"]
   month: ["<money> per maand"]
@@ -34,6 +36,7 @@ wages:
 net: ["netto"]
 gross: ["bruto"]
 lengths: ["contract van|voor <length>", "{tekenen} voor <length>"]
+lengths_in_words: {"eenjarig contract": 1, "tweejarig contract": 2, "driejarig contract": 3, "vierjarig contract": 4, "vijfjarig contract": 5}
 lengths_left: ["nog <length> contract"]
 sell_on: ["doorverkooppercentage", "doorverkoop"]
 speculation: ["zou", "zouden", "mogelijk", "misschien", "wellicht", "geruchten"]

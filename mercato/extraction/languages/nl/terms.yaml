@@ -7,7 +7,8 @@ deals:
   swap: ["ruildeal", "ruil", "in ruil voor", "spelersruil"]
   permanent: ["definitief", "definitieve", "permanente", "vaste transfer"]
   not_sure: ["huur of koop"]
-past_loans: []
+# Words that rule out an obligation to buy; they end where the words for one end.
+no_obligation: ["geen|zonder koopverplichting|aankoopverplichting", "niet verplichte koopoptie|aankoopoptie"]
 contracts:
   # a contract that is signed with the step told of: no fact of its own
   new: ["{tekenen}", "{bijtekenen}", "{verlengen}", "nieuw contract", "{bieden} .. contract", "{aanbieden} .. contract", "contract .. getekend|ondertekend", "zet zijn handtekening"]
@@ -24,4 +25,4 @@ prices:
   cost: ["{kosten}"]
 sell_on: ["doorverkooppercentage", "doorverkoop"]
 costs: ["transfervrij", "gratis", "symbolisch bedrag", "klein bedrag", "bescheiden bedrag"]
-lengths: ["contract van|voor <length>", "<length> contract", "driejarig contract", "vierjarig contract", "vijfjarig contract"]
+lengths: ["contract van|voor <length>", "<length> contract"]

@@ -28,6 +28,8 @@ money_kinds:
 costs: ["valor simbólico", "verba simbólica", "preço de saldo", "valor recorde", "a custo zero", "valor não revelado", "valores não divulgados"]
 cost_openers: ["um", "uma", "o", "a", "por", "pelo"]
 cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
+# Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
+other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas de <money>", "prémio|prêmio de assinatura de <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>"]
 wages:
   week: ["<money> limpos|brutos por semana"]
   month: ["<money> mensais", "<money> por mês"]

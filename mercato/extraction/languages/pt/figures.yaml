@@ -17,9 +17,13 @@ magnitudes:
 number_words: {um: 1, uma: 1, dois: 2, duas: 2, três: 3, quatro: 4, cinco: 5, seis: 6, sete: 7, oito: 8, nove: 9, dez: 10, onze: 11, doze: 12, treze: 13, catorze: 14, quatorze: 14, quinze: 15, dezasseis: 16, dezesseis: 16, dezassete: 17, dezoito: 18, vinte: 20, trinta: 30, quarenta: 40, cinquenta: 50, sessenta: 60, setenta: 70, oitenta: 80, noventa: 90, cem: 100, dezena: 10, dezanove: 19, dezenove: 19, meio: 0.5}
 compound_numbers: "{tens} e {unit}"
 range_words: ["a", "e", "ou"]
+# A bare number before one of these is no fee.
+counted: ["gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão"]
+# Behind one of these two figures are an old sum and a new one, and no range.
+changes: ["passa de", "passou de", "sobe de", "subiu de", "desce de", "caiu de"]
 add_on_links: ["mais", "+", "e", "acrescidos de", "a que se somam", "a que podem acrescer", "a que acrescem", "aos quais se somam", "além de", "com", "e mais", "mais outros", "e outros", "e ainda pode pagar mais", "mais um adicional de", "podendo receber mais", "e até", "podendo somar mais", "e pode pagar mais", "a que se podem juntar", "aos quais podem acrescer", "a que se podem somar"]
 add_ons_within: ["dos quais", "incluindo"]
-add_on_words: ["em objetivos", "por objetivos", "objetivos", "em bónus", "de bónus", "bónus", "em bônus", "de bônus", "bônus", "em variáveis", "variáveis", "por metas", "em metas", "de metas", "em bonificações", "por metas atingidas", "mediante objetivos", "dependentes de objetivos", "em função de objetivos", "por cumprimento de objetivos", "em performance"]
+add_on_words: ["em objetivos", "por objetivos", "objetivos", "em bónus", "de bónus", "bónus", "em bônus", "de bônus", "bônus", "em variáveis", "variáveis", "por metas", "em metas", "de metas", "em bonificações", "por metas atingidas", "mediante objetivos", "dependentes de objetivos", "em função de objetivos", "por cumprimento de objetivos", "em performance", "adicionais"]
 fee_words: ["fixos", "fixo", "à cabeça", "à vista", "garantidos", "de euros fixos", "de fixo"]
 rising_words: ["valor que pode subir até aos", "valor que pode subir até", "valor que pode chegar aos", "valor que pode chegar a", "que pode subir até aos", "que podem subir até aos", "o valor pode crescer", "que podem chegar a", "que podem chegar aos", "podendo chegar aos", "podendo chegar a", "que pode chegar aos", "que pode chegar a", "que podem subir até", "que podem ascender a", "que pode ascender a", "que podem atingir"]
 periods:

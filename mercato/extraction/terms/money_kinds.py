@@ -1,0 +1,82 @@
+"""What each sum of a sentence pays for. It is noted on the figure, so the rules and the learned step see the same."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import pairwise
+
+from mercato.extraction.drafts.draft import LOANS
+from mercato.extraction.grammar.items import Figure, Item, ItemKind
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.times import figure_in
+from mercato.extraction.phrases.nodes import Mark
+from mercato.extraction.terms.term_tools import gap
+from mercato.model import ClaimKind, Deal, Money, MoneyKind
+
+OTHER = "other_sums"
+"""In the place of a wage's period: money that no club gets for a player, such as an agent's."""
+PURCHASES = (MoneyKind.OPTION, MoneyKind.OBLIGATION)
+REACH = 30  # characters between a sum and the words for what it pays for
+PURCHASE_REACH = 60  # "an option to buy him at the end of the season for"
+_LOAN_SHARE = 0.5  # of the price of a purchase, that a loan costs at most
+
+
+def note_kinds(items: list[Item], marks: list[Mark], language: Language) -> None:
+    """Gives pay its period, sets apart what is neither pay nor a price, and gives the other sums their kind."""
+    for category in ("wages", OTHER):
+        for mark in (m for m in marks if m.entry.category == category):
+            if (figure := figure_in(items, mark.start, mark.end, ItemKind.MONEY)) is not None:
+                figure.word = figure.word or mark.entry.name
+    sums = [item.value for item in items if isinstance(item.value, Figure) and item.value.money]
+    if not sums:
+        return
+    named = [
+        (*found, mark)
+        for mark in marks
+        if mark.entry.category == "money_kinds" and (found := _sum_of(mark, sums, items, language))
+    ]
+    # The nearest words have the last say, and of two as near the longer.
+    for _, figure, mark in sorted(named, key=lambda n: (-n[0], n[2].end - n[2].start)):
+        _give(figure, MoneyKind(mark.entry.name))
+    _note_loan_fee([figure for figure in sums if not figure.word])
+
+
+def _sum_of(mark: Mark, sums: list[Figure], items: list[Item], language: Language) -> tuple[int, Figure] | None:
+    """The sum that some words name, and how far it is: the nearest, unless an "and" or a "with" parts them."""
+    for figure in sorted(sums, key=lambda f: gap((mark.start, mark.end), (f.start, f.end))):
+        ahead = figure.start >= mark.end
+        low, high = (mark.end, figure.start) if ahead else (figure.end, mark.start)
+        between = {item.key for item in items if low <= item.start < high}
+        joined = between & language.words["conjunctions"] or "partner" in map(language.preposition_roles.get, between)
+        reach = PURCHASE_REACH if ahead and mark.entry.name in PURCHASES else REACH
+        if high - low <= reach and not joined and "<money>" not in between and (ahead or "," not in between):
+            return max(high - low, 0), figure
+    return None
+
+
+def _note_loan_fee(sums: list[Figure]) -> None:
+    """ "for £2m with an option to buy for £20m": the small sum before the price of the purchase is the loan's."""
+    for first, second in pairwise(sums):
+        loan, purchase = first.money, second.money
+        if not loan or not purchase or loan.currency != purchase.currency:
+            continue
+        if loan.kind is MoneyKind.FEE and purchase.kind in PURCHASES and loan.low <= _LOAN_SHARE * purchase.low:
+            _give(first, MoneyKind.LOAN_FEE)
+
+
+def or_usual(money: Money, claim: ClaimKind, deal: Deal | None) -> Money:
+    """A sum for which the text has no words of its own: a price is what is asked, a plain loan's the loan fee."""
+    if money.kind is not MoneyKind.FEE or (claim is not ClaimKind.PRICE and deal is not Deal.LOAN):
+        return money
+    return replace(money, kind=MoneyKind.ASKING_PRICE if claim is ClaimKind.PRICE else MoneyKind.LOAN_FEE)
+
+
+def may_top_up(more: Money, fee: Money, deal: Deal | None) -> bool:
+    """Whether a sum may be the add-ons of a fee, or its total with them. Twice a loan's fee is the purchase's price."""
+    purchase = more.kind in PURCHASES or (deal in LOANS and fee.low <= _LOAN_SHARE * more.low)
+    return more.currency == fee.currency and not purchase
+
+
+def _give(figure: Figure, kind: MoneyKind) -> None:
+    if figure.money is not None:
+        figure.money = replace(figure.money, kind=kind)

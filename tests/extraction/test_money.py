@@ -1,0 +1,129 @@
+"""Which sum is the fee, what the others pay for, and which deal and length go with them."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.extraction.grammar.language import load_language
+from mercato.model import Claim, ClaimKind, Deal, MoneyKind
+from tests.extraction.reading import read
+
+DAY = "2025-07-01"
+
+
+def move(language: str, text: str) -> Claim:
+    """The one move of a text."""
+    (claim,) = (claim for claim in read(text, DAY, language) if claim.to)
+    return claim
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Arsenal have agreed to sign Jonathan David, who will get a £10m signing-on fee."),
+        ("en", "Arsenal are close to signing Jonathan David and will pay £8m in agent fees."),
+        ("en", "Arsenal, who have a budget of £100m, want to sign Jonathan David."),
+        ("it", "La Juventus ha chiuso per Jonathan David, pagando 12 milioni di commissioni agli agenti."),
+        ("es", "El Real Madrid ofrece a Jonathan David una prima de fichaje de 15 millones."),
+        ("de", "Der FC Bayern verpflichtet Jonathan David und zahlt ein Handgeld von 15 Millionen Euro."),
+        ("fr", "Le PSG va recruter Jonathan David, avec une prime à la signature de 15 M€."),
+        ("pt", "O Flamengo acertou com Jonathan David e vai pagar R$ 20 milhões em luvas."),
+        ("nl", "Ajax wil Jonathan David halen en biedt een tekengeld van 3 miljoen euro."),
+    ],
+)
+def test_money_for_others_is_no_fee(language: str, text: str) -> None:
+    claim = move(language, text)
+    assert (claim.fee, claim.deal, claim.terms.amounts, claim.terms.wage) == (None, None, (), None)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "millions"),
+    [
+        ("en", "Arsenal will pay Lille £40m for Jonathan David, plus £5m in commission to his agent.", 40),
+        ("en", "Arsenal have signed Federico Chiesa in a deal worth £40m.", 40),
+        ("en", "Arsenal have raised their bid for Federico Chiesa from £15m to £17.5m.", 17.5),
+        ("es", "El Sevilla cobra 20 millones por el traspaso de Lukebakio al Benfica.", 20),
+        ("pt", "O Arsenal contratou Federico Chiesa por 20 milhões de euros, a pagar em quatro vezes.", 20),
+    ],
+)
+def test_the_fee_among_other_figures(language: str, text: str, millions: float) -> None:
+    fee = move(language, text).fee
+    assert fee is not None
+    assert (fee.low / 1e6, fee.high / 1e6, fee.kind) == (millions, millions, MoneyKind.FEE)
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Everton have signed Federico Chiesa on loan for £2m with an option to buy for £20m."),
+        ("en", "Everton have signed Federico Chiesa on a £2m loan with a £20m option to buy."),
+        ("en", "Everton have signed Federico Chiesa on loan. They pay a £2m loan fee, with an option to buy for £20m."),
+        ("es", "El Sevilla ficha a Federico Chiesa cedido por 2 millones con una opción de compra de 20 millones."),
+        ("de", "Mainz leiht Federico Chiesa für 2 Millionen Euro aus, mit einer Kaufoption über 20 Millionen Euro."),
+    ],
+)
+def test_a_loan_fee_beside_the_price_of_the_option(language: str, text: str) -> None:
+    claim = move(language, text)
+    assert [(a.kind, a.high) for a in claim.terms.amounts] == [(MoneyKind.LOAN_FEE, 2e6), (MoneyKind.OPTION, 20e6)]
+    assert claim.fee == claim.terms.amounts[0]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "deal"),
+    [
+        ("es", "El Sevilla ficha a Federico Chiesa cedido con opción de compra no obligatoria.", Deal.LOAN_OPTION),
+        ("es", "El Sevilla ficha a Federico Chiesa cedido con opción de compra obligatoria.", Deal.LOAN_OBLIGATION),
+        ("fr", "L'OM recrute Federico Chiesa en prêt avec option non obligatoire de 20 M€.", Deal.LOAN_OPTION),
+        ("it", "Il Milan prende Federico Chiesa in prestito con diritto e non obbligo di riscatto.", Deal.LOAN_OPTION),
+        ("de", "Der VfB Stuttgart leiht Federico Chiesa aus, mit Kaufoption, aber ohne Kaufpflicht.", Deal.LOAN_OPTION),
+        ("pt", "O Benfica contratou Federico Chiesa por empréstimo, sem obrigação de compra.", Deal.LOAN),
+    ],
+)
+def test_an_obligation_that_is_ruled_out(language: str, text: str, deal: Deal) -> None:
+    assert move(language, text).deal is deal
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "years"),
+    [
+        ("it", "Il Milan ha preso Federico Chiesa, che firma un contratto quinquennale.", 5),
+        ("it", "Il Milan ha preso Federico Chiesa in prestito biennale.", None),
+        ("de", "Der FC Bayern verpflichtet Federico Chiesa, der einen Vierjahresvertrag unterschreibt.", 4),
+        ("de", "Federico Chiesa wechselt zum FC Bayern. Er erhält einen Fünf-Jahres-Vertrag.", 5),
+        ("nl", "Federico Chiesa tekent een vierjarig contract bij Ajax.", 4),
+        ("en", "Everton want Federico Chiesa. He signed a four-year contract last summer.", None),
+        ("en", "Everton want Federico Chiesa. He is halfway through a four-year contract.", None),
+    ],
+)
+def test_a_length_in_one_word_or_in_the_next_sentence(language: str, text: str, years: float | None) -> None:
+    assert move(language, text).terms.length_years == years
+
+
+def test_terms_follow_their_move_into_the_next_sentences() -> None:
+    terms = move(
+        "en",
+        "Everton have signed Federico Chiesa. He has agreed a four-year deal worth £150,000 a week. "
+        "Liverpool get a 20% sell-on clause.",
+    ).terms
+    assert (terms.length_years, terms.wage and terms.wage.low, terms.sell_on_percent) == (4, 150_000, 20)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "sums"),
+    [
+        ("it", "Offerti 30 milioni di sterline. Ne chiedono 40 milioni.", [(30, 30, "GBP"), (40, 40, "GBP")]),
+        ("it", "30 milioni di euro (26 milioni di sterline), poi 40 milioni", [(40, 40, "EUR")]),
+        ("it", f"30 milioni di sterline. {'Altro. ' * 30}40 milioni", [(40, 40, "EUR")]),
+        ("fr", "55 millions de livres et 5 millions de bonus", [(55, 60, "GBP")]),
+        ("es", "su cláusula pasa de 20 a 80 millones", [(80, 80, "EUR")]),
+        ("en", "offers ranging from £20m to £25m", [(20, 25, "GBP")]),
+    ],
+)
+def test_a_sum_is_read_with_what_stands_before(language: str, text: str, sums: list[tuple[int, int, str]]) -> None:
+    found = [figure.money for figure in load_language(language).figures.read(text) if figure.money]
+    assert [(m.low / 1e6, m.high / 1e6, m.currency) for m in found[-len(sums) :]] == sums
+
+
+def test_the_year_in_which_a_contract_began_is_not_its_end() -> None:
+    claims = read("Federico Chiesa est sous contrat avec Liverpool depuis 2021.", DAY, "fr")
+    assert [claim.until for claim in claims if claim.kind is ClaimKind.CONTRACT] == []
