@@ -18,9 +18,10 @@ import pytest
 
 from mercato.interfaces.board import SHOWN_KINDS, Entry, by_club, dated, entries
 from mercato.interfaces.cli import demo as demo_module
-from mercato.interfaces.cli.demo import LONGEST_WORDS, NEXT, read_samples, temporary_ledger, words
+from mercato.interfaces.cli.demo import NEXT, read_samples, temporary_ledger
 from mercato.interfaces.cli.main import main
 from mercato.interfaces.samples import manifest, open_sample
+from mercato.interfaces.wording.news import LONGEST_WORDS, words
 from mercato.ledger import Ledger, StoredClaim
 from mercato.model import (
     Attribution,

@@ -37,6 +37,12 @@ def test_a_source_has_a_feed_of_its_claims(client: TestClient) -> None:
     assert client.get("/feed/source/Nowhere").status_code == 404
 
 
+@pytest.mark.parametrize("path", ["/feed/person/Perin", "/feed/source/Tuttosport"])
+def test_an_entry_holds_the_sentence_that_it_rests_on(client: TestClient, path: str) -> None:
+    summaries = [entry.summary for entry in feedparser.parse(client.get(path).content).entries]
+    assert any("Perin" in summary and len(summary.split()) > 8 for summary in summaries)
+
+
 def test_entries_lead_to_pages(client: TestClient) -> None:
     link = feedparser.parse(client.get("/feed/person/Perin").content).entries[0].link
     assert client.get(link).status_code == 200

@@ -5,10 +5,13 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from mercato.interfaces.alerts.rules import Event, Rule
+from mercato.interfaces.publishers import Publishers
+from mercato.interfaces.wording.news import news_line, report_words
+from mercato.interfaces.wording.rumours import what
 from mercato.model import ENDS, LADDER
 from mercato.model.folding import fold
 from mercato.model.rumours import Newness, Report, ReportRole, Rumour
@@ -17,6 +20,9 @@ from mercato.rumours.filters import RumourFilter
 
 if TYPE_CHECKING:
     from mercato.forecasting.forecasts import Forecast
+
+OLD_NEWS = timedelta(days=7)
+"""What was published so long before a rule looks is no news, though it is read only now: an archive, a late edit."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,29 +42,46 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
         return
     asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds, changed_since=since)
     found = [
-        (report.known_at, alert)
+        (rumour, report, event)
         for rumour in book.rumours(asked)
         for report in rumour.reports
-        if report.known_at >= since and (alert := _of_report(rule, rumour, report)) is not None
+        if report.known_at >= since and since - report.when.latest <= OLD_NEWS
+        if (event := _event_of(rule, rumour, report)) and _is_from(book, rule.outlet, report)
     ]
-    yield from (alert for _, alert in sorted(found, key=lambda pair: pair[0]))
+    for rumour, report, event in sorted(found, key=lambda one: one[1].known_at):
+        stored = book.view.document(report.document_id)
+        # What is dated today is known at the end of the day, though it may have been read before the rule was there.
+        if stored.seen_at >= since:
+            yield _alert(rule, event, rumour, report, stored.document.key, report_words(book.view, report))
 
 
-def _of_report(rule: Rule, rumour: Rumour, report: Report) -> Alert | None:
-    event = next((event for event in rule.events if _happened(event, report)), None)
-    if event is None or (rule.outlet and fold(rule.outlet) not in map(fold, (report.outlet, *report.path))):
-        return None
-    if rule.stage is not None and event is not Event.DENIAL and not _reaches(rumour, report, rule):
-        return None
-    from mercato.interfaces.wording.rumours import what
+def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
+    """The first of a rule's events that a report is. An end is no step, so no least stage holds it back."""
+    fits = rule.stage is None or _reaches(rumour, report, rule)
+    for event in rule.events:
+        if _happened(event, report) and (fits or (event is Event.DENIAL and rule.stage not in ENDS)):
+            return event
+    return None
 
-    stage = f" ({report.stage.value})" if report.stage else ""
-    title = f"{rumour.person_name}: {what(rumour)}{stage}, {report.outlet}"
+
+def _is_from(book: RumourBook, outlet: str | None, report: Report) -> bool:
+    """Whether a report is a source's or rests on it: one of the register by any name, another by whole words."""
+    if not outlet:
+        return True
+    known = book.names.source_name(Publishers(book.names).key(outlet), "")
+    names = (report.outlet, *report.path)
+    return known in names if known else any(_has_words(name, outlet) for name in names)
+
+
+def _alert(rule: Rule, event: Event, rumour: Rumour, report: Report, article: str, words: str) -> Alert:
+    """The alert on a report. An article that was edited is the same alert while its stage and facts are the same."""
+    key = _key(rule.name, rumour.id, article, str(report.stage), *report.facts)
     body = {
         "event": str(event),
         "rumour": rumour.id,
         "person": rumour.person_name,
         "what": what(rumour),
+        "words": words,
         "window": rumour.window,
         "stage": report.stage.value if report.stage else None,
         "outlet": report.outlet,
@@ -69,7 +92,7 @@ def _of_report(rule: Rule, rumour: Rumour, report: Report) -> Alert | None:
         "address": report.address,
         "published": str(report.published) if report.published else None,
     }
-    return Alert(_key(rule.name, rumour.id, report.document_id), rule.name, event, title, body)
+    return Alert(key, rule.name, event, news_line(rumour, report), body)
 
 
 def _happened(event: Event, report: Report) -> bool:
@@ -130,7 +153,11 @@ def from_forecasts(
 
 
 def _is_on(rule: Rule, said: Forecast) -> bool:
-    return rule.person is None or rule.person == said.person_key or f" {fold(rule.person)} " in f" {fold(said.person)} "
+    return rule.person is None or rule.person == said.person_key or _has_words(said.person, rule.person)
+
+
+def _has_words(name: str, words: str) -> bool:
+    return f" {fold(words)} " in f" {fold(name)} "
 
 
 def _key(*parts: str) -> str:

@@ -102,11 +102,21 @@ class Outbox:
             )
             return int(self._db.changes())
 
-    def begin_at(self, rule: str) -> datetime | None:
-        """The moment from which a rule is to be held against what is new; None for a new rule."""
+    def added(self, rule: str, now: datetime) -> None:
+        """Note that a rule is new from now on, whatever an earlier one of its name has looked at."""
+        with self._writing():
+            self._db.execute("INSERT OR REPLACE INTO looked VALUES (?, ?, '')", (rule, _text(now)))
+
+    def begin_at(self, rule: str, since: datetime | None = None) -> datetime | None:
+        """The moment from which a rule is to be held against what is new.
+
+        One that has never looked begins at `since`, else when it was added; None where neither is known.
+        """
         found = next(iter(self._db.execute("SELECT began, until FROM looked WHERE rule = ?", (rule,))), None)
         if found is None:
-            return None
+            return since
+        if not found[1]:
+            return since or datetime.fromisoformat(found[0])
         began, until = map(datetime.fromisoformat, found)
         return max(began, until - _OVERLAP)
 
@@ -124,7 +134,8 @@ class Outbox:
                     rows = [(alert.key, receiver, State.DUE, 0, _text(until), "") for receiver in to]
                     self._db.executemany("INSERT INTO delivery VALUES (?, ?, ?, ?, ?, ?)", rows)
             self._db.execute(
-                "INSERT INTO looked VALUES (?, ?, ?) ON CONFLICT(rule) DO UPDATE SET until = excluded.until",
+                "INSERT INTO looked VALUES (?, ?, ?) ON CONFLICT(rule) DO UPDATE SET until = excluded.until,"
+                " began = CASE until WHEN '' THEN excluded.began ELSE began END",
                 (rule, _text(since), _text(until)),
             )
         return new
@@ -137,12 +148,13 @@ class Outbox:
         """The latest deliveries in any state, the newest alerts first."""
         return self._deliveries("ORDER BY a.rowid DESC LIMIT ?", (limit,))
 
-    def begin(self, delivery: Delivery) -> bool:
-        """Write down that it is being sent; False where somebody else has it."""
+    def begin(self, delivery: Delivery, now: datetime) -> bool:
+        """Write down that it is being sent; False where somebody else has it, or it is due no longer."""
         with self._writing():
             self._db.execute(
-                "UPDATE delivery SET state = ?, tries = tries + 1 WHERE alert = ? AND receiver = ? AND state = ?",
-                (State.SENDING, delivery.alert, delivery.receiver, State.DUE),
+                "UPDATE delivery SET state = ?, tries = tries + 1"
+                " WHERE alert = ? AND receiver = ? AND state = ? AND next_at <= ?",
+                (State.SENDING, delivery.alert, delivery.receiver, State.DUE, _text(now)),
             )
             return bool(self._db.changes())
 
@@ -159,6 +171,14 @@ class Outbox:
         pause = min(_FIRST_PAUSE * 2 ** (tries - 1), _LONGEST_PAUSE)
         self._set(delivery, State.DUE, why, now + max(pause, timedelta(seconds=wait or 0)))
         return State.DUE
+
+    def hold(self, receiver: str, until: datetime) -> None:
+        """A receiver has asked for a pause: nothing that waits for it is due before then."""
+        with self._writing():
+            self._db.execute(
+                "UPDATE delivery SET next_at = max(next_at, ?) WHERE state = ? AND receiver = ?",
+                (_text(until), State.DUE, receiver),
+            )
 
     def again(self, prefix: str, now: datetime) -> int:
         """Make unsure and failed deliveries of an alert due once more; how many."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from mercato.forecasting.kept import filed
@@ -48,11 +48,11 @@ def take_in(
 ) -> int:
     """Hold every rule against what is new to it; how many alerts were new.
 
-    A rule that is new begins now, or at `since`: nobody wants years of old news.
+    A rule that is new begins at `since`, else when it was added, else now: nobody wants years of old news.
     """
     now, new = book.now, 0
     for rule in rules:
-        begin = outbox.begin_at(rule.name) or since or now
+        begin = outbox.begin_at(rule.name, since) or now
         new += outbox.add(rule.name, begin, now, find(book, rule, begin, forecasts), rule.to)
     return new
 
@@ -63,12 +63,14 @@ def send_due(
     """Send what is due. Each is written down before it is tried and after; none is sent twice."""
     done = Round(unsure_before=outbox.recover())
     for delivery in outbox.due(now):
-        if not outbox.begin(delivery):
+        if not outbox.begin(delivery, now):
             continue
         try:
             way(delivery)
         except NotDelivered as fault:
             state, told = outbox.later(delivery, str(fault), now, fault.wait), str(fault)
+            if fault.wait:
+                outbox.hold(delivery.receiver, now + timedelta(seconds=fault.wait))
         except MaybeDelivered as fault:
             state, told = State.UNSURE, str(fault)
             outbox.end(delivery, state, told)

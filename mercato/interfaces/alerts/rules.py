@@ -7,13 +7,15 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 import yaml
 
 from mercato.errors import DataFileError, Misused
 from mercato.interfaces.files import written_whole
 from mercato.model import ClaimKind, Stage
+
+Word = TypeVar("Word", bound=StrEnum)
 
 
 class Event(StrEnum):
@@ -38,6 +40,8 @@ _MEANINGS = {
 }
 
 MOST_RULES = 1_000
+KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
+"""What a rumour can be about."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,9 +109,9 @@ def _rule(path: Path, number: int, row: object) -> Rule:
         return make_rule(
             name=row.get("name", ""),
             events=_listed(row.get("events")) or (Event.NEWS,),
-            club=row.get("club"),
-            person=row.get("person"),
-            outlet=row.get("outlet"),
+            club=_name(row, "club"),
+            person=_name(row, "person"),
+            outlet=_name(row, "outlet"),
             kinds=_listed(row.get("kinds")),
             stage=row.get("stage"),
             probability=row.get("probability"),
@@ -115,6 +119,14 @@ def _rule(path: Path, number: int, row: object) -> Rule:
         )
     except Misused as fault:
         raise DataFileError(f"{where}: {fault}") from None
+
+
+def _name(row: Mapping[str, object], key: str) -> str | None:
+    """One name; YAML takes one such as 1860 for a number."""
+    value = row.get(key)
+    if isinstance(value, list | dict):
+        raise Misused(f"{key} is {value!r}; give one name, and write a rule for each further one.")
+    return None if value is None else str(value)
 
 
 def _listed(value: object) -> tuple[str, ...]:
@@ -145,7 +157,7 @@ def make_rule(
         raise Misused(f"probability is {probability!r}; give a figure between 0 and 1, such as 0.5.")
     if (Event.PROBABILITY in wanted) != (probability is not None):
         raise Misused("the event `probability` and the figure `probability` go together.")
-    receivers = tuple(to)
+    receivers = tuple(dict.fromkeys(to))
     if not receivers:
         raise Misused("a rule needs a receiver: webhook:ADDRESS, mail:ADDRESS or command:PROGRAM.")
     for receiver in receivers:
@@ -156,16 +168,15 @@ def make_rule(
         club=club,
         person=person,
         outlet=outlet,
-        kinds=tuple(_member(ClaimKind, kind, "kind") for kind in kinds),
+        kinds=tuple(_member(KINDS, kind, "kind") for kind in kinds),
         stage=_member(Stage, stage, "stage") if stage else None,
         probability=float(probability) if isinstance(probability, int | float) else None,
         to=receivers,
     )
 
 
-def _member(vocabulary: Any, value: str, what: str) -> Any:
-    try:
-        return vocabulary(value)
-    except ValueError:
-        known = ", ".join(str(one) for one in vocabulary)
-        raise Misused(f"{what} {value!r} is unknown; known: {known}.") from None
+def _member(vocabulary: Iterable[Word], value: str, what: str) -> Word:
+    found = next((word for word in vocabulary if word == value), None)
+    if found is None:
+        raise Misused(f"{what} {value!r} is unknown; known: {', '.join(vocabulary)}.")
+    return found

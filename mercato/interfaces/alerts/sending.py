@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import html
 import json
 import re
 import shlex
 import smtplib
+import ssl
 import subprocess
 from collections.abc import Callable
+from contextlib import closing, suppress
 from datetime import UTC, datetime
 from email.message import EmailMessage
 from email.utils import format_datetime
@@ -16,10 +19,15 @@ from typing import Any
 from mercato import settings
 from mercato.errors import Misused, SourceUnusable
 from mercato.interfaces.alerts.outbox import Delivery
+from mercato.interfaces.wording.harmless import one_line
+from mercato.sources.canonical import canonical_address
+from mercato.sources.fetch import user_agent
 from mercato.sources.post import MaybeDelivered, NotDelivered, post_json
 
 _MAIL = re.compile(r"[^@\s,;<>\"]+@[^@\s,;<>\"]+\Z")
 _PATIENCE = 30.0
+_TLS_FROM_THE_START = 465
+_THIS_MACHINE = ("localhost", "127.0.0.1")
 
 Send = Callable[[Delivery], None]
 
@@ -27,15 +35,22 @@ Send = Callable[[Delivery], None]
 def check_receiver(receiver: str) -> None:
     """Misused where a receiver is none: webhook:ADDRESS, mail:ADDRESS, command:PROGRAM with its arguments."""
     kind, _, rest = receiver.partition(":")
-    if kind == "webhook" and re.match(r"https?://[^\s/]+", rest):
+    if kind == "webhook" and canonical_address(rest):
         return
     if kind == "mail" and _MAIL.match(rest):
         return
-    if kind == "command" and rest.strip():
+    if kind == "command" and _is_command(rest):
         return
     raise Misused(
         f"{receiver!r} is no receiver. Write webhook:https://..., mail:name@host or command:PROGRAM ARGUMENTS."
     )
+
+
+def _is_command(line: str) -> bool:
+    try:
+        return bool(shlex.split(line))
+    except ValueError:  # a quotation that is not closed
+        return False
 
 
 def send(delivery: Delivery) -> None:
@@ -50,10 +65,19 @@ def _record(delivery: Delivery) -> dict[str, Any]:
     return {"id": delivery.alert, "rule": delivery.rule, "title": delivery.title, **delivery.body}
 
 
+def _for_people(delivery: Delivery) -> list[str]:
+    """The lines of a message: the title, the words that it rests on, where they stand."""
+    words = delivery.body.get("words")
+    lines = (delivery.title, words and f"“{words}”", delivery.body.get("address"))
+    return [one_line(line) for line in lines if line]
+
+
 def _webhook(delivery: Delivery, address: str) -> None:
-    # `text` and `content` are what chat services show of a message.
-    body = _record(delivery) | {"text": delivery.title, "content": delivery.title}
-    headers = {"Idempotency-Key": delivery.alert, "User-Agent": settings.USER_AGENT.value}
+    # `text` and `content` are what chat services show; a stranger's words must not call everybody in a channel.
+    shown = "\n".join(_for_people(delivery))
+    chat = {"text": html.escape(shown, quote=False), "content": shown, "allowed_mentions": {"parse": []}}
+    body = _record(delivery) | chat
+    headers = {"Idempotency-Key": delivery.alert, "User-Agent": user_agent()}
     try:
         post_json(address, body, headers, allowed=settings.allowed_hosts())
     except SourceUnusable as refused:
@@ -69,8 +93,9 @@ def message(delivery: Delivery, address: str) -> EmailMessage:
     mail["To"] = address
     mail["Date"] = format_datetime(datetime.now(UTC))
     mail["Message-ID"] = f"<{delivery.alert}@mercato>"
-    lines = [f"{name}: {_plain(value)}" for name, value in delivery.body.items() if value not in (None, [], "")]
-    mail.set_content("\n".join([title, "", *lines, "", f"Rule: {delivery.rule}"]) + "\n")
+    rest = {name: value for name, value in delivery.body.items() if name not in ("words", "address")}
+    lines = [f"{name}: {_plain(value)}" for name, value in rest.items() if value not in (None, [], "")]
+    mail.set_content("\n".join([*_for_people(delivery), "", *lines, "", f"Rule: {delivery.rule}"]) + "\n")
     return mail
 
 
@@ -82,22 +107,36 @@ def _mail(delivery: Delivery, address: str) -> None:
     host, _, port = settings.MAIL_SERVER.value.partition(":")
     if not host or not settings.MAIL_FROM.value:
         raise NotDelivered("no mail server: set MERCATO_MAIL_SERVER (host:port) and MERCATO_MAIL_FROM")
-    sent = False
+    on_its_way = False
     try:
-        with smtplib.SMTP(host, int(port or 25), timeout=_PATIENCE) as server:
-            server.ehlo()
-            if server.has_extn("starttls"):
-                server.starttls()
-            if settings.MAIL_USER.value:
-                server.login(settings.MAIL_USER.value, settings.MAIL_PASSWORD.value)
+        with closing(_mail_server(host, int(port or 25))) as server:
+            _sign_in(server, host)
+            on_its_way = True
             server.send_message(message(delivery, address))
-            sent = True
-    except smtplib.SMTPServerDisconnected as error:
-        if not sent:  # the connection broke while the message was on its way
+            with suppress(OSError):
+                server.quit()
+    except (OSError, ValueError) as error:  # those of smtplib and ssl are among them
+        if on_its_way and isinstance(error, smtplib.SMTPServerDisconnected):
             raise MaybeDelivered(f"the mail server hung up ({error})") from error
-    except (smtplib.SMTPException, OSError, ValueError) as error:
-        if not sent:
-            raise NotDelivered(f"the mail server did not take it ({error})") from error
+        raise NotDelivered(f"the mail server did not take it ({error})") from error
+
+
+def _mail_server(host: str, port: int) -> smtplib.SMTP:
+    if port == _TLS_FROM_THE_START:
+        return smtplib.SMTP_SSL(host, port, timeout=_PATIENCE, context=ssl.create_default_context())
+    return smtplib.SMTP(host, port, timeout=_PATIENCE)
+
+
+def _sign_in(server: smtplib.SMTP, host: str) -> None:
+    """Encrypt where the server can. A password leaves this machine only for a server that has proved who it is."""
+    guarded = bool(settings.MAIL_USER.value) and host not in _THIS_MACHINE
+    server.ehlo()
+    if server.has_extn("starttls"):
+        server.starttls(context=ssl.create_default_context() if guarded else None)
+    if guarded and not isinstance(server.sock, ssl.SSLSocket):
+        raise NotDelivered(f"{host} does not encrypt, so the password is not sent: name its port for TLS, 587 or 465")
+    if settings.MAIL_USER.value:
+        server.login(settings.MAIL_USER.value, settings.MAIL_PASSWORD.value)
 
 
 def _command(delivery: Delivery, line: str) -> None:

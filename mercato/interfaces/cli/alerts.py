@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 import time
 from datetime import UTC, datetime
 from pathlib import Path
@@ -9,12 +10,13 @@ from typing import TYPE_CHECKING
 
 import click
 
-from mercato.errors import Misused, NotFound
-from mercato.interfaces.alerts.rules import Event
-from mercato.interfaces.cli.book_options import open_book, since_moment
+from mercato.errors import MercatoError, Misused, NotFound
+from mercato.interfaces.alerts.rules import KINDS, Event, Rule
+from mercato.interfaces.cli.alone import alone_with
+from mercato.interfaces.cli.book_options import catch_up, doubts_about, open_book, since_moment
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
-from mercato.interfaces.opening import ledger_place
+from mercato.interfaces.opening import book_of, ledger_place
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import Stage
 from mercato.settings import alerts_path, home
@@ -40,16 +42,18 @@ def alerts() -> None:
 
 @alerts.command()
 @click.argument("name")
+@ledger_option
 @click.option("--to", "to", multiple=True, required=True, help="webhook:ADDRESS, mail:ADDRESS or command:PROGRAM.")
 @click.option("--on", "events", multiple=True, type=click.Choice([str(e) for e in Event]), help="Else: news.")
 @click.option("--club", help="A club that would get, lose or keep the person: name or id.")
 @click.option("--person", help="Whole words of a name, or an id.")
 @click.option("--outlet", help="A report of this outlet, or one that rests on it.")
-@click.option("--kind", "kinds", multiple=True, type=click.Choice(["move", "exit", "stay"]), help="Else: all three.")
+@click.option("--kind", "kinds", multiple=True, type=click.Choice([str(k) for k in KINDS]), help="Else: all three.")
 @click.option("--stage", type=click.Choice([str(stage) for stage in Stage]), help="The least stage.")
 @click.option("--probability", type=float, help="With `--on probability`: the figure that is crossed, such as 0.5.")
 def add(
     name: str,
+    ledger_file: Path | str | None,
     to: tuple[str, ...],
     events: tuple[str, ...],
     club: str | None,
@@ -60,6 +64,7 @@ def add(
     probability: float | None,
 ) -> None:
     """Add a rule, or put another in the place of the one of that name. It looks at what comes from now on."""
+    from mercato.interfaces.alerts.outbox import Outbox
     from mercato.interfaces.alerts.rules import load_rules, make_rule, save_rules
 
     wanted = events or (("probability",) if probability is not None else ("news",))
@@ -69,25 +74,27 @@ def add(
     )  # fmt: skip
     rules = load_rules(alerts_path())
     others = [other for other in rules if other.name != rule.name]
+    doubts = _doubts(rule, ledger_file) if club or person else []
+    if len(others) == len(rules):
+        with Outbox(outbox_path()) as outbox:
+            outbox.added(rule.name, datetime.now(UTC))
     save_rules(alerts_path(), [*others, rule])
     say(f"{'changed' if len(others) < len(rules) else 'added'}: {rule.name}; rules in {alerts_path()}")
-    if club and (doubt := _doubt_about(club)):
+    for doubt in doubts:
         say(doubt)
 
 
-def _doubt_about(club: str) -> str | None:
-    """What to say of a name that is no one club's in the register; a rule may well wait for such a club."""
-    from mercato.register import load_register
-    from mercato.register.lookup import nearest
-    from mercato.rumours.filters import Sieve
-    from mercato.rumours.names import Names
+def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
+    """What to say of a rule's names, which may be misspelt; a rule may well wait for somebody not yet heard of."""
+    from mercato.rumours.filters import RumourFilter
 
-    register = load_register()
-    if Sieve(register, Names(register)).club_key(club) in register.clubs:
-        return None
-    near = [name for name in nearest(register, club) if name != club]
-    hint = f" Did you mean {' or '.join(near)}?" if near else ""
-    return f"{club!r} is no one club of the register: the rule looks for clubs with these words in their name.{hint}"
+    with book_of(ledger_file, create=True) as book:
+        catch_up(book)
+        found = book.rumours(RumourFilter(club=rule.club, limit=_SHOWN)) if rule.club else []
+        doubts = list(doubts_about(book, rule.club, found)) if rule.club else []
+        if rule.person and not book.rumours(RumourFilter(person=rule.person, limit=1)):
+            doubts.append(f"No rumour is on {rule.person!r} so far: check the spelling.")
+    return doubts
 
 
 @alerts.command()
@@ -153,7 +160,7 @@ def check(ledger_file: Path | str | None, as_json: bool, since: datetime, name: 
 @alerts.command()
 @ledger_option
 @json_option
-@click.option("--since", metavar="MOMENT", type=since_moment, help="Where new rules begin; else now.")
+@click.option("--since", metavar="MOMENT", type=since_moment, help="Where new rules begin; else when they were added.")
 @click.option("--every", type=click.IntRange(5), metavar="SECONDS", help="Go on, with so many seconds between rounds.")
 @click.pass_context
 def send(
@@ -165,7 +172,6 @@ def send(
     can know whether it arrived it is kept as unsure: `mercato alerts log` shows it, `mercato alerts again` sends it.
     """
     from mercato.interfaces.alerts.outbox import Outbox
-    from mercato.ledger.lock import WriterLock
     from mercato.register import load_register
 
     def watch(delivery: Delivery, state: State, told: str) -> None:
@@ -173,14 +179,17 @@ def send(
             print_json({"alert": delivery.alert, "to": delivery.receiver, "state": str(state), "told": told})
         else:
             print(one_line(f"{state}: {delivery.title} to {delivery.receiver}{' (' + told + ')' if told else ''}"))
+        sys.stdout.flush()
 
     register = load_register()
-    home().mkdir(parents=True, exist_ok=True)
-    with WriterLock(outbox_path(), wait=0.0), Outbox(outbox_path()) as outbox:
+    with Outbox(outbox_path()) as outbox, alone_with(outbox_path(), "alerts send"):
         failed = _round(ledger_file, register, outbox, since, watch)
         while every is not None:
             time.sleep(every)
-            _round(ledger_file, register, outbox, since, watch)
+            try:
+                _round(ledger_file, register, outbox, None, watch)
+            except MercatoError as error:  # a slip in the rules, a server that is away: nothing is lost by waiting
+                say(f"mercato: {error} Tried again in {every} seconds.")
     if failed:
         ctx.exit(1)
 

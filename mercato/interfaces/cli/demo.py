@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 import sys
 import tempfile
 from collections import Counter
@@ -17,8 +16,8 @@ import click
 from mercato.errors import DocumentSkipped, LedgerError
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_marked, say, styled
-from mercato.interfaces.wording.claims import Mark
 from mercato.interfaces.wording.harmless import one_line
+from mercato.interfaces.wording.news import words
 from mercato.model.counting import counted
 
 if TYPE_CHECKING:
@@ -34,9 +33,6 @@ NEXT = (
 )
 SHOWN_TEXTS = 3
 """Texts whose words stand under an entry; further ones are counted."""
-LONGEST_WORDS = 300
-"""Characters of a sentence that are shown; some sample sentences list half a squad."""
-_SENTENCE_END = re.compile(r"[.!?…][\"”’»)]*\s+(?=[^\W\d_a-z]|[\"“„«])|\n")
 
 
 @click.command()
@@ -142,37 +138,6 @@ def _evidence(stored: StoredClaim, ledger: Ledger) -> dict[str, Any]:
         "published": str(source.published) if source.published else None,
         "address": source.address,
     }
-
-
-def words(stored: StoredClaim, document: Document) -> tuple[str, list[Mark]]:
-    """The sentence that a claim's trigger stands in (else its first evidence), and what in it is evidence."""
-    evidence = stored.claim.evidence
-    if not evidence:
-        return "", []
-    spans = [item.span for item in evidence if item.role.value == "trigger"] or [item.span for item in evidence]
-    start, end = _sentence(document, spans[0].start, spans[0].end)
-    marks = [
-        Mark(item.span.start - start, item.span.end - start, item.role.value)
-        for item in evidence
-        if start <= item.span.start and item.span.end <= end
-    ]
-    return document.text[start:end], marks
-
-
-def _sentence(document: Document, start: int, end: int) -> tuple[int, int]:
-    """The bounds of the sentence round a run of words, cut at words where it is overlong."""
-    block = next(((b.start, b.end) for b in document.blocks if b.start <= start and end <= b.end), None)
-    first, last = block or (0, len(document.text))
-    ends = [match.end() for match in _SENTENCE_END.finditer(document.text, first, last)]
-    low = max((at for at in ends if at <= start), default=first)
-    high = min((at for at in ends if at >= end), default=last)
-    if high - low > LONGEST_WORDS:
-        spare = max(LONGEST_WORDS - (end - start), 0) // 2
-        low = low if start - low <= spare else document.text.find(" ", start - spare, start) + 1 or start
-        high = high if high - end <= spare else max(document.text.rfind(" ", end, end + spare), end)
-    while high > low and document.text[high - 1].isspace():
-        high -= 1
-    return low, high
 
 
 def _show(club: ClubBoard, ledger: Ledger) -> None:

@@ -1,0 +1,75 @@
+"""News in words: one line for what a report says of its rumour, and the sentence that it rests on."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from mercato.interfaces.wording.claims import Mark
+from mercato.interfaces.wording.harmless import one_line
+from mercato.interfaces.wording.rumours import what
+from mercato.model import Certainty, Document
+from mercato.model.rumours import Newness, Report, Rumour
+
+if TYPE_CHECKING:
+    from mercato.ledger import LedgerView, StoredClaim
+
+LONGEST_WORDS = 300
+"""Characters of a sentence that are shown; some sample sentences list half a squad."""
+_SENTENCE_END = re.compile(r"[.!?…][\"”’»)]*\s+(?=[^\W\d_a-z]|[\"“„«])|\n")
+
+
+def news_line(rumour: Rumour, report: Report) -> str:
+    """Who, where to, how far and on whose word; a guess is called one, and so is a source that only agrees."""
+    agrees = report.new == (Newness.NEW_ORIGIN,)
+    notes = (
+        report.stage.value if report.stage else "",
+        report.certainty.value if report.certainty in (Certainty.SPECULATED, Certainty.ASKED) else "",
+        "one more source" if agrees else "",
+    )
+    how = ", ".join(filter(None, notes))
+    who = ", via ".join(dict.fromkeys((*report.path[:1], report.outlet)))
+    return f"{rumour.person_name}: {what(rumour)}{f' ({how})' if how else ''}, {who}"
+
+
+def report_words(view: LedgerView, report: Report) -> str:
+    """The sentence of a report that gives its stage, on one line."""
+    claims = [stored for stored in view.claims_of(report.document_id) if stored.claim.id in report.claims]
+    staged = [stored for stored in claims if stored.claim.stage is report.stage] or claims
+    return claim_words(view, staged[0]) if staged else ""
+
+
+def claim_words(view: LedgerView, stored: StoredClaim) -> str:
+    """The sentence of a claim, on one line."""
+    return one_line(words(stored, view.document(stored.source.id).document)[0])
+
+
+def words(stored: StoredClaim, document: Document) -> tuple[str, list[Mark]]:
+    """The sentence that a claim's trigger stands in (else its first evidence), and what in it is evidence."""
+    evidence = stored.claim.evidence
+    if not evidence:
+        return "", []
+    spans = [item.span for item in evidence if item.role.value == "trigger"] or [item.span for item in evidence]
+    start, end = _sentence(document, spans[0].start, spans[0].end)
+    marks = [
+        Mark(item.span.start - start, item.span.end - start, item.role.value)
+        for item in evidence
+        if start <= item.span.start and item.span.end <= end
+    ]
+    return document.text[start:end], marks
+
+
+def _sentence(document: Document, start: int, end: int) -> tuple[int, int]:
+    """The bounds of the sentence round a run of words, cut at words where it is overlong."""
+    block = next(((b.start, b.end) for b in document.blocks if b.start <= start and end <= b.end), None)
+    first, last = block or (0, len(document.text))
+    ends = [match.end() for match in _SENTENCE_END.finditer(document.text, first, last)]
+    low = max((at for at in ends if at <= start), default=first)
+    high = min((at for at in ends if at >= end), default=last)
+    if high - low > LONGEST_WORDS:
+        spare = max(LONGEST_WORDS - (end - start), 0) // 2
+        low = low if start - low <= spare else document.text.find(" ", start - spare, start) + 1 or start
+        high = high if high - end <= spare else max(document.text.rfind(" ", end, end + spare), end)
+    while high > low and document.text[high - 1].isspace():
+        high -= 1
+    return low, high

@@ -1,0 +1,164 @@
+"""A fan's alerts while the ledger grows: what he asked for, once, in words; receivers and rules that misbehave."""
+
+from __future__ import annotations
+
+import json
+import socket
+import threading
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from mercato.interfaces.alerts.outbox import Delivery, Outbox
+from mercato.interfaces.alerts.round import send_due
+from mercato.interfaces.alerts.rules import load_rules
+from mercato.interfaces.alerts.sending import message, send
+from mercato.interfaces.cli.main import main
+from mercato.sources.post import NotDelivered
+from tests.interfaces.test_alerts import LONG_AGO, NOW, alert, delivery, hook, mail_server
+
+BID = "Arsenal have made a £40m bid for Aston Villa striker Ollie Watkins."
+
+
+class Fan:
+    """Somebody with a home of his own, who reads articles and is told things."""
+
+    def __init__(self, home: Path, capsys: pytest.CaptureFixture[str]) -> None:
+        self.home, self.capsys = home, capsys
+
+    def wants(self, *options: str) -> str:
+        self.capsys.readouterr()
+        assert main(["alerts", "add", "mine", *options, "--to", f"command:tee -a {self.home / 'told'}"]) == 0
+        return self.capsys.readouterr().err
+
+    def reads(self, text: str, site: str = "thesun.co.uk", days_ago: int = 0) -> None:
+        day = datetime.now(UTC).date() - timedelta(days=days_ago)
+        row = {"id": site, "url": f"https://{site}/watkins-1", "source": site, "date": str(day), "text": text}
+        (self.home / "in.jsonl").write_text(json.dumps(row))
+        assert main(["read", str(self.home / "in.jsonl")]) == 0
+
+    def told(self) -> list[dict[str, Any]]:
+        told = self.home / "told"
+        told.write_text("")
+        assert main(["alerts", "send"]) == 0
+        return list(json.loads(f"[{told.read_text().replace('}{', '},{')}]"))
+
+
+@pytest.fixture
+def fan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Fan:
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    return Fan(tmp_path, capsys)
+
+
+def test_an_edited_article_is_told_again_only_where_it_says_more(fan: Fan) -> None:
+    fan.wants("--club", "Aston Villa")
+    fan.reads(f"{BID} The day was cold.")
+    (first,) = fan.told()
+    assert (first["title"], first["words"]) == ("Ollie Watkins: Aston Villa → Arsenal (bid), The Sun", BID)
+    fan.reads(f"{BID} The day was warm.")
+    assert fan.told() == []
+    fan.reads("Arsenal have signed Aston Villa striker Ollie Watkins for £40m.")
+    assert [one["stage"] for one in fan.told()] == ["done"]
+
+
+def test_a_rule_begins_when_it_is_added(fan: Fan) -> None:
+    fan.reads(BID)
+    fan.wants("--club", "Aston Villa")
+    fan.reads("Aston Villa's Ollie Watkins is the subject of a bid from Arsenal.", "theguardian.com")
+    assert [one["title"] for one in fan.told()] == [
+        "Ollie Watkins: Aston Villa → Arsenal (bid, one more source), The Guardian"
+    ]
+
+
+def test_an_archive_that_is_read_now_is_no_news(fan: Fan) -> None:
+    fan.wants("--club", "Aston Villa")
+    assert fan.told() == []
+    fan.reads(BID, days_ago=400)
+    assert fan.told() == []
+
+
+@pytest.mark.parametrize(("outlet", "count"), [("thesun.co.uk", 1), ("Sun", 1), ("The Guardian", 0)])
+def test_an_outlet_is_known_by_any_of_its_names(fan: Fan, outlet: str, count: int) -> None:
+    fan.wants("--outlet", outlet)
+    fan.reads(BID)
+    assert len(fan.told()) == count
+
+
+@pytest.mark.parametrize(("stage", "count"), [("rejected", 1), ("agreed", 1), ("withdrawn", 0)])
+def test_a_rule_on_denials_may_ask_for_one_kind_of_end(fan: Fan, stage: str, count: int) -> None:
+    fan.wants("--on", "denial", "--stage", stage)
+    fan.reads("Aston Villa have rejected a £40m bid from Arsenal for Ollie Watkins.")
+    assert len(fan.told()) == count
+
+
+def test_names_that_may_be_misspelt_are_doubted(fan: Fan) -> None:
+    fan.reads(BID)
+    assert "Did you mean Arsenal" in fan.wants("--club", "Arsenl")
+    assert "check the spelling" in fan.wants("--person", "Wattkins")
+    assert len(fan.wants("--club", "Arsenal", "--person", "Watkins").splitlines()) == 1
+
+
+def test_a_number_is_a_name_and_a_receiver_counts_once(tmp_path: Path) -> None:
+    (tmp_path / "alerts.yaml").write_text("- {name: a, club: 1860, to: [command:x, command:x]}")
+    (rule,) = load_rules(tmp_path / "alerts.yaml")
+    assert (rule.club, rule.to) == ("1860", ("command:x",))
+
+
+def test_rounds_go_on_after_a_slip_in_the_rules(fan: Fan, monkeypatch: pytest.MonkeyPatch) -> None:
+    fan.wants("--club", "Arsenal")
+    rules = fan.home / "alerts.yaml"
+    texts = [rules.read_text(), "- ["]
+
+    def edit(seconds: float) -> None:
+        if not texts:
+            raise KeyboardInterrupt
+        rules.write_text(texts.pop())
+
+    monkeypatch.setattr("mercato.interfaces.cli.alerts.time.sleep", edit)
+    main(["alerts", "send", "--every", "5"])
+    talk = fan.capsys.readouterr().err
+    assert (talk.count("is no YAML"), talk.count("nothing to send")) == (1, 2)
+
+
+def test_a_receiver_that_asks_for_a_pause_gets_it_for_all_its_alerts() -> None:
+    box, tried = Outbox(None), []
+    box.add("r", LONG_AGO, NOW, [alert(1), alert(2)], ("command:busy", "command:free"))
+
+    def way(one: Delivery) -> None:
+        tried.append(one.receiver)
+        if one.receiver == "command:busy":
+            raise NotDelivered("too many", 600)
+
+    send_due(box, NOW, way)
+    assert tried == ["command:busy", "command:free", "command:free"]
+    assert [len(box.due(NOW + timedelta(seconds=seconds))) for seconds in (599, 600)] == [0, 2]
+
+
+def test_people_are_shown_the_words_and_where_they_stand(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("MERCATO_ALLOWED_HOSTS", "127.0.0.1")
+    with hook() as (address, got):
+        one = delivery(f"webhook:{address}")
+        one.body.update(words="A bid <!channel>", address="https://desk.example/a")
+        send(one)
+    assert got[0][1]["text"].endswith("\n“A bid &lt;!channel&gt;”\nhttps://desk.example/a")
+    assert "\n“A bid <!channel>”\nhttps://desk.example/a\n" in message(one, "fan@example.org").get_content()
+
+
+def test_a_password_does_not_travel_in_the_clear(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("mercato.interfaces.alerts.sending._THIS_MACHINE", ())
+    monkeypatch.setenv("MERCATO_MAIL_SERVER", f"127.0.0.1:{mail_server(b'250 queued')[0]}")
+    monkeypatch.setenv("MERCATO_MAIL_FROM", "mercato@example.org")
+    monkeypatch.setenv("MERCATO_MAIL_USER", "ada")
+    with pytest.raises(NotDelivered, match="does not encrypt"):
+        send(delivery("mail:fan@example.org"))
+
+
+def test_a_mail_server_that_hangs_up_before_the_message_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        threading.Thread(target=lambda: listener.accept()[0].close(), daemon=True).start()
+        monkeypatch.setenv("MERCATO_MAIL_SERVER", f"127.0.0.1:{listener.getsockname()[1]}")
+        monkeypatch.setenv("MERCATO_MAIL_FROM", "mercato@example.org")
+        with pytest.raises(NotDelivered):
+            send(delivery("mail:fan@example.org"))
