@@ -122,6 +122,8 @@ def test_what_no_claim_can_match_is_refused(web: TestClient, path: str, query: s
 @pytest.mark.usefixtures("place")
 def test_a_rule_on_an_unknown_club_is_added_with_a_warning(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["alerts", "add", "a", "--club", "Spurs", "--to", "command:true"]) == 0
-    assert "no one club" not in capsys.readouterr().err
+    assert "Did you mean" not in capsys.readouterr().err
     assert main(["alerts", "add", "b", "--club", "Arsenall", "--to", "command:true"]) == 0
     assert "Did you mean Arsenal" in capsys.readouterr().err
+    assert main(["alerts", "add", "c", "--club", "Gunners", "--to", "command:true"]) == 0
+    assert "Did you mean Arsenal?" in capsys.readouterr().err

@@ -87,12 +87,19 @@ def join(book: RumourBook) -> Due:
 def doubts_about(book: RumourBook, club: str, found: Iterable[Rumour]) -> Iterator[str]:
     """What to say of a name that is no one club's: the clubs that it stands in, or the names that are near."""
     from mercato.interfaces.finding import clubs_fitting
-    from mercato.register.lookup import nearest
 
     if book.club_key(club) in book.register.clubs:
         return
     fitting = clubs_fitting(book, club, found)
     if len(fitting) > 1:
         yield f"{club!r} fits {', '.join(fitting)}. Give a fuller name for one of them."
-    elif not fitting and (near := nearest(book.register, club)):
+    elif not fitting and (near := _near(book.register, club)):
         yield f"No club is called {club!r}. Did you mean {' or '.join(near)}?"
+
+
+def _near(register: Register, name: str) -> list[str]:
+    """The clubs whose nickname, ground or city a name is; else the names that are near."""
+    from mercato.register.lookup import nearest
+
+    ids = dict.fromkeys(entry.id for entry in register.index.lookup(name))
+    return [register.clubs[id_].name for id_ in ids if id_ in register.clubs] or list(nearest(register, name))
