@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from mercato.forecasting.moves import Move, MoveKind
-from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, Seeker, club_key, end_of
+from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
 from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.register import Person, Register
 from mercato.register.seasons import Calendar, SeasonWindow
+from mercato.rumours.outcomes import Seeker, registered_names
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
@@ -89,12 +90,8 @@ class Case:
     def moves(self) -> tuple[Move, ...]:
         """The person's earlier moves, as far as they were known on the day; oldest first."""
         book = self.world.outcomes
-        known = [m for m in book.candidates(self.seeker) if book.known_at(m) <= self.day and self._is_theirs(m)]
+        known = [m for m in book.candidates(self.seeker) if book.known_at(m) <= self.day and why_theirs(self.seeker, m)]
         return tuple(sorted(known, key=book.known_at))
-
-    def _is_theirs(self, move: Move) -> bool:
-        clubs = {club_key(club) for club in (move.from_, move.to) if club}
-        return bool(clubs & self.seeker.clubs) or self.seeker.age_agrees(move, self.day) is True
 
     @cached_property
     def seeker(self) -> Seeker:
@@ -125,15 +122,11 @@ def current_club(reports: Sequence[Report]) -> ClubRef | None:
 def seeker(world: World, person: PersonRef, reports: Sequence[Report]) -> Seeker:
     """Whom to look for in lists of moves: every name in the register, every club that the reports name."""
     record = world.register.people.get(person.id or "")
-    names = {report.person.name for report in reports}
-    if record is not None:
-        names |= {record.name, record.full_name, *(name.text for name in record.names)} - {""}
+    names = {report.person.name for report in reports} | registered_names(person.id or "", world.register)
     clubs = {club_key(club) for report in reports for club in (report.to, report.from_, report.club) if club}
-    born = record.born if record else ""
-    ages = [report.age for report in reports if report.age is not None]
-    return Seeker(
-        person, tuple(sorted(names)), born, ages[-1] if ages else None, frozenset(clubs), current_club(reports)
-    )
+    told = (str(report.published.year - report.age) for report in reversed(reports) if report.age is not None)
+    born = (record.born if record else "") or next(told, "")
+    return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports))
 
 
 class CaseMaker:
@@ -196,8 +189,7 @@ class CaseMaker:
 
     def _with_current(self, case: Case, reports: Sequence[Report]) -> Seeker:
         found = seeker(self.world, case.person, reports)
-        current = case.current or found.current
-        return Seeker(found.person, found.names, found.born, found.age, found.clubs, current)
+        return replace(found, current=case.current or found.current)
 
     def joined(self, case: Case, club: ClubRef, as_of: date | None = None) -> bool | None:
         """Whether the person joined the club in the window; None where it can't be known."""

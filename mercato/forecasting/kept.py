@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from mercato.forecasting.chances import Chance
-from mercato.forecasting.moves import MoveKind, from_json
+from mercato.forecasting.moves import from_json
 from mercato.forecasting.tables import open_tables
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
@@ -72,17 +72,13 @@ class Kept:
         return int(str(rows[0][0])) if rows else 0
 
     def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
-        """See `mercato.rumours.outcomes.Listed`. The end of a loan is no move."""
+        """See `mercato.rumours.outcomes.Listed`. The end of a loan is no move, nor is a promotion from a youth side."""
         movers = self._movers(window, last)
         numbers = sorted({number for name in names for number in movers.get(fold(name), ())}) if movers else []
         sql = "SELECT body FROM move WHERE rowid = ? AND recorded_at <= ?"
         bodies = (body for number in numbers for (body,) in self._rows(sql, (number, _until(until))))
-        found = []
-        for move in (from_json(msgspec.json.decode(str(body))) for body in bodies):
-            from_, to = (move.to or move.from_,) * 2 if move.kind is MoveKind.RENEWAL else (move.from_, move.to)
-            if move.kind is not MoveKind.LOAN_END:
-                found.append(ListedMove(move.person, from_, to, move.day, move.said_by))
-        return found
+        moves = (from_json(msgspec.json.decode(str(body))) for body in bodies)
+        return [move.listed for move in moves if not move.is_no_news]
 
     def _read_movers(self, window: str, last: int) -> dict[str, list[int]]:
         """The rows of a window's moves up to the `last`, by folded name."""

@@ -16,6 +16,7 @@ from typing import Any
 
 from mercato.errors import DataFileError, Misused
 from mercato.model import ClubRef, PersonRef
+from mercato.model.rumours import ListedMove
 from mercato.register import WindowKind
 from mercato.register.seasons import season_windows, window_name
 
@@ -58,6 +59,24 @@ class Move:
         """The same row of the same list has the same id, so that a list imported twice adds nothing."""
         return hashlib.sha256(json.dumps(as_json(self), sort_keys=True).encode()).hexdigest()[:24]
 
+    @property
+    def year(self) -> int:
+        """The year of its window; the season's first where the list gives no window."""
+        return int((self.window or self.season)[:4])
+
+    @property
+    def listed(self) -> ListedMove:
+        """The move as rumours take it."""
+        from_, to = (self.to or self.from_,) * 2 if self.kind is MoveKind.RENEWAL else (self.from_, self.to)
+        return ListedMove(self.person, from_, to, self.day, self.said_by, self.age)
+
+    @property
+    def is_no_news(self) -> bool:
+        """Whether it is the end of a loan or a promotion from a youth side, by which no rumour is settled."""
+        if self.kind is MoveKind.UNKNOWN and self.from_ is not None and self.to is not None:
+            return _same_house(self.from_.name, self.to.name)
+        return self.kind is MoveKind.LOAN_END
+
     def may_lie_in(self, window: str) -> bool:
         """Whether the move may have been made in that window."""
         return window == self.window if self.window else window in season_windows(self.season)
@@ -86,6 +105,7 @@ COLUMNS: dict[str, tuple[str, ...]] = {
 
 _LEAGUES = ("league", "from_league", "to_league")
 _SHOWN = 12
+_FOR_SUMMER = range(4, 11)  # months; what is signed in spring is for the summer
 _NOBODY = frozenset({"", "without club", "unknown", "retired", "career break", "ban", "disqualification", "vereinslos"})
 _KINDS = {
     "free transfer": MoveKind.FREE, "loan transfer": MoveKind.LOAN, "end of loan": MoveKind.LOAN_END,
@@ -202,8 +222,9 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
     if kind and kind not in set(WindowKind):
         raise DataFileError(f"{where}: the window {kind!r} is unknown; known: summer, winter.")
     if not season and day is not None:
-        first = day.year if day.month >= 6 else day.year - 1
-        season, kind = f"{first}/{(first + 1) % 100:02}", kind or ("summer" if 6 <= day.month <= 10 else "winter")
+        kind = kind or (WindowKind.SUMMER if day.month in _FOR_SUMMER else WindowKind.WINTER)
+        first = day.year - (kind == WindowKind.WINTER and day.month <= 6)
+        season = f"{first}/{(first + 1) % 100:02}"
     if not _SEASON.match(season):
         raise DataFileError(f"{where}: the season {season!r} is not written as 2021/22.")
     return season, window_name(season, kind) if kind else None
@@ -247,12 +268,7 @@ def from_json(value: Mapping[str, Any]) -> Move:
 
 def changes_club(moves: Iterable[Move]) -> Iterator[Move]:
     """The moves that a rumour can come true by: no end of a loan, no renewal, no promotion from a youth side."""
-    for move in moves:
-        if move.kind in (MoveKind.LOAN_END, MoveKind.RENEWAL) or move.to is None:
-            continue
-        if move.kind is MoveKind.UNKNOWN and move.from_ is not None and _same_house(move.from_.name, move.to.name):
-            continue
-        yield move
+    return (move for move in moves if move.to and move.kind is not MoveKind.RENEWAL and not move.is_no_news)
 
 
 _SECOND_TEAM = re.compile(

@@ -13,12 +13,10 @@ from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from mercato.forecasting.moves import Move, MoveKind, changes_club
-from mercato.model import ClubRef, PersonRef
+from mercato.model import ClubRef
 from mercato.model.folding import fold
 from mercato.register.seasons import Calendar, season_windows
-
-_AGE_SLACK = 1
-"""Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""
+from mercato.rumours.outcomes import Seeker
 
 
 class Fate(StrEnum):
@@ -28,27 +26,6 @@ class Fate(StrEnum):
     RENEWED = "renewed"
     STAYED = "stayed"
     UNKNOWN = "unknown"
-
-
-@dataclass(frozen=True, slots=True)
-class Seeker:
-    """Whom an outcome is sought for, with everything that reports and the register say of them."""
-
-    person: PersonRef
-    names: tuple[str, ...] = ()
-    born: str = ""
-    age: int | None = None
-    clubs: frozenset[str] = frozenset()
-    current: ClubRef | None = None
-
-    def age_agrees(self, move: Move, day: date) -> bool | None:
-        """Whether the ages agree, give or take one; None where one of them is not known."""
-        if move.age is None:
-            return None
-        year = int(self.born[:4]) if self.born[:4].isdigit() else None
-        if year is not None:
-            return -_AGE_SLACK <= (day.year - year) - move.age <= _AGE_SLACK + 1
-        return None if self.age is None else abs(self.age - move.age) <= _AGE_SLACK
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,7 +136,7 @@ class OutcomeBook:
             for move in self.candidates(seeker)
             if move.may_lie_in(window)
             and (as_of is None or self.known_at(move) <= as_of)
-            and (reason := self._fits(seeker, move, window))
+            and (reason := why_theirs(seeker, move))
         ]
         moved = [(move, reason) for move, reason in found if move.kind is not MoveKind.RENEWAL]
         if moved:
@@ -188,19 +165,10 @@ class OutcomeBook:
         found = {id(move): move for key in keys for move in self._by_name.get(key, ())}
         return list(found.values())
 
-    def _fits(self, seeker: Seeker, move: Move, window: str) -> str | None:
-        """Why a move under the same name is this person's; None where it is somebody else's, or may well be."""
-        day = self.calendar.window(window).closes
-        clubs = {club_key(club): club.name for club in (move.from_, move.to) if club}
-        shared = sorted(clubs[key] for key in seeker.clubs & clubs.keys())
-        age = seeker.age_agrees(move, day)
-        if age is False:
-            return None
-        if shared:
-            return f"same name, and {shared[0]} in both" + (", ages agree" if age else "")
-        if age and " " in move.person.name:
-            return "same full name, ages agree"
-        return None
+
+def why_theirs(seeker: Seeker, move: Move) -> str | None:
+    """Why a move under the same name is this person's, by the rumours' rule; None where it may be somebody else's."""
+    return seeker.why_theirs(move.listed, move.year, club_key)
 
 
 def end_of(day: date) -> datetime:

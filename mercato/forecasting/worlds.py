@@ -8,13 +8,14 @@ from dataclasses import replace
 from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import OutcomeBook
-from mercato.forecasting.reports import KnownBy, publisher, reports_from, with_id
+from mercato.forecasting.reports import KnownBy, publisher, reports_from
 from mercato.ledger import StoredClaim
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.folding import fold
 from mercato.register import OutletKind, Register
 from mercato.register.seasons import Calendar
 from mercato.rumours.names import Names
+from mercato.rumours.outcomes import listed_club
 from mercato.rumours.verdicts import Judged
 
 _KINDS = {
@@ -40,7 +41,7 @@ def build_world(
     calendar = Calendar(register.windows)
     outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
     listed = [*moves, *announcements(claims, names, calendar)]
-    outcomes.add(replace(move, from_=with_id(move.from_, names), to=with_id(move.to, names)) for move in listed)
+    outcomes.add(replace(m, from_=listed_club(m.from_, names), to=listed_club(m.to, names)) for m in listed)
     return World(register, calendar, reports_from(claims, names, judged or Judged(), known_by), outcomes)
 
 

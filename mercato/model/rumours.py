@@ -270,6 +270,7 @@ class ListedMove:
     to: ClubRef | None
     day: date | None
     said_by: str
+    age: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,7 @@ from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word
 from mercato.rumours.finding import CONDITIONAL, word_key_of
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
-from mercato.rumours.outcomes import Listed, with_outcome
+from mercato.rumours.outcomes import Listed, registered_names, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import claims_in_force
 from mercato.rumours.status import Standing, standing, status_of
@@ -109,7 +109,7 @@ class RumourBook:
         listed = self._listed
         last = listed.moves_listed() if listed else 0
         for rumour in rumours:
-            names = (rumour.person_name, *rumour.names)
+            names = (rumour.person_name, *rumour.names, *registered_names(rumour.person, self.register))
             moves = listed.moves_of(names, rumour.window, self.moment, last) if listed and last else ()
             yield with_outcome(rumour, moves, self.names)
 

@@ -1,15 +1,22 @@
-"""Completed moves that somebody has listed close the rumours on their people, whether or not a report has told them."""
+"""Completed moves that somebody has listed close the rumours on their people, whether or not a report has told them.
+
+Whose move a row of a list is, is decided here, for the status of rumours and for the scores of forecasts alike.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
-from mercato.model import ClaimKind
+from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
-from mercato.rumours.names import Names
+from mercato.register import Register
+from mercato.rumours.names import PLAIN, Names
+
+_AGE_SLACK = 1
+"""Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""
 
 
 class Listed(Protocol):
@@ -25,16 +32,59 @@ class Listed(Protocol):
         """
 
 
-def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> Rumour:
-    """The rumour with what has come of it.
+@dataclass(frozen=True, slots=True)
+class Seeker:
+    """Whom an outcome is sought for, with everything that reports and the register say of them.
 
-    A name alone may be a namesake's: a move counts where it has the person's id or one of the rumour's clubs.
+    `born` begins with the year of birth, where that is known; `clubs` are keys.
     """
+
+    person: PersonRef
+    names: tuple[str, ...] = ()
+    born: str = ""
+    clubs: frozenset[str] = frozenset()
+    current: ClubRef | None = None
+
+    def why_theirs(self, move: ListedMove, year: int, key: Callable[[ClubRef], str]) -> str | None:
+        """Why a move of that year under the same name is this person's; None where it may well be a namesake's."""
+        if move.person.id is not None and move.person.id == self.person.id:
+            return "same id"
+        age = self._age_agrees(move.age, year)
+        if age is False:
+            return None
+        if shared := sorted(club.name for club in (move.from_, move.to) if club and key(club) in self.clubs):
+            return f"same name, and {shared[0]} in both" + (", ages agree" if age else "")
+        return "same full name, ages agree" if age and " " in move.person.name else None
+
+    def _age_agrees(self, age: int | None, year: int) -> bool | None:
+        """Whether the ages agree, give or take one; None where one of them is not known."""
+        if age is None or not self.born[:4].isdigit():
+            return None
+        return -_AGE_SLACK <= year - int(self.born[:4]) - age <= _AGE_SLACK + 1
+
+
+def registered_names(person: str, register: Register) -> set[str]:
+    """Every name that the register has for a person's key."""
+    known = register.people.get(person)
+    return {known.name, known.full_name, *(name.text for name in known.names)} - {""} if known else set()
+
+
+def listed_club(club: ClubRef | None, names: Names) -> ClubRef | None:
+    """A club of a list with the register's id: by its name, where the list gives none or one of its own."""
+    if club is None or club.id in names.register.clubs:
+        return club
+    key = names.club_key(ClubRef(club.name))
+    return club if key.startswith(PLAIN) else ClubRef(club.name, key)
+
+
+def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> Rumour:
+    """The rumour with what has come of it, by the moves that are listed under its person's names in its window."""
     found = []
-    for move in moves:
-        left, joined = (names.club_key(club) if club else None for club in (move.from_, move.to))
-        if move.person.id != rumour.person and {left, joined}.isdisjoint((rumour.club, *rumour.from_keys)):
+    for listed in moves:
+        move = replace(listed, from_=listed_club(listed.from_, names), to=listed_club(listed.to, names))
+        if not _seeker(rumour, names).why_theirs(move, int(rumour.window[:4]), names.club_key):
             continue
+        left, joined = (names.club_key(club) if club else None for club in (move.from_, move.to))
         came_true = left == rumour.club != joined if rumour.kind is ClaimKind.EXIT else joined == rumour.club
         # Who renews his contract, or has just arrived, may still be sold or lent in the same window.
         stays_put = left == joined or joined in rumour.from_keys
@@ -42,3 +92,11 @@ def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> R
             club = names.club_name(joined, move.to.name) if joined and move.to else ""
             found.append(RumourOutcome(came_true, club, move.day, move.said_by))
     return replace(rumour, outcome=max(found, key=lambda outcome: outcome.came_true)) if found else rumour
+
+
+def _seeker(rumour: Rumour, names: Names) -> Seeker:
+    """The person of a rumour, with the clubs of all rumours on them in that window."""
+    known = names.register.people.get(rumour.person)
+    rivals = (names.club_key(ClubRef(rival.club_name)) for rival in rumour.rivals)
+    clubs = frozenset((rumour.club, *rumour.from_keys, *rivals))
+    return Seeker(PersonRef(rumour.person_name, rumour.person), born=known.born if known else "", clubs=clubs)

@@ -28,6 +28,16 @@ def test_a_date_gives_season_and_window(tmp_path):
 
 
 @pytest.mark.parametrize(
+    ("cells", "window"),
+    [("2021-05-28,", "2021-summer"), ("2021-03-02,summer", "2021-summer"), ("2021-05-02,winter", "2021-winter"),
+     ("2021-02-01,", "2021-winter"), ("2021-12-22,", "2022-winter")],
+)  # fmt: skip
+def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, window):
+    (move,) = read_moves(written(tmp_path, f"player,to,date,window\nAnn Other,Bexley,{cells}\n"))
+    assert move.window == window
+
+
+@pytest.mark.parametrize(
     ("text", "complaint"),
     [
         ("player,season\nAnn,2021/22\n", "no column for from or to"),

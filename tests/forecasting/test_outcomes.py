@@ -1,14 +1,16 @@
 """What came of a person: matched by name with age or club, known when it could be, unknown beyond the lists."""
 
+from dataclasses import replace
 from datetime import date
 
 from mercato.forecasting.cases import ELSEWHERE, STAY, CaseMaker
 from mercato.forecasting.moves import MoveKind
-from mercato.forecasting.outcomes import Fate, OutcomeBook, Seeker
+from mercato.forecasting.outcomes import Fate, OutcomeBook
 from mercato.forecasting.worlds import is_own_site
-from mercato.model import ClaimKind, ClubRef, PersonRef, Stage
+from mercato.model import ClaimKind, ClubRef, PersonFacts, PersonRef, Stage
 from mercato.register.register import load_shipped
 from mercato.register.seasons import Calendar
+from mercato.rumours.outcomes import Seeker
 from tests.forecasting.made import WINDOWS, club, moved, said, world
 
 DAY = date(2021, 7, 1)
@@ -114,3 +116,15 @@ def test_the_register_tells_which_site_is_whose():
         "arsenal.com": {"Arsenal", "Arsenal Women"},
         "skysports.com": set(),
     }
+
+
+def test_the_persons_id_in_a_list_is_enough():
+    move = replace(moved("A. Other", "Corby", from_="Dover"), person=PersonRef("A. Other", "p:Ann Other"))
+    assert label([said("Ann Other", "Bexley", DAY)], [move]) == ELSEWHERE
+
+
+def test_an_age_told_long_after_a_move_is_that_of_its_own_year():
+    claim = said("Ann Other", "Bexley", date(2023, 7, 1))
+    claim = replace(claim, claim=replace(claim.claim, person_facts=PersonFacts(age=27)))
+    maker = CaseMaker(world([said("Ann Other", "Bexley", DAY), claim], [moved("Ann Other", "Bexley", age=25)]))
+    assert maker.label(maker.case("p:Ann Other", "2021-summer", DAY)) == "c:bexley"

@@ -233,7 +233,7 @@ def test_a_command_on_tables_that_can_not_be_written_says_what_it_does(
 
 
 def listed(run: Run, folder: Path, *moves: str) -> None:
-    (folder / "moves.csv").write_text("\n".join(["player,from,to,date", *moves]), encoding="utf-8")
+    (folder / "moves.csv").write_text("\n".join(["player,from,to,date,age,to_id", *moves]), encoding="utf-8")
     assert run("outcomes", "import", str(folder / "moves.csv")).exit_code == 0
 
 
@@ -250,7 +250,19 @@ def test_a_listed_move_closes_rumours_from_when_it_is_known(run: Run, tmp_path: 
     assert "broken: with Como since 2025-07-15, as listed by moves" in run("chain", "Perin").stdout
 
 
-@pytest.mark.parametrize("row", ["Arsenal,Chelsea,2025-07-15", "Genoa,Juventus,2025-07-01", "Juventus,Como,2024-07-15"])
+@pytest.mark.parametrize("row", ["Arsenal,Chelsea,2025-07-15,32", ",Como,2025-07-15", ",Como,2025-07-15,,own:7"])
+def test_a_move_is_the_persons_by_their_age_or_by_the_club_of_another_rumour(
+    run: Run, tmp_path: Path, row: str
+) -> None:
+    listed(run, tmp_path, f"Mattia Perin,{row}")
+    assert goals(run, "elsewhere") >= {"AC Milan", "Bologna"}
+
+
+@pytest.mark.parametrize(
+    "row",
+    ["Arsenal,Chelsea,2025-07-15", "Juventus,Como,2025-07-15,19", "Genoa,Juventus,2025-07-01",
+     "Juventus,Como,2024-07-15", "Chelsea U23,Chelsea,2025-07-15,32"],
+)  # fmt: skip
 def test_a_namesake_an_arrival_and_another_window_close_nothing(run: Run, tmp_path: Path, row: str) -> None:
     listed(run, tmp_path, f"Mattia Perin,{row}")
     assert goals(run, "window closed") == {"AC Milan", "Bologna", "Como"}
