@@ -10,13 +10,15 @@ from functools import cached_property
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
-from mercato.model import ClaimKind, ClubRef, PersonRef
-from mercato.register import Person, Register
-from mercato.register.seasons import Calendar, SeasonWindow
+from mercato.model import ClaimKind, ClubRef, PersonRef, Stage
+from mercato.register import Person, Register, WindowKind
+from mercato.register.seasons import Calendar, SeasonWindow, order
 from mercato.rumours.outcomes import Seeker, registered_names
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
+RUN_UP_DAYS = 21
+"""So long before a winter window opens, clubs do its business."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,10 +50,18 @@ class Destination:
         """The newest report of the pair."""
         return self.reports[-1]
 
+    @property
+    def is_settled(self) -> bool:
+        """Whether the newest report has it agreed or done for this window, while that is open or a winter's is near."""
+        last, window = self.last, self.window
+        first = window.opens - timedelta(days=RUN_UP_DAYS if window.kind is WindowKind.WINTER else 0)
+        in_time = first <= last.published <= window.closes and last.filed_under == window.name
+        return in_time and last.stage in (Stage.AGREED, Stage.DONE)
+
 
 @dataclass(frozen=True)
 class Case:
-    """One person, one window, one moment. `reports` are all on the person since the window before closed."""
+    """One person, one window, one moment. `reports` are the talk for that window, in the order of publication."""
 
     world: World
     person: PersonRef
@@ -144,18 +154,31 @@ class CaseMaker:
         """The window in which a club may register players next, on that day."""
         return self.world.calendar.current(day, self.country(club))
 
+    def looks_back(self, report: Report) -> bool:
+        """Whether a report is on a window that had closed when it was published."""
+        day = report.published
+        ahead = self.window_for(report.to, day) if report.to else self.world.calendar.current(day)
+        return order(report.filed_under) < order(ahead.name)
+
     def case(self, key: str, window: str, day: date) -> Case | None:
-        """The case of a person as of the end of a day; None where nothing had been reported since the last window."""
+        """The case of a person as of the end of a day; None where nothing had been reported for the window.
+
+        Its talk is what was said since the window before closed, or was said for it earlier. What rumours file under
+        a window before it is history, however late it was told or read.
+        """
         moment, key = end_of(day), self.world.reports.key_of(key, day)
-        start = end_of(self._began(window))
-        reports = self.world.reports.of_person(key, moment, start)
+        began = self._began(window)
+        reports: list[Report] = []
+        older: list[Report] = []
+        for report in sorted(self.world.reports.of_person(key, moment), key=lambda report: report.published_at):
+            ahead = order(report.filed_under) - order(window)
+            (reports if ahead == 0 or (ahead > 0 and report.published > began) else older).append(report)
         if not reports:
             return None
         pairs: dict[str, list[Report]] = {}
         for report in reports:
             if report.kind is ClaimKind.MOVE and report.to is not None:
                 pairs.setdefault(club_key(report.to), []).append(report)
-        older = self.world.reports.of_person(key, start)
         destinations = tuple(
             Destination(
                 club,

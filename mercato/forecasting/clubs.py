@@ -55,7 +55,7 @@ def lent_there(case: Case, destination: Destination, learned: Learned) -> Signal
 @pair
 def named_window(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether a report of the last 30 days says that it is for this very window."""
-    lately = [r for r in destination.reports if (case.day - r.day).days <= 30]
+    lately = [r for r in destination.reports if (case.day - r.published).days <= 30]
     return Signal(float(any(r.window == case.window for r in lately)), f"said to be for {case.window}")
 
 

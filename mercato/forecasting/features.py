@@ -49,7 +49,7 @@ def _reached(stage: Stage, said: str) -> PairSignal:
         newest = [report for report in destination.reports if report.stage is stage]
         if not newest:
             return NOTHING
-        age = (case.day - newest[-1].day).days
+        age = (case.day - newest[-1].published).days
         share = 1 / max(newest[-1].clubs_named, 1) if stage in _FOR_ONE_ONLY else 1.0
         return Signal(share * math.exp(-age / 30), f"{said} ({newest[-1].source.name or 'no source'}, {_days(age)})")
 
@@ -72,13 +72,12 @@ said_denied = _reached(Stage.DENIED, "denied")
 
 @pair
 def settled_while_open(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
-    """Reported as agreed or done while the club could register players, and the newest word on the pair."""
-    last = destination.last
-    if last.stage not in (Stage.AGREED, Stage.DONE) or not destination.window.is_open(last.day):
+    """The newest word on the pair has it agreed or done, while the club could register players or nearly so."""
+    if not destination.is_settled:
         return NOTHING
-    return Signal(
-        1 / max(last.clubs_named, 1), f"{last.stage.value} while the window is open ({last.source.name or 'no source'})"
-    )
+    last = destination.last
+    when = "while the window is open" if destination.window.is_open(last.published) else "shortly before the window"
+    return Signal(1 / max(last.clubs_named, 1), f"{last.stage} {when} ({last.source.name or 'no source'})")
 
 
 @pair
@@ -92,14 +91,14 @@ def newest_is_ahead(case: Case, destination: Destination, learned: Learned) -> S
 @pair
 def fresh(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """How lately the pair was reported on: 1 today, fading by half in ten days."""
-    age = (case.day - destination.last.day).days
+    age = (case.day - destination.last.published).days
     return Signal(2 ** (-age / 10), f"last reported {_days(age)}")
 
 
 @pair
 def repeated(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """On how many days the pair was reported on, as a logarithm; more than six count as six."""
-    count = len({report.day for report in destination.reports})
+    count = len({report.published for report in destination.reports})
     return Signal(math.log(min(count, _MANY)), f"reported on {counted(count, 'day')}")
 
 
@@ -113,7 +112,7 @@ def many_sources(case: Case, destination: Destination, learned: Learned) -> Sign
 @pair
 def lately_much_told(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """How often the pair was reported on in the last week, as a logarithm; up to five."""
-    count = sum(1 for report in destination.reports if (case.day - report.day).days < 7)
+    count = sum(1 for report in destination.reports if (case.day - report.published).days < 7)
     return Signal(math.log1p(min(count, _MANY - 1)), f"{counted(count, 'report')} in the last seven days")
 
 
@@ -135,7 +134,9 @@ def share_of_talk(case: Case, destination: Destination, learned: Learned) -> Sig
 @pair
 def has_rivals(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """How many other destinations were talked of in the last 45 days, as a logarithm."""
-    count = sum(1 for other in case.destinations if other is not destination and (case.day - other.last.day).days <= 45)
+    count = sum(
+        1 for other in case.destinations if other is not destination and (case.day - other.last.published).days <= 45
+    )
     return Signal(math.log1p(count), f"{counted(count, 'other club')} linked")
 
 
@@ -276,7 +277,7 @@ def for_a_later_window(case: Case, destination: Destination, learned: Learned) -
 def near_the_deadline(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """Reported within the last three days while the window has a week or less to run."""
     left = destination.window.days_left(case.day)
-    hot = left <= 7 and (case.day - destination.last.day).days <= 3
+    hot = left <= 7 and (case.day - destination.last.published).days <= 3
     return Signal(float(hot), f"still reported with {counted(left, 'day')} left")
 
 

@@ -87,12 +87,13 @@ def forecast(model: Model, case: Case) -> Forecast:
 
 
 def _held(case: Case) -> tuple[Case, tuple[Reason, ...]]:
-    """Where a move is last reported as done in an open window: the case on its last day with news, and a line on that.
+    """Where a move is last reported as done for the window: the case on its last day with news, and a line on that.
 
     Chances fall with silence because talk that leads somewhere goes on. Of a move that is done nobody talks on.
+    On a day with news, which alone a backtest judges, the case is as it was.
     """
-    last = case.reports[-1].day
-    done = any(d.last.stage is Stage.DONE and d.window.is_open(d.last.day) for d in case.destinations)
+    last = max(report.day for report in case.reports)
+    done = any(d.last.stage is Stage.DONE and d.is_settled for d in case.destinations)
     if not done or last == case.day:
         return case, ()
     return replace(case, day=last), (Reason("held", 1.0, f"as on {last}: a move reported as done does not fade"),)
@@ -102,7 +103,7 @@ def too_little(case: Case) -> str:
     """Why nothing can be said of a case; empty where something can."""
     if not case.destinations:
         return "no destination has been named since the last window"
-    newest = max(report.day for report in case.reports)
+    newest = case.reports[-1].published
     if (case.day - newest).days > STALE_DAYS:
         return f"nothing was reported for {(case.day - newest).days} days"
     if all(destination.window.days_left(case.day) < 0 for destination in case.destinations):

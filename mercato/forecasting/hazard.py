@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.optimize import minimize
 
-from mercato.forecasting.cases import ELSEWHERE, STAY, Case, Destination
+from mercato.forecasting.cases import ELSEWHERE, RUN_UP_DAYS, STAY, Case, Destination
 from mercato.forecasting.features import pair_signals, person_signals
 from mercato.forecasting.signals import PAIR_SIGNALS, PERSON_SIGNALS, Learned, Signal
 from mercato.register import WindowKind
@@ -41,7 +41,7 @@ class WinterTalk:
 
     talk: float = -0.16
     closed: float = -1.78
-    ramp_days: int = 21
+    ramp_days: int = RUN_UP_DAYS
     dear: float = -0.23
     usual_price: float = 2e7
     loan: float = 0.35

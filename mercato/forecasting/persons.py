@@ -16,14 +16,14 @@ from mercato.register import WindowKind
 @personal
 def wants_out(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Reports in the last 60 days that the person may leave, without a destination, as a logarithm."""
-    count = sum(1 for r in case.reports if r.kind is ClaimKind.EXIT and (case.day - r.day).days <= 60)
+    count = sum(1 for r in case.reports if r.kind is ClaimKind.EXIT and (case.day - r.published).days <= 60)
     return Signal(math.log1p(count), f"{counted(count, 'report')} that the person may leave")
 
 
 @personal
 def said_to_stay(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Reports in the last 60 days of staying or a new contract, as a logarithm."""
-    count = sum(1 for r in case.reports if r.kind is ClaimKind.STAY and (case.day - r.day).days <= 60)
+    count = sum(1 for r in case.reports if r.kind is ClaimKind.STAY and (case.day - r.published).days <= 60)
     return Signal(math.log1p(count), f"{counted(count, 'report')} of staying or a new contract")
 
 
@@ -111,7 +111,7 @@ def unknown_to_register(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
 @personal
 def much_talked_of(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """On how many days of the last month the person was reported on, as a logarithm."""
-    count = len({r.day for r in case.reports if (case.day - r.day).days <= 30})
+    count = len({r.published for r in case.reports if (case.day - r.published).days <= 30})
     return Signal(math.log1p(count), f"in the news on {counted(count, 'day')} of the last month")
 
 
@@ -119,7 +119,10 @@ def much_talked_of(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
 def someone_is_close(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether some destination is reported as close or further: if that fails, a rival is likelier than a stranger."""
     near = [
-        (r.known, d.club.name) for d in case.destinations for r in d.reports if r.stage and AHEAD.get(r.stage, 0) >= 3
+        (r.published_at, d.club.name)
+        for d in case.destinations
+        for r in d.reports
+        if r.stage and AHEAD.get(r.stage, 0) >= 3
     ]
     if not near:
         return NOTHING

@@ -85,15 +85,16 @@ class Record:
 
 
 def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
-    """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`."""
+    """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`.
+
+    It is judged in the window that it is for. Who looks back on a closed window foretells nothing.
+    """
     maker = CaseMaker(world)
     seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
-    for report in world.reports.reports:
-        if report.known > end_of(as_of):
-            break
-        if report.kind is ClaimKind.MOVE and report.to is not None:
-            window = maker.window_for(report.to, report.day).name
-            rumour = (world.reports.key_of(report.node, as_of), club_key(report.to), window)
+    reports = (report for report in world.reports.reports if report.known <= end_of(as_of))
+    for report in sorted(reports, key=lambda report: report.published_at):
+        if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
+            rumour = (world.reports.key_of(report.node, as_of), club_key(report.to), report.filed_under)
             for source in (*report.cited, report.outlet):
                 if source.key:
                     seen[rumour].setdefault(source.key, (source, report))
@@ -107,12 +108,12 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         happened = maker.joined(case, club, as_of)
         move = maker.outcome(case, as_of).joined(club) if happened else None
         known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
-        earliest = min(report.known for report in sources.values())
+        earliest = min(report.published_at for report in sources.values())
         for source, report in sources.items():
             if since <= report.day <= until:
-                lead = (known - report.day).days
-                told = (source, person, club, window, report.day, report.stage, report.known == earliest, lead)
-                found.append(Told(*told, happened))
+                lead = (known - report.published).days
+                first = report.published_at == earliest
+                found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
     return found
 
 

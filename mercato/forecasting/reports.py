@@ -53,14 +53,15 @@ class Source(NamedTuple):
 class Report:
     """One claim with what a forecast needs of it. `known` is the first moment at which it may be used.
 
-    `node` is the person's key as this claim alone gives it; `ReportBook.key_of` tells whom it stands for.
+    `node` is the person's key as this claim alone gives it; `ReportBook.key_of` tells whom it stands for. `window` is
+    the one that its text names, `filed_under` the one of its rumour.
     """
 
     claim_id: str
     document_id: str
     person: PersonRef
     node: str
-    published: date
+    published_at: datetime
     known: datetime
     kind: ClaimKind
     stage: Stage | None
@@ -74,6 +75,7 @@ class Report:
     outlet: Source
     cited: tuple[Source, ...]
     window: str | None
+    filed_under: str
     conditional: bool
     words: tuple[str, ...]
     clubs_named: int
@@ -83,6 +85,11 @@ class Report:
     def day(self) -> date:
         """The day on which it became known."""
         return self.known.date()
+
+    @property
+    def published(self) -> date:
+        """The day by which it was published: its age counts from then, however late it was read."""
+        return self.published_at.date()
 
     @property
     def source(self) -> Source:
@@ -122,7 +129,7 @@ def _report(entry: Entry, known: datetime, clubs_named: int, names: Names) -> Re
         document_id=entry.source.id,
         person=PersonRef(claim.person.name, None if entry.node.startswith(PLAIN) else entry.node),
         node=filed(entry.node),
-        published=published(entry.source).latest.astimezone(UTC).date(),
+        published_at=published(entry.source).latest.astimezone(UTC),
         known=known,
         kind=claim.kind,
         stage=claim.stage,
@@ -136,6 +143,7 @@ def _report(entry: Entry, known: datetime, clubs_named: int, names: Names) -> Re
         outlet=publisher(entry.source, names),
         cited=tuple(_source(names.link_key(link), link.name, names) for link in cited),
         window=claim.when.window if claim.when else None,
+        filed_under=entry.window,
         conditional=claim.condition is not None,
         words=_words(claim),
         clubs_named=clubs_named,
@@ -201,8 +209,9 @@ class ReportBook:
         return [report for report in found if self.key_of(report.node, day) == person]
 
     def at_club(self, key: str, moment: datetime, since: datetime | None = None) -> list[Report]:
-        """What was known of a club's business at a moment, oldest first."""
-        return _slice(self._at_club.get(key, []), moment, since)
+        """What was known of a club's business at a moment (and was published after `since`), oldest first."""
+        found = _slice(self._at_club.get(key, []), moment, since)
+        return [report for report in found if since is None or report.published_at > since]
 
     def until(self, moment: datetime) -> ReportBook:
         """The book as it stood: later reports are not in it."""

@@ -93,7 +93,7 @@ def forecasts_for(world: World, asked: Asked, model_file: Path | None) -> list[F
     window = check_name(asked.window) if asked.window else None
     found: list[Forecast] = []
     for key, reports in _meant(world, asked.name, day).items():
-        if asked.name is None and (day - reports[-1].day).days > STALE_DAYS:
+        if asked.name is None and (day - max(report.published for report in reports)).days > STALE_DAYS:
             continue
         windows = [window] if window else _last_windows(maker, reports)
         if not window and day > world.calendar.last_close(windows[-1]):
@@ -129,8 +129,6 @@ def _last_windows(maker: CaseMaker, reports: Sequence[Report]) -> list[str]:
 
 def why_none(world: World, asked: Asked) -> str:
     """Why there is no forecast, and what to ask instead. Raises NotFound for a name that no report has."""
-    from mercato.forecasting.cases import CaseMaker
-
     day, whom = asked.day or datetime.now(UTC).date(), repr(asked.name) if asked.name else "anybody"
     ever = [report for reports in _meant(world, asked.name, date.max).values() for report in reports]
     if not ever and asked.name:
@@ -139,17 +137,16 @@ def why_none(world: World, asked: Asked) -> str:
         return "No report on a player is in this ledger yet; `mercato read` takes in texts."
     if any(report.published <= day < report.day for report in ever):
         return f"Reports on {whom} are dated by {day}, but were read in later. --by-date counts them from their dates."
-    known = sorted((report for report in ever if report.day <= day), key=lambda report: report.known)
+    known = sorted((report for report in ever if report.day <= day), key=lambda report: report.published_at)
     if not known:
         return (
             f"The first report on {whom} is known from {min(r.day for r in ever)}, after {day}. Give a later --as-of."
         )
     last = known[-1]
-    window = _last_windows(CaseMaker(world), [last])[0]
-    return (
-        f"Nothing is reported on {whom} for {asked.window or 'the window at hand'} by {day}. "
-        f"The last report is of {last.day}: try --as-of {last.day} --window {window}."
-    )
+    nothing = f"Nothing is reported on {whom} for {asked.window or 'the window at hand'} by {day}."
+    if last.day > world.calendar.last_close(last.filed_under):
+        return f"{nothing} The last report is on {last.filed_under}, which was over by then: `mercato rumours` has it."
+    return f"{nothing} The last report is of {last.day}: try --as-of {last.day} --window {last.filed_under}."
 
 
 def _nearest(world: World, name: str) -> tuple[str, ...]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 
 from mercato.forecasting.cases import World
@@ -10,7 +11,7 @@ from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.reports import KnownBy
 from mercato.forecasting.worlds import build_world
 from mercato.ledger.records import DocumentHead, StoredClaim
-from mercato.model import Claim, ClaimKind, ClubRef, Moment, PersonRef, Precision, Stage
+from mercato.model import Claim, ClaimKind, ClubRef, Moment, PersonRef, Precision, Stage, Timing
 from mercato.register import Club, Outlet, OutletKind, Register, Window, WindowKind
 
 CLUBS = ("Ashford", "Bexley", "Corby", "Dover", "Epsom", "Fleet")
@@ -45,6 +46,7 @@ def said(
     outlet: str = "good.example",
     from_: str | None = "Fleet",
     kind: ClaimKind = ClaimKind.MOVE,
+    window: str | None = None,
 ) -> StoredClaim:
     name = f"{person}|{to}|{day}|{stage}|{outlet}|{kind}"
     published = Moment(datetime(day.year, day.month, day.day, tzinfo=UTC), Precision.DAY)
@@ -59,6 +61,7 @@ def said(
         from_=club(from_) if from_ and move else None,
         club=club(to) if to and not move else None,
         stage=stage,
+        when=Timing("", window) if window else None,
     )
     return StoredClaim(claim, head, NOW, NOW)
 
@@ -98,6 +101,16 @@ def season(seed: int = 1, people: int = 160) -> tuple[list[StoredClaim], list[Mo
         if real:
             moves.append(moved(person, wanted[0]))
     return claims, moves
+
+
+def read_late(claims: list[StoredClaim], day: date, moves: list[Move]) -> World:
+    """A world whose reports were all read in on one day, in the order given."""
+    moments = (datetime(day.year, day.month, day.day, tzinfo=UTC) + timedelta(seconds=n) for n in range(len(claims)))
+    seen = [
+        replace(one, source=replace(one.source, seen_at=at), seen_at=at)
+        for one, at in zip(claims, moments, strict=True)
+    ]
+    return build_world(seen, moves, register(), KnownBy.SEEN)
 
 
 def world(claims: list[StoredClaim], moves: list[Move]) -> World:

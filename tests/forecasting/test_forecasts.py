@@ -10,9 +10,9 @@ from mercato.forecasting.cases import CaseMaker
 from mercato.forecasting.forecasts import forecast, judge
 from mercato.forecasting.model import load
 from mercato.forecasting.moves import MoveKind
-from mercato.forecasting.periods import cases_between
+from mercato.forecasting.periods import cases_between, items_of
 from mercato.model import ClubRef, PersonFacts, Stage
-from tests.forecasting.made import moved, said, world
+from tests.forecasting.made import moved, read_late, said, world
 
 TOLD, SIGNED, LATER = date(2021, 7, 1), date(2021, 7, 18), date(2021, 8, 15)
 TALK = [said("Ann Other", "Bexley", day) for day in (TOLD, LATER)]
@@ -70,3 +70,53 @@ def test_reasons_stand_once_count_properly_and_name_the_club_that_is_close(model
     assert "1 report in the last seven days" in sentences
     assert not re.search(r"\b1 (other )?(report|day|club|source)s", "; ".join(sentences))
     assert any(sentence.startswith("close to Bexley") for sentence in sentences)
+
+
+def test_on_a_day_with_news_a_backtest_judges_the_figure_that_is_shown(model):
+    claims = [said("Ann Other", "Bexley", TOLD, Stage.DONE), said("Ann Other", "Corby", SIGNED)]
+    cases = cases_between(CaseMaker(world(claims, [])), TOLD, LATER)
+    shown = [{chance.outcome: chance.probability for chance in forecast(model, case).chances} for case in cases]
+    assert shown == [pytest.approx(judged) for judged in model.probabilities(cases)]
+    assert len(shown) == 2
+
+
+DECEMBER, JANUARY = date(2021, 12, 20), date(2022, 1, 10)
+
+
+def winter(here, day=DECEMBER):
+    return CaseMaker(here).case("p:Ann Other", "2022-winter", day)
+
+
+def test_a_look_back_on_a_closed_window_names_no_destination_and_is_no_item():
+    back = said("Ann Other", "Bexley", DECEMBER, Stage.REJECTED, window="2021-summer")
+    assert winter(world([back], [])) is None
+    maker = CaseMaker(world([back, said("Ann Other", "Corby", DECEMBER)], []))
+    assert [item.club for item in items_of(maker, cases_between(maker, DECEMBER, DECEMBER))] == ["c:corby"]
+    (again,) = winter(world([back, said("Ann Other", "Bexley", DECEMBER)], [])).destinations
+    assert (len(again.reports), again.earlier) == (1, 1)
+
+
+def test_what_was_said_for_a_window_long_before_is_its_talk():
+    claims = [said("Ann Other", "Bexley", LATER, window="2022-winter"), said("Ann Other", "Corby", LATER)]
+    assert [destination.key for destination in winter(world(claims, [])).destinations] == ["c:bexley"]
+
+
+def test_reports_read_late_and_newest_first_are_as_old_as_their_dates(model):
+    claims = [
+        said("Ann Other", "Bexley", date(2021, 12, 10), Stage.DENIED),
+        said("Ann Other", "Bexley", date(2021, 11, 1), Stage.ADVANCED),
+        said("Somebody Else", "Bexley", LATER, Stage.DONE),
+        said("Ann Other", "Corby", LATER),
+    ]
+    late, in_time = winter(read_late(claims, DECEMBER, [])), winter(world(claims, []))
+    assert forecast(model, late) == forecast(model, in_time)
+
+
+def test_a_deal_done_shortly_before_a_winter_window_counts_as_one_done_in_it(model):
+    def chance(told, day, window=None):
+        claims = [said("Ann Other", "Bexley", told, Stage.DONE, window=window)]
+        return forecast(model, winter(world(claims, []), day)).of("c:bexley")
+
+    assert chance(DECEMBER, JANUARY) == chance(DECEMBER, DECEMBER) > 0.6
+    assert chance(date(2021, 11, 10), DECEMBER) < 0.2
+    assert chance(JANUARY, JANUARY, window="2022-summer") < 0.3

@@ -6,7 +6,7 @@ import pytest
 
 from mercato.forecasting.records import Count, fit_beta, records, told_by
 from mercato.model import Stage
-from tests.forecasting.made import moved, said, world
+from tests.forecasting.made import moved, read_late, said, world
 
 DAY = date(2021, 7, 1)
 LATER = date(2021, 9, 5)
@@ -73,3 +73,19 @@ def test_rates_of_many_alike_are_drawn_together_and_of_unlike_ones_are_not():
     unlike = fit_beta([Count(20, 0)] * 15 + [Count(20, 14)] * 15)
     assert alike[0] == pytest.approx(0.2, abs=0.03)
     assert alike[1] > 60 > 10 > unlike[1]
+
+
+def test_a_rumour_is_judged_in_the_window_it_names_and_a_look_back_not_at_all():
+    claims = [
+        said("P0 Q", "Bexley", date(2021, 1, 10), window="2021-summer"),
+        said("P1 Q", "Bexley", DAY, Stage.DONE, window="2021-winter"),
+    ]
+    record = record_of(claims, [moved("P0 Q", "Bexley"), moved("P1 Q", "Bexley", "2021-winter")])
+    assert (record.all, record.unknown) == (Count(1, 1), 0)
+
+
+def test_who_published_first_is_first_whichever_was_read_first():
+    claims = [said("P0 Q", "Bexley", date(2021, 7, 9), outlet="fair.example"), said("P0 Q", "Bexley", DAY)]
+    here = read_late(claims, LATER, [moved("P0 Q", "Bexley", day=date(2021, 7, 21))])
+    told = {one.source.key: (one.first, one.lead_days, one.came_true) for one in told_by(here, DAY, LATER, LATER)}
+    assert told == {"good": (True, 20, True), "fair.example": (False, 12, True)}
