@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from itertools import pairwise
 
 import msgspec
 
-from mercato.extraction.citations.source_names import is_persons_name, source_names
+from mercato.extraction.citations.chains import Chains
+from mercato.extraction.citations.source_names import (
+    is_persons_name,
+    is_stranger,
+    source_names,
+    without_picture_credits,
+)
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.model import Certainty, ClaimKind, Link, LinkKind, Span
@@ -18,7 +24,6 @@ from mercato.model.folding import fold
 from mercato.register import Journalist, NameKind, Outlet, Register
 
 _RANKS = {"origin": -1, "before": 0, "told": 0, "relay": 1}  # by the cue before a name: "A, citing B", "B, via A"
-_LONGEST_JOINT = 16  # characters between a journalist and his outlet
 POST_LENGTH = 700  # characters; a text this short is one post or one item, and what it cites covers all of it
 
 
@@ -36,11 +41,10 @@ class AttributionReader:
         self.register = register
         self.text = text
         self.publisher = publisher
+        self.chains = Chains(language, register, text)
         self.citations: dict[int, Citation] = {}
         self.covered: list[tuple[Draft, Citation]] = []
         of = {word for word, role in language.preposition_roles.items() if role == "of"}
-        possessors = {f"{mark}{end}" for mark in "'’" for end in language.possessive}
-        self.employing = of | possessors | {f"{mark} journalist" for mark in possessors} | {"(", ",", "/", "@", "|"}
         self.openers = (
             language.words["conjunctions"]
             | language.words["breaks"]
@@ -55,10 +59,12 @@ class AttributionReader:
             return
         citation = Citation()
         ordered: list[tuple[int, int, Link]] = []
-        items = row.items
+        items = without_picture_credits(self.text, row.items)
         for at, item in enumerate(items):
             if item.kind is ItemKind.OUTLET or self._may_be_source(item):
                 rank = self._rank(items, at, cues)
+                if rank == _RANKS["relay"] and self.language.preposition_roles.get(items[at - 1].key) != "place":
+                    self.chains.relays.add(item.start)
                 if rank is None and self._opens(items, at):
                     rank = SUBJECT
                 if rank is not None:
@@ -66,9 +72,7 @@ class AttributionReader:
                     if link is not None and not self._is_publisher(link):
                         ordered.append((rank, item.start, link))
         ordered.sort(key=lambda entry: (entry[0], entry[1]))
-        for link in self.with_employers([link for _, _, link in ordered]):
-            if all(link.name != known.name for known in citation.links):
-                citation.links.append(link)
+        citation.links = self.chains.of([link for _, _, link in ordered])
         continues = any(m.entry.name == "same" for m in cues) or self._by_town(items)
         if continues and not citation.links:
             previous = self._previous(number)
@@ -80,12 +84,21 @@ class AttributionReader:
     def possible(self, items: list[Item], noticed: list[Mark]) -> list[Link]:
         """Whom a sentence may cite, for the learned step to weigh: also unknown names where a source would stand."""
         cues = [m for m in noticed if m.entry.category == "attribution"]
+        items = without_picture_credits(self.text, items)
         known = [item for item in items if item.kind is ItemKind.OUTLET or self._may_be_source(item)]
         others = [run for run in source_names(self.text, items, cues, self.language) if run[0] not in known]
-        inside = {item for run in others for item in run}
+        inside = {item for item in items for run in others if run[0].start <= item.start < run[-1].end}
         known = [item for item in known if item not in inside]
-        links = [self._link(item) for item in (*known, *map(self._as_outlet, others))]
-        return [link for link in links if link is not None and not self._is_publisher(link)]
+        links = [link for item in (*known, *map(self._as_outlet, others)) if (link := self._link(item))]
+        links += self._staff([item for item in items if item not in inside and item not in known], links)
+        self.chains.meet(links)
+        return [link for link in links if not self._is_publisher(link)]
+
+    def _staff(self, items: list[Item], links: list[Link]) -> list[Link]:
+        """ "David Anderson of the Mirror": strangers who stand with an outlet as its journalists do."""
+        outlets = [link for link in links if link.kind is LinkKind.OUTLET]
+        people = (self._link(item) for item in items if outlets and is_stranger(item))
+        return [one for one in people if one and any(self.chains.stands_with(one, o, loosely=False) for o in outlets)]
 
     def _as_outlet(self, run: list[Item]) -> Item:
         """Several items as one outlet; the register's, if it has the name in any language."""
@@ -103,31 +116,6 @@ class AttributionReader:
         after = items[at + 1].key if at + 1 < len(items) else ""
         return opens and after not in (":", "'s", ")")
 
-    def with_employers(self, links: list[Link]) -> list[Link]:
-        """The links, a journalist and the outlet named beside as one: "Florian Plettenberg of Sky Germany"."""
-        kept: list[Link] = []
-        for link in sorted(links, key=lambda link: link.kind is not LinkKind.JOURNALIST):
-            boss = next((o for o in kept if self._works_for(o, link)), None)
-            if boss is None:
-                kept.append(link)
-            else:
-                at = kept.index(boss)
-                kept[at] = Link(boss.kind, f"{boss.name} ({link.name})", boss.id, boss.span)
-        return sorted(kept, key=links_order(links))
-
-    def _works_for(self, one: Link, other: Link) -> bool:
-        """Whether nothing but a joint stands between a journalist and an outlet."""
-        if one.kind is not LinkKind.JOURNALIST or other.kind is not LinkKind.OUTLET or "(" in one.name:
-            return False
-        if one.span is None or other.span is None:
-            return False
-        low, high = min(one.span.end, other.span.end), max(one.span.start, other.span.start)
-        if high - low > _LONGEST_JOINT:
-            return False
-        between = self.text[low:high].lower().strip(' "„“”«»')
-        words = [word for word in between.removeprefix(",").split() if word not in self.language.articles]
-        return between in self.employing or " ".join(words) in self.employing
-
     def _previous(self, number: int) -> Citation | None:
         for earlier in range(number - 1, -1, -1):
             if earlier in self.citations and self.citations[earlier].links:
@@ -135,13 +123,15 @@ class AttributionReader:
         return None
 
     def _may_be_source(self, item: Item) -> bool:
-        """A person or a club's site who is a journalist or outlet by the register too."""
+        """A person or a club's site who is a journalist or outlet by the register too; a stranger called a reporter."""
         if item.kind is ItemKind.CLUB:
             return self._outlet_named(item) is not None
         if item.kind is not ItemKind.PERSON:
             return False
         written = " ".join(self.text[item.start : item.end].split()).casefold()
-        return written in self.register.journalist_names
+        before = self.text[max(0, item.start - REACH_AFTER) : item.start].lower().split()[-1:]
+        called = not self.language.words["reporter_nouns"].isdisjoint(before) and is_stranger(item)
+        return called or written in self.register.journalist_names
 
     def _outlet_named(self, item: Item) -> Outlet | None:
         """ "(Athletic)": the outlet that a club's name in brackets stands for."""
@@ -155,13 +145,13 @@ class AttributionReader:
     def _rank(self, items: list[Item], at: int, cues: list[Mark]) -> int | None:
         """The lower, the nearer to the origin; None where the name is no source here."""
         item = items[at]
-        if items[at].key.startswith("@") or self.text[item.start] == "@":
-            return 0
         before = [m for m in cues if m.entry.name in _RANKS and 0 <= item.start - m.end <= REACH_BEFORE]
         before = [m for m in before if self._is_near(items, m.end, item.start)]
         if before:
             nearest = max(before, key=lambda m: m.end)
             return _RANKS[nearest.entry.name]
+        if items[at].key.startswith("@") or self.text[item.start] == "@":
+            return 0
         for cue in cues:
             if (
                 cue.entry.name == "after"
@@ -211,9 +201,10 @@ class AttributionReader:
         if item.kind is ItemKind.PERSON and (journalist := self.register.journalist_names.get(written.casefold())):
             return Link(LinkKind.JOURNALIST, journalist.name, journalist.id, span)
         name = _from_handle(written) if written.startswith("@") else written
-        if not name.strip():
+        if not name.strip() or name.lower() in name_words()["platforms"]:
             return None
-        return Link(LinkKind.JOURNALIST if is_persons_name(name) else LinkKind.OUTLET, name, None, span)
+        person = item.kind is ItemKind.PERSON or is_persons_name(name)
+        return Link(LinkKind.JOURNALIST if person else LinkKind.OUTLET, name, None, span)
 
     def _is_publisher(self, link: Link) -> bool:
         return self.publisher is not None and link.name.casefold() == self.publisher.casefold()
@@ -283,33 +274,31 @@ class AttributionReader:
         """A bracketed credit at the end of a paragraph covers the paragraph."""
         row = rows[number]
         last = number + 1 >= len(rows) or rows[number + 1].block != row.block
-        return (
-            last
-            and bool(row.items)
-            and row.items[-1].key in (")", "]", ".")
-            and any(i.key in (")", "]") for i in row.items[-2:])
-        )
+        return last and ends_in_brackets(row)
+
+
+def ends_in_brackets(row: Sentence) -> bool:
+    """Whether a sentence closes as a credit does: "(Mail)" or "[Mail]."."""
+    keys = [item.key for item in row.items[-2:]]
+    return not {")", "]"}.isdisjoint(keys) and keys[-1] in (")", "]", ".")
 
 
 SUBJECT = 1  # the rank of an outlet that is a sentence's subject: whoever it cites there comes before it
-
-
-def links_order(links: list[Link]) -> Callable[[Link], int]:
-    """The place of a link among those as told, by its words."""
-    places = {link.span: at for at, link in enumerate(links)}
-    return lambda link: places.get(link.span, len(places))
-
-
 REACH_BEFORE = 45  # characters between "according to" and its source: "the Italian newspaper", "a report in"
 REACH_AFTER = 30
 
 
 def _as_cited(outlet: Outlet, written: str) -> str:
-    """An outlet's name; as written where that is a branch, a translation or a spelling of it: "Sky Deutschland"."""
+    """An outlet's name; as written where that is a branch, a sister or a spelling of it: "Sunday Mirror"."""
     own, cited = fold(outlet.name).split(), fold(written).split()
-    akin = own[:1] == cited[:1] and not (set(own) <= set(cited) or set(cited) <= set(own))
-    respelled = own != cited and "".join(own) == "".join(cited) and written[0].isalpha()
-    return written if akin or respelled else outlet.name
+    if own != cited and "".join(own) == "".join(cited):
+        return written if written[0].isalpha() else outlet.name
+    declined = len(own) >= len(cited) and all(map(str.startswith, cited, own))
+    if declined or set(own) <= set(cited) or set(cited) <= set(own):
+        return outlet.name
+    telling = set(cited) - name_words()["outlet_articles"] - name_words()["outlet_kinds"]
+    sister = not telling.isdisjoint(own) and not telling.issubset(own)
+    return written if sister or own[:1] == cited[:1] else outlet.name
 
 
 def _from_handle(handle: str) -> str:

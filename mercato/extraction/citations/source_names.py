@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from functools import cache
 from itertools import zip_longest
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.thesaurus import load_thesaurus
+from mercato.extraction.grammar.tokens import one_of
 from mercato.extraction.grammar.word_lists import given_names, name_words
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.phrases.nodes import Mark
@@ -18,7 +21,8 @@ _LEADING = frozenset({"origin", "before", "relay", "told", "back", "same", "afte
 _NAMELESS = frozenset({ItemKind.MARK, ItemKind.MONEY, ItemKind.DATE, ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT})
 _BEHIND_CUE = 22  # characters: room for "the Belgian daily"
 _BEFORE_CUE = 10  # for a closing quote and "also"
-_QUOTES = frozenset("\"„“”«»‘’'")
+QUOTES = frozenset("\"„“”«»‘’'")
+_SITE = re.compile(r"(?<![\w./@-])\w[\w-]{3,40}(?:\.(?:com|net|org|info|[a-z]{2})){1,2}(?![\w/'’-])")
 _LONGEST = 6  # items of a name
 
 
@@ -27,16 +31,21 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
 
     But "Courier Sport" is not the paper called Sport.
     """
-    nouns = language.words["outlet_nouns"]
+    nouns = language.words["outlet_nouns"] | language.words["reporter_nouns"]
     leads = [cue.end for cue in cues if cue.entry.name in _LEADING] + [item.end for item in items if item.key in nouns]
     follows = [cue.start for cue in cues if cue.entry.name == "after"]
+    vocabulary = language.word_keys.vocabulary
     credited = any(item.key == ")" for item in items[-2:])
     yield from (
         [item]
         for item in items
         if _is_small_outlet(text, item) and (item.start - 1 in leads or item.end + 1 in follows)
     )
-    for run in _runs(text, items, language):
+    sites = list(_sites(text, items)) if leads or follows or credited else []
+    plain = [item for item in items if not any(site.start <= item.start < site.end for (site,) in sites)]
+    for run in (*sites, *runs(text, plain, language)):
+        if _is_epithet(text, run, items, language):
+            continue
         start, end = run[0].start, run[-1].end
         ending = len(run) == 2 and text[run[1].start : end].lower() in name_words()["outlet_endings"]
         longer = ending and _is_unknown(run[0], language)
@@ -47,11 +56,11 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             or any(0 <= follow - end <= _BEFORE_CUE and text[end] != "," for follow in follows)
             or (credited and text[start - 1] == "(")
             or (len(run) > 1 and not name_words()["outlet"].isdisjoint(text[start:end].lower().split()))
-            or (text[start - 1 : start] in _QUOTES and text[end : end + 1] in _QUOTES)
-            or (_is_unknown(run[0], language) and _beside_report(text, start, end, language))
+            or (text[start - 1 : start] in QUOTES and text[end : end + 1] in QUOTES)
+            or (_is_unknown(run[0], language) and beside_report(text, start, end, language))
         )
         if len(run) == 1 and any(entry.kind is NameKind.OUTLET for entry in run[0].names):
-            if placed or run[0].key not in language.word_keys.vocabulary:
+            if not _is_noun_phrase(text[start:end]) and (placed or run[0].key not in vocabulary):
                 yield run
         elif placed and (
             _is_title(run)
@@ -61,10 +70,30 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             yield run
 
 
+def without_picture_credits(text: str, items: list[Item]) -> list[Item]:
+    """The items of a sentence but for "Foto: EFE" and "(photo AFP)": who took a picture has reported nothing."""
+    for found in _picture_credit().finditer(text, items[0].start, items[-1].end) if items else ():
+        opens = found.start() == items[0].start or text[found.start()] in "(["
+        if opens and sum(word.islower() for word in found["names"].split()) <= 1:
+            return [item for item in items if not found.start() <= item.start < found.end()]
+    return items
+
+
+@cache
+def _picture_credit() -> re.Pattern[str]:
+    return re.compile(rf"[(\[]?(?:{one_of(name_words()['pictures'])})\b(?P<names>[^()\[\]]*)", re.IGNORECASE)
+
+
 def is_persons_name(name: str) -> bool:
     """Whether an unknown source has a first name and a last, and no word that outlets have."""
     first, *others = name.lower().split()
     return bool(others) and fold_name(first) in given_names() and name_words()["outlet"].isdisjoint(others)
+
+
+def is_stranger(item: Item) -> bool:
+    """Whether an item is the full name of somebody whom the shipped register does not have."""
+    name = item.value
+    return isinstance(name, PersonName) and " " in name.name and not any(person.shipped for person in name.people)
 
 
 def _is_no_source(run: list[Item], language: Language) -> bool:
@@ -75,6 +104,25 @@ def _is_no_source(run: list[Item], language: Language) -> bool:
     return len(key) == 1 or key in language.towns or key in language.words.get("capital_words", ())
 
 
+def _is_noun_phrase(written: str) -> bool:
+    """ "El periódico" is any paper, "El Periódico" that one."""
+    return written.partition(" ")[2].islower()
+
+
+def _is_epithet(text: str, run: list[Item], items: list[Item], language: Language) -> bool:
+    """ "Renowned journalist": a word that has its capital for opening the sentence."""
+    word = text[run[0].start : run[-1].end]
+    opens = run == items[:1] and not run[0].names and word == word.capitalize()
+    return opens and any(item.key in language.words["reporter_nouns"] for item in items[1:3])
+
+
+def _sites(text: str, items: list[Item]) -> Iterator[list[Item]]:
+    """Addresses that the register does not have, each as one item: "footballghana.com"."""
+    for found in _SITE.finditer(text, items[0].start, items[-1].end):
+        if not any(item.kind is ItemKind.OUTLET and item.start <= found.start() < item.end for item in items):
+            yield [Item(ItemKind.WORD, *found.span(), found[0].lower())]
+
+
 def _is_small_outlet(text: str, item: Item) -> bool:
     """ "kicker" in English: written as only another language's name of an outlet is."""
     return (
@@ -82,14 +130,14 @@ def _is_small_outlet(text: str, item: Item) -> bool:
     )
 
 
-def _beside_report(text: str, start: int, end: int, language: Language) -> bool:
+def beside_report(text: str, start: int, end: int, language: Language) -> bool:
     """Whether one of the two words before a name, or the one behind it, is a word of reporting by the thesaurus."""
     thesaurus = load_thesaurus(language.code)
     words = [*text[max(0, start - _BEHIND_CUE) : start].split()[-2:], *text[end : end + _BEHIND_CUE].split()[:1]]
     return thesaurus is not None and any("report" in thesaurus.classes(word.lower().rstrip(":")) for word in words)
 
 
-def _runs(text: str, items: list[Item], language: Language) -> Iterator[list[Item]]:
+def runs(text: str, items: list[Item], language: Language) -> Iterator[list[Item]]:
     """Items with a capital side by side, with the particles between them and the figures that cling to them."""
     run: list[Item] = []
     particles = name_words()["particles"] - language.words["conjunctions"]

@@ -57,6 +57,7 @@ OVERLAY = (
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
 )  # fmt: skip
+_SOURCE_NOUNS = ("outlet_nouns", "reporter_nouns")  # lists of words among the phrases of attribution
 PERIODS = ("week", "month", "year", "season")
 POSITION_GROUPS = POSITIONS | {"full-back"}
 
@@ -252,7 +253,7 @@ class _Compiler:
         cues = self.data["cues"]
         for group in ("attribution", "conditions"):
             for name, phrases in cues[group].items():
-                if name != "outlet_nouns":
+                if name not in _SOURCE_NOUNS:
                     self.add("cues", phrases, group, name)
         for group in ("hedges", "list_continues", "plural_people"):
             self.add("cues", cues.get(group, ()), group, group)
@@ -342,7 +343,7 @@ def load_language(code: str) -> Language:
     compiler = _Compiler(code, data)
     compiler.compile()
     words["position_nouns"] = frozenset(w for found in data["people"]["positions"].values() for w in found)
-    words["outlet_nouns"] = frozenset(data["cues"]["attribution"].get("outlet_nouns", ()))
+    words.update({name: frozenset(data["cues"]["attribution"].get(name, ())) for name in _SOURCE_NOUNS})
     return Language(
         code=code,
         name=language["name"],

@@ -15,6 +15,8 @@ attribution:
   same: ["the report", "the source", "the same outlet", "the same source", "the outlet", "the newspaper", "the paper", "the publication", "the website", "the same report", "the article", "the daily", "the broadcaster", "the journalist", "the reporter", "the story", "the same newspaper", "that report", "this report", "the italian journalist", "the transfer expert"]
   # an outlet by its town: "the Roman newspaper"; the adjectives stand under `towns`
   outlet_nouns: ["newspaper", "paper", "daily", "outlet", "publication", "broadcaster", "sports daily", "sports newspaper", "based newspaper", "sport newspaper", "website", "site"]
+  # between a journalist and his outlet, or before a name that the register does not have
+  reporter_nouns: ["journalist", "reporter", "correspondent", "writer", "columnist", "editor", "writes for"]
   # nobody named
   unnamed: ["reportedly", "reports", "sources", "reports suggest|claim|say", "it is understood|believed|claimed|reported|said", "understood", "rumours", "rumoured", "is thought|said|believed|understood to", "are thought|said|believed|understood to", "media reports", "allegedly", "apparently", "sources close to"]
 towns:

@@ -1,0 +1,145 @@
+"""Outlets whose names a sentence bends: "dalla Stampa", "des Guardians", "the Athletic", "Radio Marca Sevilla"."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from mercato.extraction.citations.source_names import QUOTES, beside_report, runs
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.phrases.cells import marks
+from mercato.register import Club, NameKind, Outlet, Register
+from mercato.register.index import fold_name
+
+_GAP = 2  # characters between a name and its cue: a space and a quote
+_NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
+
+
+class OutletNamer:
+    """Settles the outlets that the name index has missed, cut in two, or taken for a namesake."""
+
+    def __init__(self, register: Register, language: Language) -> None:
+        self.register = register
+        self.language = language
+        self._joined = language.words.get("joined_articles", frozenset())
+        self._articles = language.articles | self._joined
+        self._bent: dict[bytes, Outlet] = {}
+        # By a name of one word, the outlets that have it with one word more: "Record" for "Daily Record".
+        self._longer: dict[bytes, dict[str, Outlet]] = defaultdict(dict)
+        for outlet in register.outlets.values():
+            if not outlet.clubs:
+                self._learn(outlet)
+
+    def _learn(self, outlet: Outlet) -> None:
+        """Where all nouns have a capital, "der Presse" is the press."""
+        like_nouns = outlet.language == self.language.code and "capitalised_nouns" in self.language.words["switches"]
+        for name in (outlet.name, *(name.text for name in outlet.names)):
+            words = fold_name(name).split()
+            if len(words) > 1 and words[0].decode() in name_words()["outlet_articles"]:
+                words = words[1:]
+                if not (like_nouns and len(words) == 1):
+                    self._bent.setdefault(b" ".join(words), outlet)
+            elif len(words) == 2 and name == outlet.name and not any(self._club(word.decode()) for word in words):
+                for word in words:
+                    self._longer[word][outlet.id] = outlet
+            for ending in self.language.words.get("joined_genitive", ()):
+                self._bent.setdefault(b" ".join(words) + ending.encode(), outlet)
+
+    def _club(self, name: str) -> Club | None:
+        ids = (entry.id for entry in self.register.index.lookup(name) if entry.kind is NameKind.CLUB)
+        return next((club for id_ in ids if (club := self.register.clubs[id_]).shipped), None)
+
+    def name(self, text: str, rows: list[Sentence]) -> None:
+        """Makes one item of each such name, with the outlet that is meant."""
+        for row in rows:
+            self._free_club(text, row.items)
+            for run, outlet in (*self._behind_articles(text, row.items), *self._in_pieces(text, row.items)):
+                if all(item in row.items for item in run):
+                    at = row.items.index(run[0])
+                    whole = Item(ItemKind.OUTLET, run[0].start, run[-1].end, KEYS[ItemKind.OUTLET], value=outlet)
+                    row.items[at : at + len(run)] = [whole]
+        names = (item.value for row in rows for item in row.items if isinstance(item.value, ClubName))
+        of_clubs: set[object] = {name.club.country for name in names if name.club}
+        for row in rows:
+            for at, item in enumerate(row.items):
+                if isinstance(item.value, Outlet) and fold_name(word := text[item.start : item.end]) in self._longer:
+                    item.value = self._meant(item.value, word, self._nations_beside(row.items, at), of_clubs)
+
+    def _free_club(self, text: str, items: list[Item]) -> None:
+        """ "The Athletic Bilbao winger": the article that opens a sentence makes no outlet of a club's first word."""
+        if len(items) < 2 or items[0].kind is not ItemKind.OUTLET:
+            return
+        start, end = items[0].start, items[1].end
+        article, _, rest = text[start:end].partition(" ")
+        if article.lower() in self._articles and text[items[1].start].isupper() and (club := self._club(rest)):
+            name = Item(ItemKind.CLUB, end - len(rest), end, KEYS[ItemKind.CLUB], value=ClubName(club.name, club))
+            items[:2] = [Item(ItemKind.WORD, start, start + len(article), article.lower()), name]
+
+    def _behind_articles(self, text: str, items: list[Item]) -> Iterator[tuple[list[Item], Outlet]]:
+        """Names whose own article has become the sentence's, or that are declined, where a source would stand."""
+        for run in runs(text, items, self.language):
+            first = run[0]
+            outlet = self._bent.get(fold_name(text[first.start : run[-1].end]))
+            if outlet is None or (len(run) == 1 and (first.kind is ItemKind.GROUND or isinstance(first.value, Outlet))):
+                continue
+            at = items.index(first)
+            article = next((item for item in reversed(items[:at]) if item.key not in QUOTES), None)
+            if article is None or article.key not in self._articles:
+                continue
+            following = items[at + len(run) : at + len(run) + 1]
+            if isinstance(first.value, ClubName) and not self._is_no_club(first.value, following):
+                continue
+            end = run[-1].end
+            reported = first.kind is ItemKind.OUTLET or beside_report(text, article.start, end, self.language)
+            if reported or self._is_cited(items, article, end):
+                yield run, outlet
+
+    def _is_no_club(self, club: ClubName, following: list[Item]) -> bool:
+        """Where clubs take no article, "the Athletic" is none; but "the Athletic winger" is of one."""
+        described = any(item.key in self.language.words["position_nouns"] for item in following)
+        return not (self._joined or club.nickname or described)
+
+    def _is_cited(self, items: list[Item], article: Item, end: int) -> bool:
+        """Whether a cue stands next to a name with its article, or a journalist does."""
+        for cue in marks(items, self.language):
+            if cue.entry.category != "attribution" or cue.entry.name == "unnamed":
+                continue
+            leads = cue.start < article.start <= cue.end + _GAP
+            if leads or (cue.entry.name == "after" and 0 <= cue.start - end <= _GAP):
+                return True
+        at = items.index(article)
+        return any(item.kind is ItemKind.OUTLET for item in (*items[max(0, at - 2) : at], *items[at + 2 : at + 4]))
+
+    def _in_pieces(self, text: str, items: list[Item]) -> Iterator[tuple[list[Item], Outlet | None]]:
+        """A known outlet with a word that outlets have: "Rai Sports" is that one, "Radio Sport Valencia" another."""
+        if not any(item.kind is ItemKind.OUTLET and item.value is None for item in items):
+            return
+        for run in runs(text, items, self.language):
+            words = [text[item.start : item.end].lower() for item in run]
+            rest = [item for item, word in zip(run, words, strict=True) if word not in name_words()["outlet_kinds"]]
+            if len(run) > 1 and run[0].kind is run[1].kind is ItemKind.OUTLET and len(rest) <= 1:
+                known = rest[0].value if rest else None
+                yield run, known if isinstance(known, Outlet) else None
+
+    def _nations_beside(self, items: list[Item], at: int) -> set[object]:
+        """The countries told with a name: "the Mexican paper Record", "Sky in Italy"."""
+        before = (i for i in reversed(items[:at]) if i.key not in self.language.words["outlet_nouns"] | QUOTES)
+        beside = [next(before, items[at])]
+        if at + 2 < len(items) and self.language.preposition_roles.get(items[at + 1].key) in ("of", "place"):
+            beside.append(items[at + 2])
+        return {item.value for item in beside if item.kind in _NATIONS}
+
+    def _meant(self, outlet: Outlet, word: str, nations: set[object], of_clubs: set[object]) -> Outlet:
+        """Of outlets called alike, that of the country told; else one in the text's language, by clubs or accents."""
+        if word.lower() in name_words()["outlet_kinds"]:
+            return outlet
+        others = list(self._longer[fold_name(word)].values())
+        if not nations and outlet.language != self.language.code:
+            others = [other for other in others if other.language == self.language.code]
+            nations = of_clubs | {other.country for other in others if word in other.name and not word.isascii()}
+        there = [other for other in others if other.country in nations]
+        return there[0] if len(there) == 1 and outlet.country not in nations else outlet
