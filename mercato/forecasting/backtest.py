@@ -33,8 +33,8 @@ OURS = "mercato"
 class Plan:
     """What to judge and what to fit on; all days are inclusive.
 
-    A replay fits again whenever outcomes become known, unless it is `frozen`: then once, on what was known at the end
-    of `fit_until`.
+    A replay fits again whenever a window's outcomes become known, unless it is `frozen`: then once, on what
+    was known at the end of `fit_until`.
     """
 
     fit_since: date
@@ -120,7 +120,7 @@ def _replay(world: World, texts: Mapping[str, str], plan: Plan) -> Iterator[tupl
         by_day.setdefault(case.day, []).append(case)
     for day in days(plan.judge_since, plan.judge_until):
         learned_until = plan.fit_until if plan.frozen else day - timedelta(days=1)
-        known = world.outcomes.state(learned_until)
+        known = world.outcomes.last_window(learned_until)
         if known != learned_on:
             knowing, learned_on = learned_by(world, texts, plan.fit_since, learned_until + timedelta(days=1)), known
         yield by_day.get(day, []), knowing

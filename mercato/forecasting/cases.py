@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 from functools import cached_property
 
 from mercato.forecasting.moves import Move, MoveKind
@@ -215,15 +215,20 @@ class CaseMaker:
         return replace(found, current=case.current or found.current)
 
     def joined(self, case: Case, club: ClubRef, as_of: date | None = None) -> bool | None:
-        """Whether the person joined the club in the window; None where it can't be known."""
+        """Whether the person joined the club in the window; None where it can't be known, or not yet counted."""
         reports = self.world.reports.of_person(case.key, datetime.max.replace(tzinfo=case.moment.tzinfo))
         found = self.world.outcomes.outcome(self._with_current(case, reports), case.window, club, as_of)
-        return None if found.fate is Fate.UNKNOWN else found.joined(club) is not None
+        return found.joined(club) is not None if self._counts(found, as_of) else None
 
     def label(self, case: Case, as_of: date | None = None) -> str | None:
         """The key of the destination joined, ELSEWHERE, STAY, or None where it can't be known."""
         outcome = self.outcome(case, as_of)
-        if outcome.fate is Fate.UNKNOWN:
+        if not self._counts(outcome, as_of):
             return None
         joined = next((d.key for d in case.destinations if outcome.joined(d.club)), None)
         return joined or (ELSEWHERE if outcome.fate is Fate.MOVED else STAY)
+
+    def _counts(self, outcome: Outcome, as_of: date | None) -> bool:
+        """Moves are known before it is known who stays: counted alone, they would make all talk look true."""
+        over = self.world.outcomes.window_known_at(outcome.window) <= (as_of or datetime.now(UTC).date())
+        return over and outcome.fate is not Fate.UNKNOWN

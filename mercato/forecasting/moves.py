@@ -6,11 +6,13 @@ import csv
 import difflib
 import hashlib
 import json
+import math
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from enum import StrEnum
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -111,6 +113,7 @@ _KINDS = {
     "free transfer": MoveKind.FREE, "loan transfer": MoveKind.LOAN, "end of loan": MoveKind.LOAN_END,
     "transfer": MoveKind.PERMANENT, "": MoveKind.UNKNOWN, "extension": MoveKind.RENEWAL,
 }  # fmt: skip
+_AGE = re.compile(r"([0-9]{1,2})(?:\.[0-9]*)?")
 _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
 
@@ -140,9 +143,11 @@ def _rows(path: Path) -> list[tuple[int, dict[str, str]]]:
     """Each row's line, and its cells by meaning."""
     try:
         with path.open(encoding="utf-8-sig", newline="") as stream:
-            reader = csv.DictReader(stream)
+            header = stream.readline()
+            reader = csv.DictReader(chain([header], stream), delimiter=max(",;\t", key=header.count))
             columns = _columns(path, reader.fieldnames or ())
-            return [(reader.line_num, _cells(row, columns)) for row in reader]
+            rows = ((reader.line_num, _cells(row, columns)) for row in reader)
+            return [(line, cells) for line, cells in rows if any(cells.values())]
     except OSError as error:
         raise DataFileError(f"{path}: {error.strerror or error}. Give the path of a CSV file.") from None
     except (UnicodeDecodeError, csv.Error) as error:
@@ -186,7 +191,9 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
     if day and day > datetime.now(UTC).date() + timedelta(days=1) and kind is not MoveKind.LOAN_END:
         raise DataFileError(f"{where}: the date {day} is yet to come. Correct it, or leave the row out until then.")
     season, window = _season_and_window(where, cells, day)
-    seen = cells.get("seen", "")
+    seen = cells.get("seen", "").casefold()
+    if seen not in ("", "in", "out", "both"):
+        raise DataFileError(f"{where}: seen {seen!r} is unknown; known: in, out, both.")
     to_league = cells.get("to_league") or cells.get("league", "")
     return Move(
         person=PersonRef(cells["player"], cells.get("player_id") or None),
@@ -195,7 +202,7 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
         kind=kind,
         season=season,
         window=window,
-        age=int(cells["age"]) if cells.get("age", "").isdigit() else None,
+        age=int(age[1]) if (age := _AGE.fullmatch(cells.get("age", ""))) else None,
         position=cells.get("position", ""),
         fee_eur=_fee(where, cells.get("fee_eur", "")),
         day=day,
@@ -225,6 +232,8 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
         kind = kind or (WindowKind.SUMMER if day.month in _FOR_SUMMER else WindowKind.WINTER)
         first = day.year - (kind == WindowKind.WINTER and day.month <= 6)
         season = f"{first}/{(first + 1) % 100:02}"
+    if not season:
+        raise DataFileError(f"{where}: neither a season nor a date is given. Fill one, or leave the row out.")
     if not _SEASON.match(season):
         raise DataFileError(f"{where}: the season {season!r} is not written as 2021/22.")
     return season, window_name(season, kind) if kind else None
@@ -243,9 +252,12 @@ def _kind(where: str, cell: str) -> MoveKind:
 
 def _fee(where: str, cell: str) -> float | None:
     try:
-        return float(cell) if cell else None
+        fee = float(cell or "nan")
     except ValueError:
-        raise DataFileError(f"{where}: the fee {cell!r} is no number; write euros, such as 4500000.") from None
+        fee = -1.0
+    if fee < 0 or math.isinf(fee):
+        raise DataFileError(f"{where}: the fee {cell!r} is no number of euros; write one such as 4500000.")
+    return None if math.isnan(fee) else fee
 
 
 def as_json(move: Move) -> dict[str, Any]:

@@ -12,9 +12,11 @@ import numpy as np
 from mercato.forecasting.backtest import OURS, Backtest
 from mercato.forecasting.metrics import Interval, auc, bins, brier, calibration_error, murphy, skill
 from mercato.forecasting.periods import Item
+from mercato.model import Stage
 from mercato.register import Register
 
 _LEADS = ((7, "up to a week left"), (30, "8 to 30 days left"), (90, "31 to 90 days left"))
+_ORDERED = (*(stage.value for stage in Stage), *(name for _, name in _LEADS))
 FEWEST = 30
 """Parts with fewer items are left out: their scores would be noise."""
 
@@ -43,8 +45,13 @@ def parts(result: Backtest, register: Register) -> dict[str, dict[str, list[int]
         groups: dict[str, list[int]] = defaultdict(list)
         for place, item in enumerate(result.items):
             groups[key(item)].append(place)
-        found[name] = {part: places for part, places in sorted(groups.items()) if len(places) >= FEWEST}
+        found[name] = {part: groups[part] for part in sorted(groups, key=_place) if len(groups[part]) >= FEWEST}
     return found
+
+
+def _place(part: str) -> tuple[int, str]:
+    """Steps and lead times stand in their own order, the rest in that of their names."""
+    return _ORDERED.index(part) if part in _ORDERED else len(_ORDERED), part
 
 
 def as_json(result: Backtest, register: Register, draws: int = 200) -> dict[str, Any]:

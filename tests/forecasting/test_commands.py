@@ -1,15 +1,22 @@
 """The commands on outcomes and forecasts, as a user runs them."""
 
 import json
+from datetime import date
 
 import pytest
 
+from mercato.forecasting.backtest import Backtest, Plan
+from mercato.forecasting.cases import CaseMaker
+from mercato.forecasting.parts import parts
+from mercato.forecasting.periods import cases_between, items_of
 from mercato.interfaces.backtest_page import page
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
-from mercato.model import Block, BlockKind, Document
+from mercato.model import Block, BlockKind, Document, Stage
 from mercato.rumours.verdicts import VerdictKind, record
-from tests.forecasting.made import season
+from tests.forecasting.made import said, season, world
+
+STEPS = ((date(2021, 7, 1), Stage.INTEREST), (date(2021, 8, 30), Stage.ADVANCED))
 
 
 @pytest.fixture
@@ -154,6 +161,16 @@ def test_a_backtest_in_which_nothing_can_be_judged_says_what_to_do(capsys, ledge
     assert "import outcomes" in err
     wrong = ("--fit-since", "2021-08-01", "--judge-since", "2021-07-01", "--judge-until", "2021-07-31")
     assert run(capsys, "backtest", "--ledger", ledger, *wrong)[0] == 2
+    assert run(capsys, "backtest", "--ledger", ledger, *days, "--fit-until", "2021-01-01")[0] == 2
+
+
+def test_steps_and_lead_times_stand_in_their_own_order():
+    here = world([said(f"P{n} Q", "Bexley", day, stage) for n in range(30) for day, stage in STEPS], [])
+    maker = CaseMaker(here)
+    result = Backtest(Plan(*[date.min] * 4), list(items_of(maker, cases_between(maker, date.min, date.max))))
+    found = parts(result, here.register)
+    assert list(found["stage"]) == ["interest", "advanced"]
+    assert list(found["lead time"]) == ["up to a week left", "31 to 90 days left"]
 
 
 def test_the_page_escapes_what_it_shows_and_loads_nothing():
@@ -172,6 +189,9 @@ def test_the_page_escapes_what_it_shows_and_loads_nothing():
     assert "&lt;i&gt;" in html
     assert "http" not in html
     assert "<circle" in html
+    assert 'name="viewport"' in html
+    assert "and again" in html
+    assert "and again" not in page({**found, "plan": {**found["plan"], "frozen": "True"}})
 
 
 def test_sources_bare_shows_how_each_does_and_what_came_of_what_it_told(capsys, ledger, moves, tmp_path):

@@ -22,6 +22,11 @@ def test_columns_are_found_by_their_header_in_any_order(tmp_path):
     assert (move.window, move.kind) == ("2022-winter", MoveKind.LOAN)
 
 
+def test_a_list_is_read_as_spreadsheets_and_data_frames_write_it(tmp_path):
+    (move,) = read_moves(written(tmp_path, "player;to;season;age;fee;seen\nAnn;Bexley;2021;23.0;NaN;Both\n;;;;;\n"))
+    assert (move.age, move.fee_eur, move.buyer_covered) == (23, None, True)
+
+
 def test_a_date_gives_season_and_window(tmp_path):
     (move,) = read_moves(written(tmp_path, "player,to,date\nAnn Other,Bexley,2022-01-15\n"))
     assert (move.season, move.window, str(move.day)) == ("2021/22", "2022-winter", "2022-01-15")
@@ -48,6 +53,9 @@ def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, wind
         ("player,to,season,window\nAnn,Bexley,2021/22,spring\n", "the window 'spring' is unknown"),
         ("player,to,season,kind\nAnn,Bexley,2021/22,stolen\n", "the kind 'stolen' is unknown"),
         ("player,to,season,fee_eur\nAnn,Bexley,2021/22,much\n", "the fee 'much' is no number"),
+        ("player,to,season,fee\nAnn,Bexley,2021/22,-5\n", "the fee '-5' is no number"),
+        ("player,to,season,seen\nAnn,Bexley,2021/22,yes\n", "seen 'yes' is unknown"),
+        ("player,to,date\nAnn,Bexley,\n", "neither a season nor a date"),
         ("player,to,date\nAnn,Bexley,yesterday\n", "not written as YYYY-MM-DD"),
     ],
 )

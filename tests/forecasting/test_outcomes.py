@@ -86,6 +86,13 @@ def test_a_case_is_labelled_by_destination_elsewhere_or_staying():
     assert label(claims, []) is None
 
 
+def test_a_move_teaches_and_counts_only_once_it_is_known_who_has_stayed():
+    maker = CaseMaker(world([said("Ann Other", "Bexley", DAY)], [moved("Ann Other", "Bexley", day=date(2021, 7, 5))]))
+    case, last, after = maker.case("p:Ann Other", "2021-summer", DAY), date(2021, 8, 31), date(2021, 9, 1)
+    assert (maker.label(case, last), maker.joined(case, club("Bexley"), last)) == (None, None)
+    assert (maker.label(case, after), maker.joined(case, club("Bexley"), after)) == ("c:bexley", True)
+
+
 def test_the_wording_of_a_rumour_is_no_outcome_but_a_clubs_own_announcement_is():
     rumour = said("Ann Other", "Ashford", DAY, Stage.DONE, outlet="good.example")
     official = said("Ann Other", "Ashford", DAY, Stage.DONE, outlet="ashford.example")

@@ -50,10 +50,9 @@ def backtest(
     Outcomes from lists without dates are known the day after their window closed. With --split both parts may lie in
     one window: it tells less than a replay, and says so.
     """
-    if not fit_since <= judge_since <= judge_until or (fit_until is not None and fit_until >= judge_since):
-        raise Misused(
-            f"{fit_since}, {judge_since}, {judge_until}: the days to learn from must come before those judged."
-        )
+    if not fit_since <= judge_since <= judge_until or (fit_until and not fit_since <= fit_until < judge_since):
+        given = ", ".join(str(one) for one in (fit_since, fit_until, judge_since, judge_until) if one)
+        raise Misused(f"{given}: give the days in the order --fit-since, --fit-until, --judge-since, --judge-until.")
     with open_ledger(ledger_file) as ledger, open_store(ledger_place(ledger_file)) as store:
         world, texts = open_world(ledger, store, by_date=not by_seen), texts_of(ledger)
     from mercato.forecasting.backtest import Plan

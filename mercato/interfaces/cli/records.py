@@ -101,7 +101,10 @@ def _hint(found: Sequence[Record], *, period: bool, by_date: bool) -> None:
     if not found and period:
         say(f"No rumour was told in those days. Give other days with --since and --until.{dates}")
     elif not any(record.all.n for record in found):
-        say(f"No rumour of a known outcome yet. `mercato outcomes import FILE` takes completed moves.{dates}")
+        say(
+            "No rumour of a known outcome yet. `mercato outcomes import FILE` takes completed moves; "
+            f"they count once their window is over.{dates}"
+        )
 
 
 def _parts(parts: Mapping[str, Count]) -> list[tuple[object, ...]]:
