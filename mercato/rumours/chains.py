@@ -118,6 +118,7 @@ class _Graph:
         self._called = {key: {f" {fold(r.person_name)} " for r in theirs} for key, theirs in self.of_person.items()}
         self.events: dict[str, ChainEvent] = {}
         self.links: dict[tuple[str, str], tuple[str, ...]] = {}
+        self.needs: dict[str, date] = {}  # each with the last day on which a move around it can be made
 
     def add(self, event: ChainEvent) -> str:
         self.events.setdefault(event.key, event)
@@ -136,14 +137,14 @@ class _Graph:
         effect = self.move(rumour)
         cause, club, club_name = self.cause(said, person, rumour)
         if club == rumour.club and rumour.kind is ClaimKind.MOVE and self.names.may_succeed(rumour.person, person):
-            need = self.need(rumour.club, club_name or rumour.club_name, person)
+            need = self.need(rumour.club, club_name or rumour.club_name, person, rumour.closes)
             self.link(cause, need, said.origin)
             self.link(need, effect, said.origin)
         else:
             self.link(cause, effect, said.origin)
         for key, name in zip(rumour.from_keys[:1], rumour.from_names[:1], strict=False):
             if rumour.kind is ClaimKind.MOVE:
-                self.link(effect, self.need(key, name, rumour.person))
+                self.link(effect, self.need(key, name, rumour.person, rumour.closes))
 
     def cause(self, said: ConditionLink, person: str, rumour: Rumour) -> tuple[str, str | None, str | None]:
         """The event that a condition names, with the club that it leaves without somebody."""
@@ -208,11 +209,12 @@ class _Graph:
             return EventState.IN_DOUBT, f"the only known way out has failed: {whereto}", failed[0].id
         return EventState.OPEN, "", known
 
-    def need(self, club: str, club_name: str, person: str | None) -> str:
+    def need(self, club: str, club_name: str, person: str | None, closes: date) -> str:
         position = _position(self.names.position(person)) if person else ""
         wanted = position or "successor"
         words = f"{club_name} need {'an' if wanted[0] in 'aeiou' else 'a'} {wanted}"
         key = f"need {club} {position or person}"
+        self.needs[key] = max(closes, self.needs.get(key, closes))
         return self.add(ChainEvent(key, words, EventState.OPEN, club=club, position=position))
 
     def move(self, rumour: Rumour) -> str:
@@ -248,7 +250,19 @@ class _Graph:
                 event = replace(event, state=EventState.IN_DOUBT, why=self._because(hangs & doubtful, "in doubt"))
                 doubtful.add(key)
             found[key] = event
-        return found
+        came = {cause: effect for cause, effect in self.links if self.events[effect].state is EventState.HAPPENED}
+        standing = (key for key in self.needs if key not in bad)
+        return found | {key: self._need_now(found[key], came.get(key), causes[key], bad) for key in standing}
+
+    def _need_now(self, need: ChainEvent, came: str | None, causes: set[str], bad: set[str]) -> ChainEvent:
+        """A need is met by an arrival, or over with its window. Open under a said cause that is off, it says why."""
+        if came is not None:
+            return replace(need, state=EventState.HAPPENED, why=f"met: {self.events[came].words}")
+        if self.day > (closes := self.needs[need.key]):
+            return replace(need, state=EventState.BROKEN, why=f"the window closed on {closes}")
+        if need.why or not any(self.links[cause, need.key] for cause in causes & bad):
+            return need
+        return replace(need, why=self._because({min(causes - bad)}, "still"))
 
     def _waits(self, key: str) -> bool:
         return self.events[key].state is EventState.OPEN
@@ -286,9 +300,17 @@ def _in_order(graph: _Graph) -> dict[str, ChainEvent]:
     return found
 
 
+def _is_told(link: ChainLink, events: dict[str, ChainEvent]) -> bool:
+    """A need that stands for other reasons does not follow from a move that is off."""
+    is_off = events[link.cause].state in (EventState.BROKEN, EventState.HANGS_ON_BROKEN)
+    return not (link.inferred and is_off) or events[link.effect].state is EventState.HANGS_ON_BROKEN
+
+
 def _components(graph: _Graph) -> list[Chain]:
     graph.events = _in_order(graph)
     events = graph.marked()
+    every = (ChainLink(cause, effect, origins) for (cause, effect), origins in graph.links.items())
+    told = [link for link in every if _is_told(link, events)]
     group = {key: key for key in events}
 
     def root(key: str) -> str:
@@ -296,14 +318,14 @@ def _components(graph: _Graph) -> list[Chain]:
             key = group[key]
         return key
 
-    for cause, effect in graph.links:
-        group[root(effect)] = root(cause)
+    for link in told:
+        group[root(link.effect)] = root(link.cause)
     parts: dict[str, list[str]] = {}
     for key in events:
         parts.setdefault(root(key), []).append(key)
     links: dict[str, list[ChainLink]] = {}
-    for (cause, effect), origins in graph.links.items():
-        links.setdefault(root(cause), []).append(ChainLink(cause, effect, origins))
+    for link in told:
+        links.setdefault(root(link.cause), []).append(link)
     return [
         Chain(graph.window, tuple(events[key] for key in keys), tuple(links.get(top, ())))
         for top, keys in parts.items()

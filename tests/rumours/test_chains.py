@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from mercato.ledger import Ledger
@@ -58,3 +60,42 @@ def test_nothing_hangs_on_itself_and_no_player_succeeds_a_coach(ledger: Ledger, 
         say(ledger, "2024-07-01", outlet, move("Harry Kane", "Lyon", condition=condition))
     (chain,) = held.chains("Kane")
     assert [event.words for event in chain.events] == ["Pep Guardiola leaves Lyon", "Harry Kane to Lyon"]
+
+
+def needs(ledger: Ledger, register: Register, day: str) -> list[tuple[str, EventState]]:
+    """Each need with what it is told to follow from."""
+    return [
+        (words[link.cause], event.state)
+        for chain in book(ledger, register, day).strands(None)
+        if (words := {event.key: event.words for event in chain.events})
+        for event in chain.events
+        for link in chain.links
+        if event.club and link.effect == event.key
+    ]
+
+
+LEAVES = Condition("if Novello goes", None, ClaimKind.EXIT, PersonRef(FIRST), from_=ClubRef("Lyon"))
+
+
+@pytest.mark.parametrize(
+    ("stage", "day", "state"),
+    [
+        ("talks", "2024-07-15", EventState.OPEN),
+        ("talks", "2024-10-15", EventState.BROKEN),
+        ("done", "2024-07-15", EventState.HAPPENED),
+    ],
+)
+def test_a_need_ends_with_an_arrival_or_its_window(
+    ledger: Ledger, register: Register, stage: str, day: str, state: EventState
+) -> None:
+    say(ledger, "2024-07-01", "Marca", move(SECOND, "Lyon", condition=replace(LEAVES, club=ClubRef("Lyon"))))
+    say(ledger, "2024-07-09", "Bild", move(FIRST, "Chelsea", "Lyon", "done"), move(SECOND, "Lyon", stage=stage))
+    assert needs(ledger, register, day) == [(f"{FIRST} leaves Lyon", state)]
+
+
+def test_no_open_need_follows_from_a_move_that_is_off(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-07-01", "Marca", *(move(SECOND, to, "Roma", condition=LEAVES) for to in ("Arsenal", "Chelsea")))
+    say(ledger, "2024-07-09", "Bild", move(SECOND, "Arsenal", "Roma", "withdrawn"))
+    assert [(cause.split()[-1], state) for cause, state in needs(ledger, register, "2024-07-15")] == [
+        ("Chelsea", EventState.OPEN)
+    ]
