@@ -17,6 +17,7 @@ from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
 from mercato.sources.language import KNOWN, language_code, language_of
+from mercato.sources.live_blogs import join_posts
 from mercato.sources.normalise import normalise
 from mercato.sources.page_head import PageHead, read_head
 from mercato.sources.pieces import MAX_CAPTION, Piece, cut
@@ -67,25 +68,41 @@ def document_from_html(
 def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_Part], str | None]:
     # What pages do to parsers is not foreseeable; whatever happens in there concerns this one page.
     try:
-        from trafilatura import bare_extraction, load_html
+        from trafilatura import load_html
 
         tree = load_html(text)
         if tree is None:
             raise skipped(name, Reason.BROKEN_PAGE)
         _part_spans(tree)
         head = read_head(_without_pictures(tree), address)
+        join_posts(tree)
         _drop_other_stories(tree)
         _keep_captions(tree)
-        page = bare_extraction(
-            tree, url=address, include_comments=False, include_tables=True, output_format="xml", with_metadata=False
-        )
-        body = getattr(page, "body", None)
-        parts = list(_parts(body)) if body is not None else []
-        return head, parts, tree.get("lang")
+        return head, _main_parts(tree, address), tree.get("lang")
     except DocumentSkipped:
         raise
     except Exception as error:
         raise skipped(name, Reason.BROKEN_PAGE, f"The parser gave up with {type(error).__name__}") from error
+
+
+def _main_parts(tree: Any, address: str | None) -> list[_Part]:
+    """The main text. That of a short page comes in one lump; asked for strictly, the same words have their parts."""
+    parts = _extracted(tree, address)
+    if len(parts) != 1:
+        return parts
+    strict = _extracted(tree, address, strictly=True)
+    return strict if _WHITE.sub("", "".join(words for _, words in strict)) == _WHITE.sub("", parts[0][1]) else parts
+
+
+def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[_Part]:
+    from trafilatura import bare_extraction
+
+    page = bare_extraction(
+        tree, url=address, include_comments=False, include_tables=True, output_format="xml", with_metadata=False,
+        favor_precision=strictly, fast=strictly,
+    )  # fmt: skip
+    body = getattr(page, "body", None)
+    return list(_parts(body)) if body is not None else []
 
 
 def _part_spans(tree: Any) -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from lxml.html import fromstring, tostring
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document, Precision
@@ -16,6 +17,7 @@ from mercato.sources import Declared, open_source
 from mercato.sources.entries import Entry
 from mercato.sources.html import document_from_html
 from mercato.sources.listing import read_entry
+from mercato.sources.live_blogs import join_posts
 from tests.sources.test_blocks import MORE, PROSE, check_cover
 
 PAGES = Path(__file__).parent / "pages"
@@ -205,3 +207,45 @@ def test_any_heap_of_marks_is_a_document_or_a_skip(pieces: list[str]) -> None:
 def test_an_article_that_a_feed_gives_whole_has_the_feeds_author() -> None:
     entry = Entry("https://desk.example/1", "Milan want Perin", author="Ada Bright", body=PROSE)
     assert read_entry(entry, Declared()).author == "Ada Bright"
+
+
+POSTS = {
+    "an article": '<article class="post"><time>14:0{n}</time><h2>{heading}</h2><p>{text}</p></article>',
+    "an item": "<li><article><header><time>14:0{n}</time><h3>{heading}</h3></header><p>{text}</p></article></li>",
+    "a body": '<div><span>14:0{n}</span><h3><a href="#{n}">{heading}</a></h3><div class="post-body"><p>{text}</p></div>'
+    "</div>",
+}
+NEWS = {
+    f"{club} ask for Perin": f"{club} have asked Juventus about Mattia Perin, and the two clubs are to meet this week. "
+    f"The keeper would like to play more, and {club} can promise him that. Nothing has been said of a fee so far, "
+    f"but {club} hope that a loan will do."
+    for club in ("Milan", "Genoa", "Torino")
+}
+
+
+def posts(form: str) -> str:
+    return "".join(form.format(n=n, heading=heading, text=text) for n, (heading, text) in enumerate(NEWS.items()))
+
+
+@pytest.mark.parametrize("form", POSTS.values(), ids=POSTS)
+def test_a_live_blog_has_all_its_posts_with_their_headings(form: str) -> None:
+    lead, feed = "All the news of the last day is told here.", "ol" if form.startswith("<li") else "div"
+    page = f"<html><body><h1>Transfers live</h1><p>{lead}</p><{feed}>{posts(form)}</{feed}></body></html>"
+    found = parts(document_from_html(page.encode(), key="a"))
+    assert [words for kind, words in found if kind == "heading"] == list(NEWS)
+    assert {lead, *NEWS.values()} <= {words for _, words in found}
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<article><time>14:0{n}</time><h2><a href="/{n}">{heading}</a></h2><p>{text}</p></article>',
+        '<div class="comment"><time>14:0{n}</time><h4>{heading}</h4><p>{text}</p></div>',
+    ],
+    ids=["teasers", "comments"],
+)
+def test_what_stands_under_an_article_is_no_live_blog(form: str) -> None:
+    article = f"<article><h1>A keeper</h1><p>{PROSE} {MORE}</p><p>{MORE} {PROSE}</p></article>"
+    page = f"<html><body>{article}<div>{posts(form)}</div></body></html>"
+    join_posts(tree := fromstring(page))
+    assert tostring(tree, encoding="unicode") == page
