@@ -15,12 +15,13 @@ import signal
 import threading
 import time
 from collections import deque
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
-from dataclasses import dataclass
+from contextlib import closing
+from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import Any, Protocol
+from typing import Any, NoReturn, Protocol
 
 import msgspec
 
@@ -30,6 +31,7 @@ from mercato.model.languages import is_foreign
 from mercato.sources import Declared
 from mercato.sources.jsonl import CutLine, document_from_row
 from mercato.sources.skips import Reason
+from mercato.sources.worker import Parse, here
 
 BATCH_LINES = 64
 BATCH_BYTES = 1 << 18
@@ -70,11 +72,16 @@ class Trouble(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class LineOptions:
-    """What holds for lines that don't say otherwise, and the least confidence that a claim must have."""
+    """What holds for lines that don't say otherwise, the least confidence of a claim, and where HTML is parsed."""
 
     language: str | None = None
     date: str | None = None
     threshold: float = 0.0
+    parse: Parse = here
+
+
+class _LeftToParentError(Exception):
+    """A worker has met HTML, and the parser with its deadline and its memory cap is the parent's."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,8 +127,8 @@ def read_line(number: int, line: bytes, reader: Reader, options: LineOptions) ->
     except DocumentSkipped as skipped:
         is_empty = skipped.reason == Reason.EMPTY.value
         return _answered(number, row, [], Trouble.NO_TEXT if is_empty else Trouble.SKIPPED, skipped.reason)
-    except SourceUnusable:
-        raise  # nobody answers there: the next line would fare no better
+    except (SourceUnusable, _LeftToParentError):
+        raise  # no fault of this line: where nobody answers, the next would fare no better
     except Exception as fault:  # one text must not end a night's run; it is counted, named and fails the command
         return _answered(number, row, [], Trouble.READER_FAILED, f"{type(fault).__name__}: {fault}")
     if not claims and is_foreign(document.language):
@@ -152,18 +159,20 @@ def row_document(row: Mapping[str, Any], options: LineOptions | None = None) -> 
     Raises DocumentSkipped where the text can't be one.
     """
     options = options or LineOptions()
-    return document_from_row(row, Declared(date=options.date, language=options.language))
+    return document_from_row(row, Declared(date=options.date, language=options.language), parse=options.parse)
 
 
 def read_lines(lines: Iterable[bytes], reader: Reader, options: LineOptions, workers: int = 1) -> Iterator[Reading]:
     """Read lines in their order; blank ones are passed over. Raises SourceUnusable if a worker process dies."""
     numbered = ((n, line) for n, line in enumerate(_without_mark(lines), 1) if line.strip())
     # The first ones in this process in any case: what a reader loads when first used is then loaded once, not in each.
-    here = numbered if workers <= 1 else itertools.islice(numbered, FIRST_LINES)
-    for number, line in here:
+    first = numbered if workers <= 1 else itertools.islice(numbered, FIRST_LINES)
+    for number, line in first:
         yield read_line(number, line, reader, options)
     if workers > 1:
-        yield from _read_in_processes(_batches(numbered), reader, options, workers)
+        theirs = options if options.parse is here else replace(options, parse=_leave_to_parent)
+        with closing(_read_in_processes(_batches(numbered), reader, theirs, workers)) as found:
+            yield from (one if isinstance(one, Reading) else read_line(*one, reader, options) for one in found)
 
 
 def _without_mark(lines: Iterable[bytes]) -> Iterator[bytes]:
@@ -172,10 +181,11 @@ def _without_mark(lines: Iterable[bytes]) -> Iterator[bytes]:
         yield line.removeprefix(BOM) if number == 0 and line.startswith(BOM) else line
 
 
-Batch = list[tuple[int, bytes]]
+Line = tuple[int, bytes]
+Batch = list[Line]
 
 
-def _batches(numbered: Iterable[tuple[int, bytes]]) -> Iterator[Batch]:
+def _batches(numbered: Iterable[Line]) -> Iterator[Batch]:
     batch: Batch = []
     size = 0
     for number, line in numbered:
@@ -204,20 +214,31 @@ def _start_worker(parent: int) -> None:
     threading.Thread(target=watch, daemon=True).start()
 
 
-def _read_batch(batch: Batch) -> list[Reading]:
+def _leave_to_parent(*_: object) -> NoReturn:
+    raise _LeftToParentError
+
+
+def _read_batch(batch: Batch) -> list[Reading | Line]:
+    """What became of each line; one that is left to the parent comes back as it is."""
     assert _inherited is not None
     reader, options = _inherited
-    return [read_line(number, line, reader, options) for number, line in batch]
+    found: list[Reading | Line] = []
+    for line in batch:
+        try:
+            found.append(read_line(*line, reader, options))
+        except _LeftToParentError:
+            found.append(line)
+    return found
 
 
 def _read_in_processes(
     batches: Iterator[Batch], reader: Reader, options: LineOptions, workers: int
-) -> Iterator[Reading]:
+) -> Generator[Reading | Line]:
     global _inherited
     _inherited = (reader, options)
     gc.collect()
     gc.freeze()  # else the collector writes to the register's pages and each worker copies them
-    waiting: deque[Future[list[Reading]]] = deque()
+    waiting: deque[Future[list[Reading | Line]]] = deque()
     pool = ProcessPoolExecutor(
         workers, multiprocessing.get_context("fork"), initializer=_start_worker, initargs=(os.getpid(),)
     )

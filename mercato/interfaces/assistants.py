@@ -14,7 +14,8 @@ import msgspec
 
 from mercato.errors import MercatoError
 from mercato.forecasting.kept import RECORDS, SCORES
-from mercato.interfaces.desk import Desk, as_moment
+from mercato.interfaces.desk import Desk
+from mercato.interfaces.moments import as_moment
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import Stage
 from mercato.model.rumours import RumourStatus

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import logging
-import re
 import threading
 from collections import OrderedDict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from datetime import UTC, date, datetime, time
+from datetime import datetime
 from pathlib import Path
 from queue import LifoQueue
 from typing import TYPE_CHECKING
 
-from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError, Misused
+from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError
 from mercato.forecasting.kept import Kept
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.publishers import Publishers
@@ -36,29 +35,8 @@ _KEPT_DAYS = 4
 _BETWEEN_TRIES = 5.0
 """Seconds before joining with a changed register is tried again, where another program was writing."""
 _LOG = logging.getLogger("mercato.serve")
-_FIRST_YEAR, _LAST_YEAR = 1990, 2100
-_LOST_PLUS = re.compile(r"(?<=:\d\d)(\.\d+)? (?=\d\d:\d\d$)")
-"""In an address the plus before a zone arrives as a space."""
 
 State = tuple[object, ...]
-
-
-def as_moment(text: str, *, start: bool = False) -> datetime:
-    """A moment given as YYYY-MM-DD (the end of that day; its beginning with `start`) or with a time, UTC unless said.
-
-    Raises Misused for what is no moment between 1990 and 2100.
-    """
-    text = _LOST_PLUS.sub(r"\1+", text.strip())
-    try:
-        found = datetime.combine(date.fromisoformat(text), time.min if start else time.max, UTC)
-    except ValueError:
-        try:
-            found = datetime.fromisoformat(text)
-        except ValueError:
-            raise Misused(f"{text[:40]!r} is no moment. Write it as 2025-06-09 or 2025-06-09T18:30.") from None
-    if not _FIRST_YEAR <= found.year <= _LAST_YEAR:
-        raise Misused(f"{text[:40]!r} is not between {_FIRST_YEAR} and {_LAST_YEAR}.")
-    return found.astimezone(UTC) if found.tzinfo else found.replace(tzinfo=UTC)
 
 
 class Desk:

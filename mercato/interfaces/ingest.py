@@ -137,7 +137,10 @@ def _events(what: str, reader: Reader, shelf: Shelf, declared: Declared | None, 
 
 
 def _ingest_one(document: Document, reader: Reader, shelf: Shelf) -> Ingested | DocumentSkipped:
+    from mercato.sources.dates import check_published
+
     try:
+        check_published(document)
         claims = _read(document, reader)
         version = getattr(reader, "version", None)
         known = version if isinstance(version, ReaderVersion) else None

@@ -114,7 +114,7 @@ def date_bounds(asked: ClaimFilter, moment: datetime | None) -> tuple[str | None
     """Stamps that `dated_at` of what is asked for surely lies between, inclusive; None where there is no bound."""
     first = stamp(datetime.combine(asked.since, time.min, UTC) - _LEAST_PRECISE) if asked.since else None
     ends = [datetime.combine(asked.until, time.max, UTC)] if asked.until else []
-    ends += [moment if moment.tzinfo else moment.replace(tzinfo=UTC)] if moment else []
+    ends += [end if end.tzinfo else end.replace(tzinfo=UTC) for end in (moment, asked.dated_by) if end]
     return first, stamp(min(ends)) if ends else None
 
 
@@ -183,6 +183,5 @@ def _add_days(where: Where, asked: ClaimFilter) -> None:
         first = stamp(datetime.combine(asked.since, time.min, UTC))
         where.add("COALESCE(d.published_latest, d.seen_at) >= ?", first)
         where.add("d.dated_at >= ?", date_bounds(asked, None)[0])
-    if asked.until is not None:
-        last = stamp(datetime.combine(asked.until, time.max, UTC))
-        where.add("d.dated_at <= ?", last)
+    if asked.until is not None or asked.dated_by is not None:
+        where.add("d.dated_at <= ?", date_bounds(asked, None)[1])

@@ -90,6 +90,7 @@ class ClaimFilter:
     - `limit`: the newest so many.
     - `language`: the ISO 639 code of the texts they are in, "it".
     - `club_names`: whole names that stand for `club` too, in claims that have no id for it.
+    - `dated_by`: the moment at which the list begins; what stands above it is left out.
     """
 
     person: str | None = None
@@ -104,3 +105,4 @@ class ClaimFilter:
     limit: int | None = None
     language: str | None = None
     club_names: tuple[str, ...] = ()
+    dated_by: datetime | None = None

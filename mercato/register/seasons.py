@@ -102,6 +102,13 @@ class Calendar:
         names = (f"{year:04}-{kind}" for year in (day.year, day.year + 1) for kind in ("winter", "summer"))
         return next(window for name in names if (window := self.window(name, country)).closes >= day)
 
+    def reach(self, name: str) -> tuple[date, date]:
+        """The days between which moves are made for a window: from the close of the one before to the next one."""
+        year, is_summer = int(name[:4]), name.endswith(WindowKind.SUMMER)
+        other = WindowKind.WINTER if is_summer else WindowKind.SUMMER
+        before, after = (self.window(f"{one:04}-{other}") for one in (year - 1 + is_summer, year + is_summer))
+        return before.closes + timedelta(days=1), after.opens - timedelta(days=1)
+
     def last_close(self, name: str) -> date:
         """The day on which the last known country closes that window."""
         return max(window.closes for window in (self.window(name), *self._known.get(name, {}).values()))

@@ -42,13 +42,14 @@ class Sought:
 
 @dataclass(frozen=True, slots=True)
 class ClubView:
-    """All of it."""
+    """All of it. `cut` names those of "in", "out" and "stay" of which there are, or may be, more than it holds."""
 
     ins: tuple[Rumour, ...]
     outs: tuple[Rumour, ...]
     stays: tuple[Rumour, ...]
     contracts: tuple[ContractSituation, ...]
     sought: tuple[Sought, ...]
+    cut: tuple[str, ...] = ()
 
     @property
     def is_empty(self) -> bool:
@@ -67,13 +68,16 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     stays: list[Rumour] = []
     for rumour in book.iterate(RumourFilter(club=name, window=window, not_before=earliest)):
         kept = _side(book, name, rumour, ins, outs, stays)
-        if kept is not None and len(kept) < MOST and (not open_only or status_of(rumour, day) is RumourStatus.OPEN):
+        if kept is not None and len(kept) <= MOST and (not open_only or status_of(rumour, day) is RumourStatus.OPEN):
             kept.append(rumour)
-        if len(ins) >= MOST and len(outs) >= MOST:
+        if len(ins) > MOST and len(outs) > MOST:
             break  # what is older is on no page
+    more_in, more_out = len(ins) > MOST, len(outs) > MOST
+    more = {"in": more_in, "out": more_out, "stay": len(stays) > MOST or (more_in and more_out)}
+    del ins[MOST:], outs[MOST:], stays[MOST:]
     return ClubView(
         tuple(ins), tuple(outs), tuple(stays), tuple(_contracts((*outs, *stays))),
-        tuple(_sought(book, name, ins, window, earliest)),
+        tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]),
     )  # fmt: skip
 
 

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import re
+import time
 from datetime import UTC, datetime, timedelta
 
-from mercato.model import Moment, Precision
+from mercato.errors import Misused
+from mercato.model import Document, Moment, Precision
 from mercato.sources.cues import cues
+from mercato.sources.skips import Reason, skipped
 
+_DAY = 86_400  # seconds
 _ISO = re.compile(r"(?P<year>\d{4})(?:[-/](?P<month>\d{1,2})(?:[-/](?P<day>\d{1,2}))?)?")
 # With dots the day comes first wherever it is written so; with slashes it depends on the country.
 _DOTTED = re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})")
@@ -56,6 +60,28 @@ def parse_moment(value: str) -> Moment | None:
         return _at(day, clock) if clock else day
     except (ValueError, OverflowError):
         return None
+
+
+def is_to_come(moment: Moment | None, now: float | None = None) -> bool:
+    """Whether nothing can have been published then yet; up to a day ahead it may be a local time without its zone."""
+    return moment is not None and moment.at.timestamp() > (time.time() if now is None else now) + _DAY
+
+
+def check_date(value: str | None, called: str) -> None:
+    """Raise Misused where what was given as a date of publication is none; `called` is where it was given."""
+    if value is None:
+        return
+    moment = parse_moment(value)
+    if moment is None:
+        raise Misused(f"{called} {value!r} is no date that is certain. Write it as 2025-06-09.")
+    if is_to_come(moment):
+        raise Misused(f"{called} {value!r} is yet to come. Give the day on which the text was published.")
+
+
+def check_published(document: Document) -> None:
+    """Raise DocumentSkipped for a document dated ahead: kept, it would be the latest news until then."""
+    if is_to_come(document.published):
+        raise skipped(document.key, Reason.DATED_AHEAD, f"Its date is {document.published}")
 
 
 def _from_numbers(value: str) -> Moment | None:

@@ -128,7 +128,7 @@ def _read(
     limit = max_bytes()
     first = stream.readline(limit + 1)
     if suffix in _LINES or (suffix not in _PAGES and looks_like_records(first)):
-        yield from read_lines(stream, name, declared, limit, first)
+        yield from read_lines(stream, name, declared, limit, first, parse)
         return
     rest = stream.read(limit + 1 - len(first)) if len(first) <= limit else b""
     data = first + rest

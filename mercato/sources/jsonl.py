@@ -2,19 +2,36 @@
 
 from __future__ import annotations
 
+import datetime
 import json
 from collections.abc import Iterator, Mapping
+from dataclasses import asdict, replace
 from typing import IO, Any
 
 import msgspec
 
 from mercato.errors import DocumentSkipped
-from mercato.model import Document
+from mercato.model import Document, document_id
 from mercato.sources.dates import parse_moment
+from mercato.sources.markup import as_page, is_html
 from mercato.sources.normalise import normalise
 from mercato.sources.plain import Declared, document_from_text
 from mercato.sources.skips import Reason, RecordSkipped, skipped
+from mercato.sources.worker import Parse, here
 
+FIELDS = {
+    "id": ("id",),
+    "url": ("url", "address", "link"),
+    "title": ("title",),
+    "date": ("date", "published", "date_publish"),
+    "outlet": ("outlet",),
+    "source": ("domain", "source"),
+    "language": ("language", "lang"),
+    "author": ("author",),
+    "fetched": ("fetched", "date_download", "crawled"),
+}
+"""What collections call the fields of a row. `source` is the outlet where no other is given."""
+_LONGEST_FIELD = 10_000
 _DRAIN = 1 << 20
 """Bytes at a time in which the rest of an over-long line is passed over."""
 
@@ -60,7 +77,7 @@ def bounded_lines(stream: IO[bytes], limit: int, first: bytes | None = None) -> 
 
 
 def read_lines(
-    stream: IO[bytes], name: str, declared: Declared, limit: int, first: bytes | None = None
+    stream: IO[bytes], name: str, declared: Declared, limit: int, first: bytes | None = None, parse: Parse = here
 ) -> Iterator[Document | DocumentSkipped]:
     """The documents of a stream of JSON lines; a line that can't be read is a skip named `name:line`.
 
@@ -72,41 +89,65 @@ def read_lines(
         if isinstance(line, CutLine):
             yield skipped(where, Reason.TOO_LARGE, f"The line is longer than {limit:,} bytes")
         elif not (bare := line.removeprefix(b"\xef\xbb\xbf")).isspace():
-            yield _read_record(bare, where, declared)
+            yield _read_record(bare, where, declared, parse)
 
 
-def document_from_row(row: Mapping[str, Any], declared: Declared, name: str | None = None) -> Document:
+def document_from_row(
+    row: Mapping[str, Any], declared: Declared, name: str | None = None, parse: Parse = here
+) -> Document:
     """The document that a row with `id` and `text` is; `declared` holds for what the row leaves out.
 
-    A field of another form than text, and a date that can't be read, count as left out. `source` is what many
-    collections call the outlet. DocumentSkipped, under `name` or else the id, where there is no text.
+    A text in HTML is read as a page is, where `parse` says. DocumentSkipped, under `name` or else the id, where there
+    is no text.
     """
-    date, authors = _words(row.get("date")), row.get("author")
-    if isinstance(authors, list):
-        authors = "; ".join(filter(None, map(_words, authors)))
-    source = (_words(row.get("source")) or "").removeprefix("www.")
-    return document_from_text(
-        row["text"],
-        key=str(row["id"]),
-        title=_words(row.get("title")) or declared.title,
+    key, text, known = str(row["id"]), row["text"], declared_in(row, declared)
+    if is_html(text):
+        return parse(name or key, _read_html, name or key, key, text, known)
+    return document_from_text(text, key=key, name=name, **asdict(known))
+
+
+def _read_html(name: str, key: str, html: str, declared: Declared) -> Document:
+    """The document of a row in HTML: known by the row's id, whatever address it has."""
+    from mercato.sources.html import document_from_html
+
+    page = document_from_html(as_page(html), key=key, declared=declared, charset="utf-8", name=name)
+    return replace(page, key=key, id=document_id(key, page.text))
+
+
+def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
+    """What a row says of its document, else what was declared. A date that can't be read counts as left out."""
+    date, source = field(row, "date"), (field(row, "source") or "").removeprefix("www.")
+    return Declared(
+        title=field(row, "title") or declared.title,
         date=date if date and parse_moment(date) else declared.date,
-        address=_words(row.get("url")) or declared.address,
-        outlet=_words(row.get("outlet")) or declared.outlet or source or None,
-        language=_words(row.get("language")) or declared.language,
-        author=_words(authors) or declared.author,
+        address=field(row, "url") or declared.address,
+        outlet=field(row, "outlet") or declared.outlet or source or None,
+        language=field(row, "language") or declared.language,
+        author=field(row, "author") or declared.author,
         fetched=declared.fetched,
-        name=name,
     )
 
 
+def field(row: Mapping[str, Any], meaning: str) -> str | None:
+    """A field of a row as text, under the first of its names in FIELDS that has any."""
+    for name in FIELDS[meaning]:
+        value = row.get(name)
+        values = value if meaning == "author" and isinstance(value, list) else [value]
+        if words := "; ".join(filter(None, map(_words, values))):
+            return words
+    return None
+
+
 def _words(value: object) -> str | None:
-    """A field as text; a whole number is one too: a year, a day as 20250609, seconds since 1970."""
+    """A value as text; a whole number is one too: a year, a day as 20250609, seconds since 1970."""
+    if isinstance(value, datetime.date):
+        return value.isoformat()
     if isinstance(value, bool) or not isinstance(value, str | int):
         return None
-    return normalise(str(value)).strip() or None
+    return (normalise(words).strip() or None) if len(words := str(value)) < _LONGEST_FIELD else None
 
 
-def _read_record(line: bytes, where: str, declared: Declared) -> Document | DocumentSkipped:
+def _read_record(line: bytes, where: str, declared: Declared, parse: Parse) -> Document | DocumentSkipped:
     try:
         # Python's own parser, as it takes what Python's writes: NaN for an empty cell, half of a pictogram.
         row = json.loads(line.decode("utf-8"))
@@ -114,7 +155,7 @@ def _read_record(line: bytes, where: str, declared: Declared) -> Document | Docu
     except (ValueError, msgspec.ValidationError, RecursionError) as error:
         return skipped(where, Reason.BROKEN_LINE, _what_is_wrong(line, error))
     try:
-        return document_from_row(row | {"id": key}, declared, where)
+        return document_from_row(row | {"id": key}, declared, where, parse)
     except DocumentSkipped as skip:
         return RecordSkipped(where, skip.reason, f"Its id is {key!r}. {skip.advice}", key)
 

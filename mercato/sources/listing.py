@@ -8,6 +8,7 @@ from mercato.model import Document, document_id
 from mercato.sources.canonical import canonical_address
 from mercato.sources.entries import Entry, Listing, SourceKind
 from mercato.sources.files import read_bytes
+from mercato.sources.markup import as_page, is_html
 from mercato.sources.plain import Declared
 from mercato.sources.watchlist import Source
 
@@ -44,10 +45,10 @@ def read_article(address: str, data: bytes, charset: str | None, is_page: bool, 
 
 def read_entry(entry: Entry, declared: Declared) -> Document:
     """The document of an article that its source gives whole."""
-    body = (entry.body or "").encode("utf-8", "replace")
+    body = entry.body or ""
     known = dataclasses.replace(declared, title=declared.title or entry.title, author=declared.author or entry.author)
-    is_page = b"<p" in body[:2_000].lower() or b"<div" in body[:2_000].lower()
-    page = b"<html><body><article>" + body + b"</article></body></html>" if is_page else body
+    is_page = is_html(body)
+    page = as_page(body) if is_page else body.encode("utf-8", "replace")
     return with_canonical_key(read_bytes(page, entry.address, known, key=entry.address, charset="utf-8", page=is_page))
 
 

@@ -62,7 +62,7 @@ def _read_address(
             declared, address=declared.address or page.address, fetched=declared.fetched or page.fetched
         )
         if page.content_type in _LINE_TYPES:
-            yield from read_lines(io.BytesIO(page.data), address, declared, limit)
+            yield from read_lines(io.BytesIO(page.data), address, declared, limit, parse=parse)
         else:
             is_page = "html" in page.content_type
             yield read_bytes(

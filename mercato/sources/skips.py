@@ -17,6 +17,7 @@ class Reason(StrEnum):
     BROKEN_PAGE = "is a page that can't be parsed"
     BROKEN_LINE = "is not a JSON object with `id` and `text`"
     NO_LINES = "is JSON, but not one object a line"
+    DATED_AHEAD = "has a date that is yet to come"
     FEED = "is a feed or a sitemap, not an article"
     REFUSED_ANSWER = "gave no page"
     BROKEN_FEED = "is no feed, sitemap or list of articles"
@@ -37,6 +38,7 @@ _ADVICE = {
     Reason.BROKEN_PAGE: "Save the page as plain text and read that.",
     Reason.BROKEN_LINE: "Correct the line; the other lines were read.",
     Reason.NO_LINES: "Make JSON Lines of it: `jq -c '.[]'` does so for a list, `jq -c .` for one object.",
+    Reason.DATED_AHEAD: "Correct it in its row; for a text or a page, --date gives another.",
     Reason.FEED: "To read its articles: `mercato sources add ADDRESS`, then `mercato watch`.",
     Reason.BROKEN_FEED: "`mercato sources add ADDRESS` finds the feed of a site.",
     Reason.ROBOTS: "The site's robots.txt asks us not to read it, and we don't.",

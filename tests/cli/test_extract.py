@@ -277,3 +277,17 @@ def test_a_text_in_another_language_is_counted_and_no_failure(tmp_path: Path) ->
     result = run(lines_file(tmp_path, {"id": "a", "text": "Hiçbir haber yok.", "language": "tr"}))
     assert ([r["claims"] for r in rows(result)], result.exit_code) == ([[]], 0)
     assert "1 in a language that is not read" in result.stderr
+
+
+def test_workers_leave_html_to_the_guarded_parser_of_their_parent() -> None:
+    parsed: list[str] = []
+
+    def parse(name: str, function: Any, /, *arguments: Any) -> Any:
+        parsed.append(name)
+        return function(*arguments)
+
+    texts = ["A to B."] * (FIRST_LINES + 2) + ["<p>A to B.</p>", "A to B."]
+    lines = [json.dumps({"id": n, "text": text, "language": "en"}).encode() for n, text in enumerate(texts)]
+    readings = list(read_lines(lines, NameReader(), LineOptions(parse=parse), workers=2))
+    assert [(reading.number, reading.trouble) for reading in readings] == [(n + 1, None) for n in range(len(texts))]
+    assert parsed == [str(FIRST_LINES + 2)]

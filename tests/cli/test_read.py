@@ -170,6 +170,7 @@ def test_options_that_make_no_sense_are_a_misuse(
     assert main(["read"]) == 2
     assert main(["read", article, "--date", "soon"]) == 2
     assert "2025-06-09" in capsys.readouterr().err
+    assert main(["read", article, "--date", "2099-06-09"]) == 2
     assert not (tmp_path / "home").exists()
 
 
@@ -201,3 +202,13 @@ def test_a_language_that_is_not_read_is_counted(tmp_path: Path, capsys: pytest.C
     out, err = capsys.readouterr()
     assert "its language is not read" in out
     assert "left for later, in a language that is not read: 1 tr" in err
+
+
+def test_a_text_dated_ahead_is_not_kept_and_can_be_corrected(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    rows = tmp_path / "rows.jsonl"
+    for date, code, said in (("2099-06-09", 1, "yet to come"), ("2025-06-09", 0, "1 document (1 new)")):
+        rows.write_text(json.dumps({"id": 1, "text": ARTICLE, "date": date}))
+        assert main(["read", str(rows)]) == code
+        assert said in capsys.readouterr().err

@@ -133,6 +133,19 @@ def test_pages_put_together_are_the_whole_list(client: TestClient, path: str) ->
     assert len(whole) > 7
 
 
+@pytest.mark.parametrize("asked", [{}, {"club": "Liverpool"}, {"outlet": "The Athletic"}])
+def test_a_page_of_claims_begins_at_its_cursors_moment(client: TestClient, asked: dict[str, Any]) -> None:
+    whole = data(client, "/claims", limit=150, **asked)
+    body = client.get(f"{API}/claims", params=asked | {"limit": 4}).json()
+    pages = body["data"]
+    while len(pages) < len(whole):
+        place, _ = place_of(cursor := body["next"])
+        body = client.get(f"{API}/claims", params=asked | {"limit": 4, "cursor": cursor}).json()
+        pages += body["data"]
+    assert pages[: len(whole)] == whole
+    assert place < len(whole) / 2, "what lies above that moment is not counted through"
+
+
 def test_a_page_goes_on_after_its_row_when_rows_came_in_above() -> None:
     rows = [f"row {n}" for n in range(10)]
     first, cursor = paged(lambda count: rows[:count], str, 3, None)
@@ -264,6 +277,8 @@ def test_a_document_is_read_and_stays(own_client: TestClient) -> None:
         ({"text": "x", "more": 1}, 422),
         ({"text": "x", "address": "file:///etc/passwd"}, 422),
         ({"text": "x", "published": "soon"}, 400),
+        ({"text": "x", "published": "2099-06-09"}, 400),
+        ({"text": "Milan want <b>Perin</b>."}, 400),
         ({"text": "x", "language": "italian"}, 400),
         ({"text": "<html><p>x</p></html>"}, 400),
         ({"text": "x" * 1_000_001}, 422),

@@ -157,6 +157,12 @@ def test_a_club_is_told_from_the_goal_forward_and_namesakes_are_named(client: Te
     assert 'href="/club/Manchester%20City"' in page(client, "/club/Manchester?over=true")
 
 
+def test_a_count_that_is_cut_says_so(client: TestClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert not re.search(r">Out \d+\+<", page(client, "/club/Juventus?over=true"))
+    monkeypatch.setattr("mercato.rumours.club_view.MOST", 1)
+    assert ">Out 1+<" in page(client, "/club/Juventus?over=true")
+
+
 def test_another_span_of_days_keeps_the_filters(client: TestClient) -> None:
     assert {"/?club=Juventus&since=30", "/?club=Juventus"} <= set(
         Page(page(client, "/?club=Juventus&since=7")).addresses

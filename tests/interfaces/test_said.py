@@ -224,6 +224,22 @@ def test_an_outcome_is_kept_once(own_client: TestClient) -> None:
     assert own_client.post(f"{API}/outcomes", json=outcome | {"person": " "}, headers=BEARER).status_code == 422
 
 
+@pytest.mark.parametrize(
+    ("when", "status"),
+    [
+        ({"day": "2025-07-01", "season": "2019/20"}, 400),
+        ({"day": "2025-07-01", "season": "2025/26", "window": "winter"}, 400),
+        ({"season": "0000/01", "window": "winter"}, 400),
+        ({"season": "2098/99", "window": "summer"}, 400),
+        ({"day": "2025-05-20", "season": "2025/26", "window": "summer"}, 201),
+        ({"day": "2025-01-20", "season": "2024/25"}, 201),
+    ],
+)
+def test_an_outcomes_day_must_fit_its_season(own_client: TestClient, when: dict[str, str], status: int) -> None:
+    outcome = {"person": "A Person", "to": "AC Milan", "author": "me"} | when
+    assert own_client.post(f"{API}/outcomes", json=outcome, headers=BEARER).status_code == status
+
+
 def test_what_is_kept_needs_no_file(tmp_path: Path) -> None:
     kept = Kept(tmp_path / "none.sqlite")
     assert kept.latest("Q1", "2025-summer") is None

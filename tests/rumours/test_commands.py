@@ -101,6 +101,17 @@ def test_person_and_club(run: Run) -> None:
     assert "Nothing is said" in run("person", "Nobody Atall").stderr
 
 
+def test_a_club_of_which_not_all_is_shown_says_so(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert "latest news" not in run("club", "Juventus", "--all").stderr
+    monkeypatch.setattr("mercato.rumours.club_view.MOST", 1)
+    assert "only those with the latest news" in run("club", "Juventus", "--all").stderr
+
+
+def test_a_moment_is_taken_as_the_api_takes_it(run: Run) -> None:
+    assert run("changes", "--since", "20250609").stdout == run("changes", "--since", "2025-06-09").stdout
+    assert run("rumours", "--as-of", "0001-01-01").exit_code == 2
+
+
 def test_changes_leave_out_what_is_not_new(run: Run) -> None:
     found = rows(run("changes", "--since", "2025-06-09", "--as-of", "2025-06-10", "--json"))
     outlets = [r["report"]["outlet"] for r in found if r["person"] == "Mattia Perin"]  # type: ignore[index]

@@ -6,7 +6,9 @@ import dataclasses
 import io
 import json
 from pathlib import Path
+from typing import Any
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -14,7 +16,7 @@ from mercato.engines.lines import row_document
 from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document
 from mercato.sources import Declared, open_source
-from mercato.sources.skips import RecordSkipped
+from mercato.sources.skips import Reason, RecordSkipped, skipped
 
 
 def read(data: bytes, declared: Declared | None = None) -> list[Document | DocumentSkipped]:
@@ -98,10 +100,7 @@ def test_a_first_line_that_is_broken_does_not_make_the_file_prose() -> None:
     assert isinstance(second, Document)
 
 
-def test_a_line_over_the_limit_is_passed_over_whole(monkeypatch: object, tmp_path: Path) -> None:
-    import pytest
-
-    assert isinstance(monkeypatch, pytest.MonkeyPatch)
+def test_a_line_over_the_limit_is_passed_over_whole(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MERCATO_MAX_BYTES", "1000")
     found = read(lines({"id": 1, "text": "a"}, {"id": 2, "text": "b" * 5000}, {"id": 3, "text": "c"}))
     assert [getattr(document, "key", None) for document in found] == ["1", None, "3"]
@@ -141,3 +140,48 @@ def test_what_a_table_writes_for_an_empty_cell_costs_no_row() -> None:
     (document,) = read(data, Declared(date="2025-06-09"))
     assert isinstance(document, Document)
     assert (document.title, document.outlet, str(document.published)) == (None, None, "2025-06-09")
+
+
+@pytest.mark.parametrize(
+    "html",
+    [
+        '<p>Milan <b>want</b> <a href="/p">Perin</a>.</p>\n<p>He&#8217;d go.</p><script>track()</script>',
+        "Milan <em>want</em> Perin.<br>He&#8217;d go.",
+        "Milan <em>want</em> Perin.\nHe&#8217;d go.",
+        "<html><body><article><p>Milan want Perin.</p><p>He’d go.</p></article></html>",
+    ],
+)
+def test_a_text_in_html_is_read_as_a_page_and_keeps_its_id(html: str) -> None:
+    (document,) = read(lines({"id": 7, "title": "Keepers", "url": "https://desk.example/1", "text": html}))
+    assert isinstance(document, Document)
+    assert (document.key, document.text) == ("7", "Keepers\n\nMilan want Perin.\n\nHe’d go.")
+
+
+def test_brackets_alone_are_no_html() -> None:
+    text = "Perin <3 Milan: a fee <b than 5m> and <a name> to come <press@desk.example>"
+    assert row_document({"id": 1, "text": text}).text == text
+
+
+def test_html_in_a_row_is_parsed_where_pages_are() -> None:
+    def gives_up(name: str, *_: object) -> Any:
+        raise skipped(name, Reason.PARSER_KILLED)
+
+    data = lines({"id": 1, "text": "<p>Milan want Perin.</p>"}, {"id": 2, "text": "two"})
+    first, second = open_source("-", stdin=io.BytesIO(data), parse=gives_up)
+    assert isinstance(first, RecordSkipped)
+    assert (first.key, first.reason, type(second)) == ("1", Reason.PARSER_KILLED, Document)
+
+
+def test_an_archive_takes_from_a_row_what_reading_does() -> None:
+    pytest.importorskip("pyarrow", reason="the extra for archives is not installed")
+    from mercato.engines.archive.records import Page
+    from mercato.engines.archive.tables import page_of
+
+    row = {
+        "id": 1, "text": "<p>Milan want Perin.</p>", "source": "www.desk.example", "author": ["A. Bright", "U. Penna"],
+        "published": "2025-06-09", "lang": "en",
+    }  # fmt: skip
+    page, document = page_of(row, "a:1"), row_document(row)
+    assert isinstance(page, Page)
+    assert page.is_html
+    assert page.declared == Declared(None, str(document.published), None, document.outlet, "en", document.author)

@@ -14,6 +14,7 @@ from mercato.engines.archive.rows import BAD, DOCUMENT, SCHEMA, Row, reading_of
 from mercato.engines.archive.storage import FAULTS, list_shards, open_shard, unusable
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import ReaderVersion, document_id
+from mercato.sources.dates import check_published
 
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
@@ -73,6 +74,7 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
         document, claims = reading_of(row)
         if document.id != document_id(document.key, document.text):
             raise ValueError("its id does not belong to its text")
+        check_published(document)
         reader = ReaderVersion(row["reader"], row["reader_version"])
         appended = ledger.append(document, claims, seen_at=document.fetched, reader=reader)
     except DocumentSkipped as skip:

@@ -149,7 +149,8 @@ class PageReader:
             text = decode(page.data, page.name, page.charset or (page_charset(page.data) if page.is_html else None))
             declared = dataclasses.asdict(page.declared)
             if page.is_html:
-                text, declared["title"] = _main_text(text)
+                text, title = _main_text(text)
+                declared["title"] = declared["title"] or title
             if not text.strip():
                 return None
         with _Clock(answer, "blocks"):

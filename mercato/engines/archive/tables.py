@@ -13,6 +13,8 @@ import msgspec
 
 from mercato.engines.archive.records import Bad, Fault, Limits, Page, Record
 from mercato.sources import Declared
+from mercato.sources.jsonl import FIELDS, declared_in, field
+from mercato.sources.markup import as_page, is_html
 
 _DRAIN = 1 << 20
 _DRAINED = 64
@@ -21,16 +23,6 @@ _ROWS = 64
 _GROUP_BYTES = 2 << 30
 _TEXT = ("text", "plain_text", "content", "body")
 _PAGE = ("html", "raw_html")
-_ALIASES = {
-    "id": ("id",),
-    "url": ("url", "address", "link"),
-    "title": ("title",),
-    "date": ("date", "published", "date_publish"),
-    "outlet": ("outlet", "domain", "source"),
-    "language": ("language", "lang"),
-    "author": ("author",),
-    "fetched": ("fetched", "date_download", "crawled"),
-}
 
 
 def read_jsonl(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]:
@@ -108,7 +100,7 @@ def read_parquet(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]
         yield Bad(f"{name}:{number + 1}", Fault.REST_UNREADABLE, f"{type(fault).__name__}: {fault}"[:200])
 
 
-_KNOWN = frozenset((*_TEXT, *_PAGE, *(one for names in _ALIASES.values() for one in names)))
+_KNOWN = frozenset((*_TEXT, *_PAGE, *(one for names in FIELDS.values() for one in names)))
 
 
 def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) -> Record:
@@ -124,32 +116,16 @@ def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) ->
         return Bad(where, Fault.NOT_TEXT, str(fault)[:200])
     if limits is not None and len(data) > limits.page_bytes:
         return Bad(where, Fault.TOO_LARGE, f"{len(data):,} bytes")
-    given = {name: _words(fields, names) for name, names in _ALIASES.items()}
-    key = given["url"] or given["id"]
+    declared = declared_in(fields, Declared(fetched=_moment(field(fields, "fetched"))))
+    key = declared.address or field(fields, "id")
     if not key:
         return Bad(where, Fault.NO_ADDRESS, "no `url` and no `id`")
-    declared = Declared(
-        given["title"], given["date"], given["url"], given["outlet"], given["language"], given["author"],
-        _moment(fields),
-    )  # fmt: skip
-    charset = "utf-8" if isinstance(body, str) else None
-    return Page(where, key, data, declared, page is not None, charset)
+    if page is None and isinstance(text, str) and is_html(text):
+        return Page(where, key, as_page(text), declared, charset="utf-8")
+    return Page(where, key, data, declared, page is not None, "utf-8" if isinstance(body, str) else None)
 
 
-def _words(fields: dict[str, Any], names: tuple[str, ...]) -> str | None:
-    for name in names:
-        value = fields.get(name)
-        if isinstance(value, int) and not isinstance(value, bool):
-            return str(value)
-        if isinstance(value, datetime):
-            return value.isoformat()
-        if isinstance(value, str) and value and len(value) < 10_000:
-            return value.encode("utf-8", "replace").decode()
-    return None
-
-
-def _moment(fields: dict[str, Any]) -> datetime | None:
-    said = _words(fields, _ALIASES["fetched"])
+def _moment(said: str | None) -> datetime | None:
     try:
         moment = datetime.fromisoformat(said) if said else None
         return (moment if moment.tzinfo else moment.replace(tzinfo=UTC)).astimezone(UTC) if moment else None

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from mercato.model import Moment
+from mercato.sources.dates import is_to_come
 from mercato.sources.entries import Entry
 
 MINUTE, HOUR, DAY = 60.0, 3600.0, 86_400.0
@@ -65,8 +66,8 @@ class Policy:
 
 
 def believed(moment: Moment | None, now: float) -> Moment | None:
-    """A date that can be true of an article seen now; up to a day ahead it may be a local time without its zone."""
-    return moment if moment and moment.at.year >= _FIRST_YEAR and moment.at.timestamp() <= now + DAY else None
+    """A date that can be true of an article seen now."""
+    return moment if moment and moment.at.year >= _FIRST_YEAR and not is_to_come(moment, now) else None
 
 
 class EventKind(StrEnum):

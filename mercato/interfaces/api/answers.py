@@ -4,20 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sized
 from dataclasses import replace
-from datetime import datetime
+from datetime import UTC, datetime
 from typing import Any
 
 import msgspec
 
-from mercato.errors import NotFound
+from mercato.errors import Misused, NotFound
 from mercato.forecasting.kept import KeptForecast
-from mercato.interfaces.api.envelope import paged
+from mercato.interfaces.api.envelope import NO_CURSOR, cursor_of, paged, place_of
+from mercato.interfaces.board import dated
 from mercato.interfaces.claims import claims_asked, claims_of_source
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name, with_publisher
 from mercato.interfaces.wording.claims import as_record
 from mercato.interfaces.wording.rumours import record, what
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, StoredDocument
+from mercato.ledger.moments import stamp, unstamp
 from mercato.model import ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
@@ -149,6 +151,35 @@ def person_rumours(book: RumourBook, name: str) -> tuple[dict[str, list[str]], l
     for rumour in found:
         named.setdefault(rumour.person, set()).update(rumour.names)
     return {key: sorted(names) for key, names in named.items()}, found
+
+
+def claims_page(
+    book: RumourBook, asked: ClaimFilter, publishers: Publishers, limit: int, cursor: str | None
+) -> tuple[list[StoredClaim], str | None]:
+    """One page of claims, and the cursor of the next.
+
+    A cursor names its claim's moment and counts from there, so that a page costs the same however deep it lies.
+    """
+    begins = _moment_of(cursor) if cursor is not None else None
+    page, following = paged(
+        lambda count: claims_asked(book, replace(asked, limit=count, dated_by=begins), publishers),
+        _claim_place, limit, cursor,
+    )  # fmt: skip
+    if following is not None and (ends := dated(page[-1])) != begins:
+        following = cursor_of(sum(dated(stored) == ends for stored in page) - 1, _claim_place(page[-1]))
+    return page, following
+
+
+def _claim_place(stored: StoredClaim) -> str:
+    return f"{stamp(dated(stored))} {stored.claim.id}"
+
+
+def _moment_of(cursor: str) -> datetime:
+    """The moment that `_claim_place` wrote. Raises Misused."""
+    try:
+        return unstamp(place_of(cursor)[1].partition(" ")[0]).astimezone(UTC)
+    except (ValueError, OverflowError):
+        raise Misused(NO_CURSOR) from None
 
 
 def newest_claims(

@@ -18,6 +18,7 @@ T = TypeVar("T")
 
 MAX_PAGE = 200
 """The most rows of one answer."""
+NO_CURSOR = "`cursor` is none that an answer gave out; take it from `next` as it stands."
 _MAX_SKIPPED = 100_000
 _LATE = 100
 """Rows that may have come in above a cursor's place since it was given out, before it is placed by number alone."""
@@ -66,7 +67,7 @@ def place_of(cursor: str) -> tuple[int, str]:
             return place, key
     except (binascii.Error, ValueError, TypeError, RecursionError):
         pass
-    raise Misused("`cursor` is none that an answer gave out; take it from `next` as it stands.")
+    raise Misused(NO_CURSOR)
 
 
 def paged(

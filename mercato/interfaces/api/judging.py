@@ -11,8 +11,9 @@ from mercato.forecasting.kept import BACKTEST, RECORDS, SCORES
 from mercato.interfaces.api.answers import checked_window, takes_part
 from mercato.interfaces.api.envelope import Answer, answer, paged
 from mercato.interfaces.api.reading import AsOf, AtDesk, Cursor, Limit, Name, Part
-from mercato.interfaces.desk import Desk, as_moment
+from mercato.interfaces.desk import Desk
 from mercato.interfaces.exports.calendar import windows_of
+from mercato.interfaces.moments import as_moment
 from mercato.register import Window
 
 router = APIRouter()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import datetime
 from typing import Annotated, Any
 
@@ -13,6 +12,7 @@ from mercato.interfaces.api.answers import (
     change_record,
     checked_window,
     claim_record,
+    claims_page,
     club_is_named,
     document_of,
     document_record,
@@ -34,9 +34,10 @@ from mercato.interfaces.api.shapes import (
     RumourRecord,
     SourceRecord,
 )
-from mercato.interfaces.claims import checked, claims_asked
-from mercato.interfaces.desk import Desk, as_moment
+from mercato.interfaces.claims import checked
+from mercato.interfaces.desk import Desk
 from mercato.interfaces.finding import Found, SourceCount, search, source_counts
+from mercato.interfaces.moments import as_moment
 from mercato.interfaces.publishers import with_publisher
 from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
@@ -194,10 +195,7 @@ def claims(
     first, last = (as_moment(day, start=True).date() if day else None for day in (since, until))
     asked = checked(ClaimFilter(person, club, outlet, tuple(stage), tuple(kind), first, last, language=language))
     with desk.book(as_of) as book:
-        page, following = paged(
-            lambda count: claims_asked(book, replace(asked, limit=count), desk.publishers),
-            lambda stored: stored.claim.id, limit, cursor,
-        )  # fmt: skip
+        page, following = claims_page(book, asked, desk.publishers, limit, cursor)
         return answer([claim_record(stored) for stored in page], following)
 
 

@@ -21,7 +21,8 @@ from mercato.interfaces.api.answers import (
 from mercato.interfaces.api.envelope import Answer, answer, paged
 from mercato.interfaces.api.reading import AsOf, AtDesk, Cursor, Day, Limit, Name
 from mercato.interfaces.api.shapes import ForecastRecord, TodayRecord
-from mercato.interfaces.desk import Desk, as_moment
+from mercato.interfaces.desk import Desk
+from mercato.interfaces.moments import as_moment
 from mercato.model.rumours import Rumour
 
 router = APIRouter()

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from datetime import UTC, datetime, time
+from datetime import datetime
 from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
-from mercato.interfaces.cli.options import day, moment
+from mercato.interfaces.cli.options import moment
 from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.opening import book_of
 
@@ -32,9 +32,7 @@ def as_of_option(function: F) -> F:
 
 def since_moment(value: str) -> datetime:
     """A moment given as YYYY-MM-DD (the beginning of that day) or with a time, in UTC unless it says otherwise."""
-    if len(value.strip()) == len("2025-06-09"):
-        return datetime.combine(day(value), time.min, UTC)
-    return moment(value)
+    return moment(value, start=True)
 
 
 @contextmanager

@@ -45,6 +45,9 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
     parts = (("in", view.ins), ("out", view.outs), ("stay", view.stays))
     for doubt in doubts_about(book, name, (*view.ins, *view.outs, *view.stays)):
         say(doubt)
+    if view.cut:
+        which = ", ".join(view.cut)
+        say(f"Of {which} only those with the latest news are shown; `mercato rumours --club` has them all.")
     if as_json:
         print_json(
             _as_json(view.contracts, view.sought)

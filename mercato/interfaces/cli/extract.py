@@ -10,7 +10,7 @@ from typing import IO, TYPE_CHECKING
 
 import click
 
-from mercato.errors import DocumentSkipped, Misused, SourceUnusable
+from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.interfaces.cli.options import json_option, parse_apart, reader_option
 from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.wording.harmless import one_line
@@ -69,11 +69,13 @@ def extract(
     "title" where known); URL the address of a page; "-" is standard input. JSON Lines give one line
     {"id": ..., "claims": [...]} for each line.
     """
-    _check_date(date)
+    from mercato.sources.dates import check_date
+
+    check_date(date, "--date")
     from mercato.engines.lines import LineOptions
     from mercato.interfaces.readers import make_reader, tally_lines
 
-    options = Options(LineOptions(language, date, threshold or 0.0), as_json, jsonl, workers)
+    options = Options(LineOptions(language, date, threshold or 0.0, parse_apart), as_json, jsonl, workers)
     reader = make_reader(reader_name, user=not no_user_register, threshold=threshold)
     failed = False
     for name in inputs:
@@ -88,15 +90,6 @@ def extract(
         say(line)
     if failed:
         ctx.exit(1)
-
-
-def _check_date(date: str | None) -> None:
-    if date is None:
-        return
-    from mercato.sources.dates import parse_moment
-
-    if parse_moment(date) is None:
-        raise Misused(f"--date {date!r} is no date that is certain. Write it as 2025-06-09.")
 
 
 def _extract_one(name: str, reader: Reader, options: Options) -> bool:

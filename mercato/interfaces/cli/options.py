@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import UTC, date, datetime, time
+from datetime import date, datetime
 from pathlib import Path
 from typing import Any, TypeVar
 
 import click
 
+from mercato.errors import Misused
+from mercato.interfaces.moments import as_moment
 from mercato.settings import LEDGER
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -83,17 +85,12 @@ def day(value: str) -> date:
         raise click.BadParameter(f"{value!r} is no day. Write it as 2025-06-09.") from None
 
 
-def moment(value: str) -> datetime:
-    """A moment given as YYYY-MM-DD (the end of that day) or YYYY-MM-DDTHH:MM, in UTC unless it says otherwise."""
+def moment(value: str, *, start: bool = False) -> datetime:
+    """A moment as `as_moment` takes it; what is none is the fault of its option."""
     try:
-        return datetime.combine(date.fromisoformat(value.strip()), time.max, UTC)
-    except ValueError:
-        pass
-    try:
-        found = datetime.fromisoformat(value.strip())
-    except ValueError:
-        raise click.BadParameter(f"{value!r} is no moment. Write it as 2025-06-09 or 2025-06-09T18:30.") from None
-    return found if found.tzinfo else found.replace(tzinfo=UTC)
+        return as_moment(value, start=start)
+    except Misused as error:
+        raise click.BadParameter(str(error)) from None
 
 
 def parse_apart(name: str, function: Callable[..., R], /, *arguments: Any) -> R:

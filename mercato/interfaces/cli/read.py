@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import Misused
 from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart, reader_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_marked, progress, say
 from mercato.interfaces.opening import open_ledger
@@ -121,10 +120,9 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
 
 def _declared(language: str | None, date: str | None, outlet: str | None) -> Declared:
     from mercato.sources import Declared
-    from mercato.sources.dates import parse_moment
+    from mercato.sources.dates import check_date
 
-    if date is not None and parse_moment(date) is None:
-        raise Misused(f"--date {date!r} is no date that is certain. Write it as 2025-06-09.")
+    check_date(date, "--date")
     return Declared(language=language, date=date, outlet=outlet)
 
 

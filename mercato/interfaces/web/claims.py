@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass
 from datetime import date
 from typing import Annotated
 from urllib.parse import urlencode
@@ -10,10 +10,9 @@ from urllib.parse import urlencode
 from fastapi import APIRouter, Depends, Query
 from starlette.responses import Response
 
-from mercato.interfaces.api.answers import claim_record
-from mercato.interfaces.api.envelope import paged
-from mercato.interfaces.claims import checked, claims_asked
-from mercato.interfaces.desk import as_moment
+from mercato.interfaces.api.answers import claim_record, claims_page
+from mercato.interfaces.claims import checked
+from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web.visit import Asked, members, shown_filters
 from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
@@ -62,10 +61,7 @@ def claims(visit: Asked, wanted: Annotated[Wanted, Depends(Wanted)], cursor: str
     """Claims, the newest publication first."""
     asked = wanted.asked()
     with visit.desk.book(visit.moment) as book:
-        found, following = paged(
-            lambda count: claims_asked(book, replace(asked, limit=count), visit.desk.publishers),
-            lambda stored: stored.claim.id, _CLAIMS, cursor,
-        )  # fmt: skip
+        found, following = claims_page(book, asked, visit.desk.publishers, _CLAIMS, cursor)
         chosen = shown_filters(book, wanted.set)
     carried = wanted.set | visit.carried
     return visit.page(

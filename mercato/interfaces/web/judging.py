@@ -22,7 +22,7 @@ from mercato.interfaces.api.answers import (
     takes_part,
 )
 from mercato.interfaces.api.envelope import paged
-from mercato.interfaces.desk import as_moment
+from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import drawing, show
 from mercato.interfaces.web.visit import Asked, Part, Visit, members
 from mercato.ledger import ClaimFilter, StoredClaim

@@ -20,8 +20,8 @@ from mercato.interfaces.api.answers import (
     rumour_place,
 )
 from mercato.interfaces.api.envelope import paged
-from mercato.interfaces.desk import as_moment
 from mercato.interfaces.finding import search, source_counts
+from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import show
 from mercato.interfaces.web.visit import Asked, Part, members, shown_filters
 from mercato.model import Stage

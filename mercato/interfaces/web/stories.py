@@ -104,10 +104,14 @@ def club(visit: Asked, name: Part, over: bool = False) -> Response:
         key = book.club_key(name)
         claims = newest_claims(book, club=name, count=_CLAIMS)
         club_is_named(book, name, claims)
+        sides = (("in", "In", view.ins), ("out", "Out", view.outs), ("stay", "Staying", view.stays))
         parts = [
-            {"title": title, "lines": _by_position(visit, book, found[:MOST_ROWS]), "count": len(found)}
-            for title, found in (("In", view.ins), ("Out", view.outs), ("Staying", view.stays))
-        ]
+            {
+                "title": title, "lines": _by_position(visit, book, found[:MOST_ROWS]), "count": len(found),
+                "more": "+" if part in view.cut else "",
+            }
+            for part, title, found in sides
+        ]  # fmt: skip
         hanging = book.strands(name, not_before=None if over else earliest_open(book.now))
         contracts = sorted(view.contracts, key=lambda contract: contract.until)
         return visit.page(

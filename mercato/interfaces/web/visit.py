@@ -16,7 +16,7 @@ from starlette.staticfiles import StaticFiles
 
 from mercato.errors import Misused
 from mercato.interfaces.api.reading import AtDesk
-from mercato.interfaces.desk import as_moment
+from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import plot, show
 from mercato.interfaces.wording.claims import AS_SAID
 from mercato.interfaces.wording.rumours import lead_words, what, when
