@@ -139,6 +139,7 @@ class RuleReader:
         resolver.objects = language.words.get("object_forms", frozenset())
         resolver.publisher = _publisher(document, rows)
         resolver.main = resolver.publisher or _main_club(rows)
+        resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver
 
     def _for(self, code: str) -> tuple[Language, Namer, Chunker]:

@@ -7,7 +7,9 @@ from dataclasses import replace
 import pytest
 
 from mercato.extraction import RuleReader
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.register import Club, Person
+from mercato.register.index import fold_name
 from mercato.sources import document_from_text
 from tests.extraction.reading import document, reader
 
@@ -26,6 +28,38 @@ from tests.extraction.reading import document, reader
         ("en", "Fulham want to sign Van de Ven.", ["Fulham", "Van de Ven"]),
         ("it", "Morata intanto aspetta.", ["Morata"]),
         ("en", "Shamrock Rovers won, and Rovers want more.", ["Shamrock Rovers", "Shamrock Rovers"]),
+        # A short name.
+        ("en", "United want Newcastle's captain.", ["Manchester United", "Newcastle United"]),
+        ("en", "United want Celtic's captain.", ["Manchester United", "Celtic"]),
+        ("en", "City have bid for a Leicester winger.", ["Manchester City", "Leicester City"]),
+        ("en", "Leeds are busy. United want a winger.", ["Leeds United", "Leeds United"]),
+        ("en", "United are busy. Leeds United want a winger.", ["Leeds United", "Leeds United"]),
+        ("en", "Sligo Rovers won, and Rovers want more.", ["Sligo Rovers", "Sligo Rovers"]),
+        ("en", "He scored against Edinburgh City.", ["Edinburgh City"]),
+        ("de", "Aston Villa sucht, und Villa zahlt gut.", ["Aston Villa", "Aston Villa"]),
+        ("de", "Er spielt bei Dortmund II.", ["Borussia Dortmund II"]),
+        ("fr", "Lens recrute. Le Racing veut un ailier.", ["Lens", "Lens"]),
+        ("pt", "O Vitória vendeu um lateral ao Flamengo.", ["EC Vitória", "Flamengo"]),
+        ("en", "Both Manchester clubs want him.", ["Manchester United", "Manchester City"]),
+        # A nickname.
+        ("en", "Reims may sell the Warriors midfielder.", ["Reims"]),
+        ("en", "Braga won, and the Warriors want more.", ["Braga", "Braga"]),
+        ("pt", "O Porto vende, e os lobos compram.", ["Porto"]),
+        ("en", "Fulham like the U.S. forward.", ["Fulham"]),
+        # A club or a place in somebody's name.
+        ("fr", "Lyon veut Romain Faivre.", ["Lyon", "Romain Faivre"]),
+        ("es", "El Getafe quiere a Mauricio Pellegrino.", ["Getafe", "Mauricio Pellegrino"]),
+        ("es", "El Getafe quiere a Pedro León.", ["Getafe", "Pedro León"]),
+        ("es", "El Getafe quiere a Giovani dos Santos.", ["Getafe", "Giovani dos Santos"]),
+        ("pt", "O Benfica quer contratar Rui Vitória.", ["Benfica", "Rui Vitória"]),
+        ("en", "Liverpool want David Villa. Villa is keen.", ["Liverpool", "David Villa", "David Villa"]),
+        ("it", "Il Bologna ha scelto Italiano.", ["Bologna", "Italiano"]),
+        ("it", "Anche Dumfries verso la firma con l'Inter.", ["Dumfries", "Inter Milan"]),
+        # A name in several parts.
+        ("es", "El Betis no quiere traspasar a Lo Celso.", ["Real Betis", "Lo Celso"]),
+        ("es", "El Getafe quiere a Juan Carlos Osorio.", ["Getafe", "Juan Carlos Osorio"]),
+        ("de", "Der HSV will Pierre-Michel Lasogga holen.", ["Hamburger SV", "Pierre-Michel Lasogga"]),
+        ("pt", "O Benfica quer contratar Rui Faria.", ["Benfica", "Rui Faria"]),
     ],
 )
 def test_whom_a_text_names(language: str, text: str, names: list[str]) -> None:
@@ -56,8 +90,32 @@ def test_an_imported_namesake_does_not_tear_a_name_apart() -> None:
         ("Chelsea want Kolo Muani.", "Randal Kolo Muani"),
         ("Chelsea want Thomas Mueller.", "Thomas Müller"),
         ("Chelsea want Oedegaard.", "Martin Ødegaard"),
+        ("Leeds want David Silva. David is keen.", None),
+        ("Leeds want Danilo.", None),
+        ("Leeds want Juventus defender Danilo.", "Danilo"),
+        ("Leeds want Flamengo midfielder Ronaldo.", None),
+        ("Leeds want Yamal.", None),
     ],
 )
 def test_a_surname_is_the_registers_man_unless_the_text_has_another(text: str, known_as: str | None) -> None:
     (claim,) = reader().read(document(text))
     assert (claim.person.id and reader().register.people[claim.person.id].name) == known_as
+
+
+@pytest.mark.parametrize(
+    ("text", "person", "club"),
+    [
+        ("O Bahia quer contratar o goleiro Santos.", "Santos", "Bahia"),
+        ("O Besiktas quer contratar Al Musrati.", "Al Musrati", "Besiktas"),
+        ("A Roma quer contratar Nani.", "Nani", "Roma"),
+    ],
+)
+def test_a_player_is_not_lost_to_a_club_or_an_official_of_his_name(text: str, person: str, club: str) -> None:
+    (claim,) = reader().read(document(text, language="pt"))
+    assert (claim.person.name, claim.person.id, claim.to and claim.to.name) == (person, None, club)
+
+
+def test_names_for_two_clubs_and_for_a_renowned_one_have_their_row_in_the_register() -> None:
+    shared = {fold_name(row.name): row.ids for row in reader().register.shared_names}
+    assert all(len(shared[fold_name(name)]) == 2 for name in name_words()["pairs"])
+    assert all(fold_name(name) in shared for name in name_words()["renowned"])

@@ -89,7 +89,7 @@ class Fitting(RegisterFacts):
 
     def _narrow(self, being: Being) -> tuple[Person, ...]:
         """Those of the register's people that the text doesn't speak against; the best known of several equals."""
-        people = being.people
+        people = tuple(person for person in being.people if self.may_be_meant(person, being))
         if len(people) < 2:
             return people
         fitting = [p for p in people if self._agrees(p, being)]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+from mercato.extraction.grammar.word_lists import namesakes
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import ClubMention
@@ -11,6 +12,8 @@ from mercato.register import CareerSpell, Person, Register
 from mercato.register.index import fold_name
 
 _STAFF = frozenset({"coach", "director"})
+_YOUNGEST = 14  # years of age at which transfer news begins to speak of somebody
+_GROWN = 19  # and at which a surname alone may do, with no club of his in the text
 
 
 def _is_staff(person: Person, spell: CareerSpell) -> bool:
@@ -25,6 +28,35 @@ class RegisterFacts:
         self.day = day
         # Where the text first names each club.
         self.first_spans: dict[str, tuple[int, int]] = {}
+        # The clubs that the text names anywhere.
+        self.named: frozenset[str] = frozenset()
+
+    def may_be_meant(self, person: Person, being: Being) -> bool:
+        """Whether the register's person is no mere namesake.
+
+        One word names him where the text has a club of his. Without one the name must be rare, he must be grown up,
+        and the text must not call him another club's player.
+        """
+        ages = person.age_on(self.day) if self.day else None
+        age = ages[1] if ages else _GROWN
+        if age < _YOUNGEST:
+            return False
+        if " " in being.name or self._has_club_in_text(person):
+            return True
+        elsewhere = bool(person.spells) and any(
+            weight > 1 and key in self.register.clubs and not being.clubs[key].is_national
+            for key, weight in being.current.items()
+        )
+        return age >= _GROWN and not elsewhere and fold_name(being.name) not in namesakes()
+
+    def _has_club_in_text(self, person: Person) -> bool:
+        """Whether the text names a club that he has been at, or will join within a year or so."""
+        if not person.spells:
+            return person.club_id in self.named
+        return any(
+            spell.club_id in self.named and (self.day is None or spell.start[:4] <= str(self.day.year + 1))
+            for spell in person.spells
+        )
 
     def was_at(self, being: Being, club: ClubName) -> bool:
         """Whether the register has the player at the club since before the month of publication."""

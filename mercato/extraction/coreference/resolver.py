@@ -9,7 +9,6 @@ from mercato.extraction.coreference.fitting import Fitting
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, ClubMention, Node, NodeKind, PersonMention, Row
-from mercato.model.folding import fold
 from mercato.register import Journalist, Person, Register
 from mercato.register.index import fold_name
 
@@ -23,13 +22,17 @@ _SHORT_FORM = 3  # letters that a given name shares with its short form: Dani an
 
 
 def _called(people: tuple[Person, ...], name: str) -> tuple[Person, ...]:
-    """Those who may have this fuller name: "Sterling" is not Raheem in a text on Dujon Sterling."""
-    given = fold(name).partition(" ")[0].rstrip(".")[:_SHORT_FORM]
-    return tuple(
-        person
-        for person in people
-        if any(given in fold(known) for known in (person.name, person.full_name, *(n.text for n in person.names)))
-    )
+    """Those who may have this fuller name: Dujon Sterling is not Raheem, David Silva is not Jonathan David."""
+    words = fold_name(name).split()
+    if not words:
+        return ()
+    given, last = words[0][:_SHORT_FORM], words[-1]
+
+    def is_called(person: Person) -> bool:
+        known = fold_name(" ".join((person.name, person.full_name, *(n.text for n in person.names))))
+        return given in known and last in known.split()
+
+    return tuple(filter(is_called, people))
 
 
 class Resolver(Fitting):
@@ -256,22 +259,19 @@ class Resolver(Fitting):
     def _named(self, mention: PersonMention, name: PersonName) -> Being:
         being = self.known(name)
         if being is None:
-            role = mention.role
-            if role == "player" and name.people and all(p.role in _OFFICIALS for p in name.people):
-                role = "official"
-            being = Being(name.name, name.people, role=role)
-            being.first = (mention.start, mention.end)
+            being = Being(name.name, name.people, first=(mention.start, mention.end))
             self.beings.append(being)
         elif len(name.name) > len(being.name):
             being.name, being.people = name.name, () if name.people else _called(being.people, name.name)
         people = name.people if len(name.name) >= len(being.name) else _called(name.people, being.name)
         if people and len(being.people) != 1:
             being.people = people
-            if being.role == "player" and not being.positions and all(p.role in _OFFICIALS for p in people):
-                being.role = "official"  # "De Laurentiis" in the headline, his full name below it
         self._note(being)
         self._learn(being, mention)
         being.people = self._narrow(being) or self.namesake_at_club(being)
+        roles = {person.role for person in being.people}
+        if being.role == "player" and not being.positions and roles and roles <= _OFFICIALS:
+            being.role = "official"
         return being
 
     def _note(self, being: Being) -> None:

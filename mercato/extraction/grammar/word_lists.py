@@ -37,6 +37,12 @@ def last_names() -> frozenset[bytes]:
 
 
 @lru_cache(maxsize=1)
+def namesakes() -> frozenset[bytes]:
+    """Names that many in football go by, and none above the others; folded, from `namesakes.txt`."""
+    return frozenset(map(fold_name, listed_words("lists/namesakes.txt")))
+
+
+@lru_cache(maxsize=1)
 def bystanders() -> frozenset[str]:
     """Names that transfer news has often, and not for who moves; in small letters, from `bystanders.txt`."""
     return frozenset(listed_words("lists/bystanders.txt"))

@@ -5,11 +5,24 @@ organisation: [group, association, federation, league, cup, stadium, arena, park
 # Of all these, the words that are part of a surname behind a given name: "David Villa", "Wayne Bridge".
 surnames: [al, villa, pec, velez, real, forest, park, bridge, lane, street, marca, press]
 # What a club is called for short once its full name has been given.
-shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, union, fortuna, eintracht, borussia]
+shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, union, fortuna, eintracht, borussia, united, city, villa, pirates]
+# Of these, the ones that all the world uses for one club: the first of their row in shared_names.
+renowned: [united, city]
+# Last words of clubs' names: behind a town or a strange word they make another club of it.
+club_endings: [united, city, town, rovers, wanderers, county, albion, athletic]
+# What stands behind a club's name for its second team.
+second_teams: [ii]
+# Nicknames that are everyday words or names, translations, or borne by clubs all over the world: they stand for a club
+# only in a text that names it.
+commonplace: [rovers, town, county, wanderers, cards, dale, pirates, warriors, crusaders, eaglets, lions, goats, griffin, griffins, bulls, buffaloes, bats, boars, devil, devils, falcons, farmers, greens, maroons, miners, panthers, snakes, zebra, zebras, witches, conquerors, aigles, loups, canaris, taureaux rouges, tricolores, athéniens, lobos, leones, águilas, dragones, canarios, zorros, diablo, decano, cacique, aurinegro, aurinegra, aurinegros, albirrojo, albirroja, albirrojos, alvinegro, alvinegra, alvinegros, canarinho, glorioso, canarini, draghi, tori, löwen, roten, blauen, wolfe, hauptstädter, wiener, drachen, kickers]
+# Nicknames of two clubs at once, those of their row in shared_names.
+pairs: [manchester clubs, manchester sides, manchester-klubs, clubs de manchester, clubes de manchester, due milanesi, milan clubs]
 # Small words that may stand inside a person's name.
-particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, el, al, bin, ibn, ten, ter, von, zu, st, san, ben, abu, mc, mac, "o", e, y, af]
+particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, lo, el, al, bin, ibn, ten, ter, von, zu, st, san, ben, abu, mc, mac, "o", e, y, af]
+# Surnames in which a club's name stands behind a small word.
+particled: [dos santos, van den bosch]
 # Given names that are also the name of a country, club or city: with a capitalised word after it they are a person's.
-given_names: [pau, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
+given_names: [pau, romain, vasco, ado, albion, dane, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
 # Articles that a club's nickname keeps in other languages.
 articles: [les, los, las, die, der, os, gli, il, la, le, el]
 # Names of outlets in which those of many others end.

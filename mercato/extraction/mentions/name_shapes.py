@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.grammar.word_lists import last_names, name_words
+from mercato.extraction.mentions.club_edges import club_end, opens_club
 from mercato.extraction.mentions.name_company import is_introduced
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
@@ -19,7 +20,6 @@ class NameShapes:
     def __init__(self, register: Register, language: Language) -> None:
         self.register = register
         self.language = language
-        self.shared = {fold_name(shared.name): shared.ids for shared in register.shared_names}
         self.words = name_words()
         self.joined: frozenset[str] = language.words.get("joined_articles", frozenset())
         self.particles = self.words["particles"] - language.words["conjunctions"]
@@ -36,14 +36,14 @@ class NameShapes:
         )
 
     def _join_unknown(self, text: str, row: Sentence) -> list[Item]:
-        items = row.items
+        items, suffixes = row.items, self.suffixes
         shouting = self._is_title_case(text, items)
         out: list[Item] = []
         at, count = 0, len(items)
         while at < count:
             item = items[at]
             kind = item.kind
-            if out and out[-1].kind is ItemKind.CLUB and (end := self._club_end(text, items, at, out[-1])) > at:
+            if out and out[-1].kind is ItemKind.CLUB and (end := club_end(text, items, at, out[-1], suffixes)) > at:
                 out[-1].end = items[end - 1].end
                 at = end
                 continue
@@ -53,7 +53,7 @@ class NameShapes:
                 out.append(item)
                 at += 3
                 continue
-            if kind is ItemKind.CLUB and out and self._opens_club(out[-1], item):
+            if kind is ItemKind.CLUB and out and opens_club(out[-1], item, suffixes):
                 item.start = out.pop().start
             if kind in _SETTLED or (kind is ItemKind.WORD and not text[item.start].isupper()):
                 out.append(item)
@@ -121,24 +121,6 @@ class NameShapes:
             common = [written for written in common if written.istitle()]
         return len(common) > 1 + lower
 
-    def _club_end(self, text: str, items: list[Item], at: int, club: Item) -> int:
-        """Where a club's name ends that was found shorter: behind "FC", a further word of it or its initials."""
-        item = items[at]
-        if item.start - club.end == 1 and (item.key in self.suffixes or self._goes_on(text, club, item)):
-            return at + 1
-        return _initials(text, items, at)
-
-    def _goes_on(self, text: str, last: Item, item: Item) -> bool:
-        """ "La Real Sociedad": a further word of the club's name behind a shorter name of it."""
-        club = last.value.club if isinstance(last.value, ClubName) else None
-        if club is None or item.kind is not ItemKind.WORD or not text[item.start].isupper():
-            return False
-        return item.key in club.name.lower().split()
-
-    def _opens_club(self, last: Item, item: Item) -> bool:
-        """ "FC Arsenal": what sort of club it is, before a name that the register has without it."""
-        return last.key in self.suffixes and last.kind is ItemKind.WORD and item.start - last.end == 1
-
     def _is_well_known(self, surname: str) -> bool:
         return any(person.shipped for person in self._by_surname(surname))
 
@@ -159,9 +141,14 @@ class NameShapes:
             return False
         if self._is_of_full_name(text, items, at) or self._follows_particle(text, items, at):
             return True
-        if item.key in self.words["articles"] and at + 1 < len(items) and items[at + 1].kind is ItemKind.CLUB:
+        if item.key in self.particles and not opens(items, at) and at + 1 < len(items):
+            last = items[at + 1]  # "Lo Celso", "La Gumina"
+            if last.start - item.end == 1 and text[last.start].isupper() and self.parts.is_surname(last.key):
+                return True
+        follow = items[at + 1] if item.key in self.words["articles"] and at + 1 < len(items) else None
+        if follow is not None and (follow.kind is ItemKind.CLUB or follow.key in self.parts.nicknames):
             return False  # "Les Gones" in English
-        if item.key in self.capitals or self.parts.is_noun(item.key):
+        if item.key in self.capitals or self.parts.is_noun(item.key) or item.key in self.parts.nicknames:
             return False
         known = item.key in self.known_first and not self.parts.is_verb(item.key)
         capital_anyway = self.parts.nouns or opens(items, at)
@@ -191,7 +178,8 @@ class NameShapes:
             return False  # "El Consejo"
         if first.key in self.language.words.get("opening_prepositions", ()) and opens(items, at):
             return False  # "Per Gomez nessuna offerta", "Según Orgullo Biri"
-        if last.key in self.vocabulary and (self.parts.nouns or first.key in self.vocabulary):
+        words = first.key in self.vocabulary and (opens(items, at) or fold_name(last.key) not in last_names())
+        if last.key in self.vocabulary and (self.parts.nouns or words):
             return self.parts.is_given_name(first.key) and is_introduced(text, items, at + 1)
         return self.parts.is_given_name(text[first.start : first.end])
 
@@ -247,8 +235,10 @@ class NameShapes:
     def _is_surname(self, text: str, items: list[Item], at: int) -> bool:
         """ "João Pereira": a town's, club's or ground's name behind a first name that people in the register have."""
         item, first = items[at], items[at - 1]
-        alone = item.kind in _NAMESAKES and " " not in text[item.start : item.end]
-        return alone and first.kind is ItemKind.WORD and self.parts.is_given_name(text[first.start : first.end])
+        written = text[item.start : item.end]
+        if item.kind not in _NAMESAKES or " " in written or not self.parts.is_given_name(text[first.start : first.end]):
+            return False
+        return first.kind is ItemKind.WORD or (first.kind is ItemKind.PERSON and fold_name(written) in last_names())
 
     def _is_name(self, text: str, items: list[Item], at: int, end: int) -> bool:
         """Whether words with a capital are a name, where every noun has one."""
@@ -278,14 +268,20 @@ class NameShapes:
         return [item, Item(ItemKind.MARK, item.end, item.end + 1, "'s")]
 
     def _may_be_given_name(self, text: str, items: list[Item], at: int) -> bool:
+        """ "striker Will Keane", "Rui Vitória": a word of the language that is a first name, with a name behind it."""
         item = items[at]
-        word = item.kind is ItemKind.WORD and text[item.start].isupper() and at > 0  # "striker Will Keane"
-        if not word and item.kind not in (ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY):
+        if item.kind is not ItemKind.WORD or not text[item.start].isupper() or not 0 < at < len(items) - 1:
             return False
-        if text[item.start : item.end].lower() not in self.words["given_names"] or at + 1 >= len(items):
+        if (
+            text[item.end : items[at + 1].start] != " "
+            or item.key in self.capitals
+            or item.key in self.words["articles"]
+        ):
             return False
-        follow = items[at + 1]
-        return self._is_name_word(text, items, at + 1) and text[item.end : follow.start] == " "
+        if item.key in self.words["given_names"]:
+            return self._is_name_word(text, items, at + 1)
+        inside = not (self.parts.nouns or opens(items, at)) and self.parts.is_given_name(item.key)
+        return inside and (self._is_surname(text, items, at + 1) or self._is_particle(text, items, at + 1))
 
     def _named(self, text: str, items: list[Item], at: int, end: int, inside: bool) -> Item | None:
         """The run as one item: a club, an outlet, a person or nothing of ours."""
@@ -303,8 +299,9 @@ class NameShapes:
         words = {word.lower() for word in name.replace("-", " ").split()}
         if end - at > 1 and self.parts.is_given_name(text[start : items[at].end]):
             words -= self.words["surnames"] - {items[at].key}
-        if not name.lower().startswith(tuple(self.words["particles"] & self.words["club"])):
-            words -= self.words["particles"]  # "Al-Fateh" is a club, "Ameen Al-Dakhil" is not
+        opened = name.lower().startswith(tuple(self.words["particles"] & self.words["club"]))
+        if not opened or (items[at].key in self.particles and self.parts.is_surname(items[end - 1].key)):
+            words -= self.words["particles"]  # "Al-Fateh" is a club; "Ameen Al-Dakhil" and "Al Musrati" are not
         if words & self.words["organisation"]:
             return None
         if words & self.words["club"] and end - at > 1:
@@ -314,7 +311,7 @@ class NameShapes:
         full = end - at == 2 and self._opens_full_name(text, items, at)
         if name.isupper() and len(name) > 3 and (full or self.parts.is_surname(name)):
             name = name.title()  # an item of a live blog, "RANOCCHIA, FIRMATO", or a tabloid's first words
-        if len(name) < 3 or (name.isupper() and len(name) > 3):
+        if len(name) < 3 or (name.isupper() and (len(name) > 3 or "." in name)):
             return None
         people = self._by_surname(name) if end - at == 1 else self._by_full_name(name)
         if not people and end - at > 1:  # "De Laurentiis", "Kolo Muani"
@@ -330,6 +327,8 @@ class NameShapes:
 
     def _names_no_person(self, items: list[Item], at: int) -> bool:
         """A lone capitalised word after an article ("the Magpies") or a word of place ("at Caselle")."""
+        if items[at].key in self.words["club_endings"]:
+            return True
         before = items[at - 1].key if at else ""
         apart = at > 0 and items[at].start - items[at - 1].end > 1  # a word that no table has stands between
         bare = before in self.language.preposition_roles and before not in self.joined
@@ -373,19 +372,6 @@ class NameShapes:
 def opens(items: list[Item], at: int) -> bool:
     """Whether an item begins a sentence, a quote or a bracket, and so has its capital anyway."""
     return at == 0 or items[at - 1].key in _OPENERS
-
-
-def _initials(text: str, items: list[Item], at: int) -> int:
-    """The end of "C. F." behind a club's name; `at` where there is none."""
-    end = at
-    while (
-        end + 1 < len(items)
-        and len(items[end].key) == 1
-        and text[items[end].start].isupper()
-        and items[end + 1].key == "."
-    ):
-        end += 2
-    return end if end >= at + 4 else at
 
 
 _NAMESAKES = frozenset({ItemKind.CITY, ItemKind.CLUB, ItemKind.GROUND})

@@ -9,13 +9,13 @@ import msgspec
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.mentions.borrowed_names import BorrowedNames
+from mercato.extraction.mentions.club_choice import ClubChoice
 from mercato.extraction.mentions.name_company import name_by_company
-from mercato.extraction.mentions.name_shapes import NameShapes, opens
+from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName, PersonName
-from mercato.extraction.mentions.regions import regional_words
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Register
-from mercato.register.index import fold_name
+from mercato.register import Journalist, NameEntry, NameKind, Outlet, Register
 
 _CLUB_KINDS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME})
 _PERSON_KINDS = frozenset({NameKind.PERSON, NameKind.PERSON_NICKNAME})
@@ -34,11 +34,12 @@ class Meanings(msgspec.Struct, eq=False):
     person: PersonName | None = None
 
 
-class Namer(NameShapes):
+class Namer(BorrowedNames):
     """Settles the names of one document after another."""
 
     def __init__(self, register: Register, language: Language) -> None:
         super().__init__(register, language)
+        self.clubs = ClubChoice(register)
         # By the identity of a name's entries, which live as long as the index, the words as written, and the article.
         self._known: dict[tuple[int, str, bool], Meanings] = {}
 
@@ -55,8 +56,13 @@ class Namer(NameShapes):
         for items, at in places:
             if items[at].kind is ItemKind.NAME:
                 self._settle(text, items, at, named)
+        for items, at in reversed(places):  # two items may become one
+            if at < len(items) and not self._as_part_of_club(text, items, at):
+                self._as_part_of_person(text, items, at, named)
+                self._as_second_team(text, items, at)
+        self.clubs.lengthen(text, rows)
         for row in rows:
-            row.items = self._join_unknown(text, row)
+            row.items = self.clubs.both(text, self._with_first_names(text, self._join_unknown(text, row)))
         self._given_names(text, rows, named)
         for row in rows:
             name_by_company(text, row.items, self.parts)
@@ -93,14 +99,25 @@ class Namer(NameShapes):
                     item.become(ItemKind.PERSON, surname)
                 elif item.kind in _PLACES:
                     written = text[item.start : item.end].lower()
-                    if written in surnames and self._follows_quote(row.items, at):
-                        item.become(ItemKind.PERSON, surnames[written])  # "Joao Santos told ... Santos added"
+                    if written in surnames and self._is_called_again(text, row.items, at):
+                        item.become(ItemKind.PERSON, surnames[written])
                     elif written in people and not (isinstance(item.value, ClubName) and named[item.value.key] > 1):
                         item.become(ItemKind.PERSON, people[written])
 
-    def _follows_quote(self, items: list[Item], at: int) -> bool:
-        """Whether a name opens a clause behind a quote: who speaks is no club."""
-        return at > 0 and items[at - 1].key in ('"', "”", "»")
+    def _is_called_again(self, text: str, items: list[Item], at: int) -> bool:
+        """Whether a club or town that is the surname of somebody in the text is that person.
+
+        "Joao Santos told ... Santos added": who speaks is no club. "David Villa ... Villa": nor is a part of a club's
+        name, where the text never has the whole.
+        """
+        item, before = items[at], items[at - 1].key if at else ""
+        if before in ('"', "”", "»"):
+            return True
+        if self._is_definite(items, at) or before in self.places or before in self.language.words["place_words"]:
+            return False
+        if isinstance(item.value, ClubName):
+            return item.value.name not in text
+        return item.kind is ItemKind.CITY
 
     def _is_owner(self, item: Item, surnames: dict[str, PersonName], text: str) -> bool:
         """ "Hollbecks Vertrag": makes the item the person, without the ending of the genitive."""
@@ -142,15 +159,14 @@ class Namer(NameShapes):
         if self._opens_clause(items, at, written.lower()):
             item.kind, item.key = ItemKind.WORD, written.lower()
             return
-        definite = at > 0 and (items[at - 1].key in self.language.articles or items[at - 1].key in self.joined)
-        meanings = self._meanings(item.names, written, definite)
+        meanings = self._meanings(item.names, written, self._is_definite(items, at))
         kinds = meanings.kinds
         if not kinds:
             item.kind, item.key = ItemKind.WORD, written.lower()
         elif meanings.club and not (NameKind.CITY in kinds and self._is_place(items, at)):
             self._as_club(item, meanings, text, named)
-            if written.islower() and self._is_far_fetched(item.value, named):
-                item.kind, item.key, item.value = ItemKind.WORD, written, None
+            if self.clubs.is_far_fetched(item.value, written, named):
+                item.kind, item.key, item.value = ItemKind.WORD, written.lower(), None
         elif meanings.person:
             item.become(ItemKind.PERSON, meanings.person)
         elif not kinds.isdisjoint(_SOURCE_KINDS) and self._is_common_word(text, items, at):
@@ -159,13 +175,6 @@ class Namer(NameShapes):
             self._as_source(item, meanings.entries)
         else:
             self._as_other(item, meanings.entries, named)
-
-    def _is_far_fetched(self, name: object, named: Counter[str]) -> bool:
-        """ "los celestes" in a text on other clubs: a small club is not meant by its nickname alone."""
-        if not isinstance(name, ClubName) or name.club is None or not named or named[name.key]:
-            return False
-        competition = self.register.competitions.get(name.club.league)
-        return name.nickname and competition is not None and competition.tier > 1
 
     def _meanings(self, names: tuple[NameEntry, ...], written: str, definite: bool) -> Meanings:
         """What a name may stand for as it is written, with an article before it (`definite`) or without."""
@@ -241,7 +250,7 @@ class Namer(NameShapes):
             )
             if found is not None:
                 clubs = [e.id for e in entries if e.kind is NameKind.CITY] if kind is NameKind.CITY else []
-                item.become(item_kind, self._choose_club(clubs, found.text, named) if len(clubs) > 1 else found.id)
+                item.become(item_kind, self.clubs.among(clubs, found.text, named) if len(clubs) > 1 else found.id)
                 break
 
     def _is_common_word(self, text: str, items: list[Item], at: int) -> bool:
@@ -278,7 +287,9 @@ class Namer(NameShapes):
         return not any(e.kind in _PERSON_KINDS and self.register.people[e.id].shipped for e in entries)
 
     def _as_club(self, item: Item, meanings: Meanings, text: str, named: Counter[str]) -> None:
-        if (club := self._shortened(text[item.start : item.end], meanings, named)) is not None:
+        written = text[item.start : item.end].lower()
+        is_named = any(named[entry.id] for entry in meanings.entries)
+        if not is_named and (club := self.clubs.of_region(written, named)) is not None:
             item.become(ItemKind.CLUB, ClubName(club.name, club, True))
             return
         if meanings.only_club is not None:
@@ -290,47 +301,17 @@ class Namer(NameShapes):
             clubs = [e for e in entries if e.kind in _CLUB_KINDS]
         ids = list(dict.fromkeys(e.id for e in clubs))
         ids = [id_ for id_ in ids if self.register.clubs[id_].shipped] or ids
-        written = text[item.start : item.end].lower()
         if not self.register.clubs[ids[0]].shipped and " " not in written:
             if written in self.words["particles"] or written in self.words["club"]:
                 item.kind, item.key = ItemKind.WORD, written
                 return
             ids = [id_ for id_ in named if written in self.register.clubs[id_].name.lower().split()] or ids
-        choice = ids[0] if len(ids) == 1 else self._choose_club(ids, text[item.start : item.end], named)
+        choice = ids[0] if len(ids) == 1 else self.clubs.among(ids, text[item.start : item.end], named)
         club = self.register.clubs[choice]
         name = ClubName(club.name, club, clubs[0].kind is NameKind.CLUB_NICKNAME)
         item.become(ItemKind.CLUB, name)
         if len(ids) == 1 and club.shipped:
             meanings.only_club = name
-
-    def _shortened(self, written: str, meanings: Meanings, named: Counter[str]) -> Club | None:
-        """ "Rovers" in a text about Shamrock Rovers, "les Bretons" in one about Brest: the club named in full."""
-        if any(named[entry.id] for entry in meanings.entries):
-            return None
-        word = written.lower()
-        clubs = (self.register.clubs[id_] for id_, _ in named.most_common())
-        if word in self.words["shortened"]:
-            return next((club for club in clubs if written in club.name.split()), None)
-        return next((club for club in clubs if word in regional_words(club)), None)
-
-    def _choose_club(self, ids: list[str], name: str, named: Counter[str]) -> str:
-        """The club that the document names otherwise, else one of the countries it is about, else the best known."""
-        mentioned = [id_ for id_ in ids if named[id_]]
-        if mentioned:
-            return max(mentioned, key=lambda id_: named[id_])
-        countries = {self.register.clubs[id_].country for id_ in named}
-        near = [id_ for id_ in ids if self.register.clubs[id_].country in countries] or ids
-        for id_ in self.shared.get(fold_name(name), ()):
-            if id_ in near:
-                return id_  # the one meant by default
-        return min(near, key=self._obscurity)
-
-    def _obscurity(self, id_: str) -> tuple[bool, bool, int, int, str]:
-        """The less of a club is said all over the world, the fewer names it has."""
-        club = self.register.clubs[id_]
-        competition = self.register.competitions.get(club.league)
-        names = len(club.names) + len(club.nicknames)
-        return (not club.shipped, club.gender != "m", competition.tier if competition else 9, -names, id_)
 
     def _person(self, entries: tuple[NameEntry, ...], written: str) -> PersonName:
         ids = dict.fromkeys(e.id for e in entries if e.kind in _PERSON_KINDS)
@@ -356,6 +337,8 @@ def _fits(name: str, written: str) -> bool:
         return written.isupper()
     if "." in name and " " not in name:
         return "." in written
+    if "." in written and "'" in name:
+        return False  # "U.S" is not "U's"
     last = name.rsplit(" ", 1)[-1]
     return " " not in name or not last[0].isupper() or not written.rsplit(" ", 1)[-1][0].islower()
 

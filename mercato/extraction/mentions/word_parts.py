@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.word_lists import given_names, last_names
+from mercato.extraction.grammar.word_lists import given_names, last_names, name_words
 from mercato.extraction.mentions.names import PersonName
 from mercato.model.languages import common_words
 from mercato.register import NameKind, Register
@@ -38,6 +38,9 @@ class WordParts:
         self.genitive = tuple(words.get("joined_genitive", ())) or ("\0",)
         self._given: frozenset[bytes] | None = None
         self._known: dict[str, str] = {}
+        # What many a team is called, and no person.
+        teams = name_words()["commonplace"] - name_words()["club"]
+        self.nicknames = frozenset(word for word in teams if not self.is_surname(word))
 
     @property
     def applies(self) -> bool:
@@ -148,7 +151,9 @@ class WordParts:
 
     def is_mere_word(self, key: str) -> bool:
         """Whether it is a word of the language that nobody is known to be called."""
-        return key in self.common and fold_name(key) not in last_names() and not self.is_given_name(key)
+        if key not in self.common:
+            return key in self.nicknames
+        return fold_name(key) not in last_names() and not self.is_given_name(key)
 
     def is_given_name(self, word: str) -> bool:
         """Whether people in football have this first name: by the table, or somebody in the register."""

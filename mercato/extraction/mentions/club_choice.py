@@ -1,0 +1,105 @@
+"""Which club is meant by a name that several have, or that is short for a longer one."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.regions import regional_words
+from mercato.extraction.mentions.sentences import Sentence
+from mercato.register import Club, Register
+from mercato.register.index import fold_name
+
+
+class ClubChoice:
+    """Chooses among clubs by those that a text names beyond doubt: `named`, with how often."""
+
+    def __init__(self, register: Register) -> None:
+        self.register = register
+        self.words = name_words()
+        self.shared = {fold_name(shared.name): shared.ids for shared in register.shared_names}
+
+    def among(self, ids: list[str], name: str, named: Counter[str]) -> str:
+        """The club that the document names otherwise, else one of the countries it is about, else the best known."""
+        mentioned = [id_ for id_ in ids if named[id_]]
+        if mentioned:
+            return max(mentioned, key=lambda id_: named[id_])
+        countries = {self.register.clubs[id_].country for id_ in named}
+        near = [id_ for id_ in ids if self.register.clubs[id_].country in countries] or ids
+        for id_ in self.shared.get(fold_name(name), ()):
+            if id_ in near:
+                return id_  # the one meant by default
+        return min(near, key=self._obscurity)
+
+    def _obscurity(self, id_: str) -> tuple[bool, bool, int, int, str]:
+        """The less of a club is said all over the world, the fewer names it has."""
+        club = self.register.clubs[id_]
+        competition = self.register.competitions.get(club.league)
+        names = len(club.names) + len(club.nicknames)
+        return (not club.shipped, club.gender != "m", competition.tier if competition else 9, -names, id_)
+
+    def of_region(self, word: str, named: Counter[str]) -> Club | None:
+        """ "les Bretons" in a text about Brest."""
+        clubs = (self.register.clubs[id_] for id_, _ in named.most_common())
+        return next((club for club in clubs if word in regional_words(club)), None)
+
+    def is_far_fetched(self, name: object, written: str, named: Counter[str]) -> bool:
+        """Whether a nickname is too little for a club that the text doesn't name: "the Pirates", "los celestes"."""
+        if not isinstance(name, ClubName) or name.club is None or not name.nickname or named[name.key]:
+            return False
+        if written.lower() in self.words["commonplace"]:
+            return not name.is_national
+        competition = self.register.competitions.get(name.club.league)
+        return bool(named) and written.islower() and competition is not None and competition.tier > 1
+
+    def lengthen(self, text: str, rows: Sequence[Sentence]) -> None:
+        """ "Rovers" in a text about Sligo Rovers: a short name is the club that the text names with it."""
+        short: dict[str, list[tuple[int, Item]]] = {}
+        clubs: list[tuple[int, str, ClubName]] = []
+        for number, row in enumerate(rows):
+            for item in row.items:
+                if item.names:
+                    written = text[item.start : item.end].lower()
+                    if written in self.words["shortened"] and text[item.start].isupper():
+                        short.setdefault(written, []).append((number, item))
+                    elif isinstance(item.value, ClubName) and not item.value.nickname:
+                        clubs.append((number, written, item.value))
+        for word, places in short.items():
+            if (name := self._in_full(word, places[0][0], clubs)) is not None:
+                for _, item in places:
+                    item.become(ItemKind.CLUB, ClubName(name.name, name.club, nickname=True))
+
+    def _in_full(self, word: str, first: int, clubs: list[tuple[int, str, ClubName]]) -> ClubName | None:
+        """The most named of the `clubs` that a word is short for, which first stands in the sentence `first`.
+
+        "United want Newcastle's captain": a word that all the world uses for one club is another's only where the text
+        writes that one with it, or has named it in an earlier sentence.
+        """
+        usual = self.register.clubs.get(self.shared[fold_name(word)][0]) if word in self.words["renowned"] else None
+        bearers = [(number, written, name) for number, written, name in clubs if word in name.name.lower().split()]
+        meant = {
+            name.key
+            for number, written, name in bearers
+            if usual is None or name.key == usual.id or number < first or word in written.split()
+        }
+        counts = Counter(name.key for _, _, name in bearers if name.key in meant)
+        if not counts:
+            return ClubName(usual.name, usual) if usual else None
+        return max((name for _, _, name in bearers), key=lambda name: (counts[name.key], name.club is usual))
+
+    def both(self, text: str, items: list[Item]) -> list[Item]:
+        """ "both Manchester clubs": a name for two clubs at once becomes a list of them, each with all its words."""
+        out: list[Item] = []
+        for item in items:
+            if item.kind is not ItemKind.CLUB or text[item.start : item.end].lower() not in self.words["pairs"]:
+                out.append(item)
+                continue
+            one, other = (
+                Item(ItemKind.CLUB, item.start, item.end, KEYS[ItemKind.CLUB], value=ClubName(club.name, club))
+                for club in map(self.register.clubs.__getitem__, self.shared[fold_name(text[item.start : item.end])])
+            )
+            out += (one, Item(ItemKind.MARK, item.end, item.end, ","), other)
+        return out
