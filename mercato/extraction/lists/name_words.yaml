@@ -27,3 +27,11 @@ given_names: [pau, romain, vasco, ado, albion, dane, will, mark, jordan, israel,
 articles: [les, los, las, die, der, os, gli, il, la, le, el]
 # Names of outlets in which those of many others end.
 outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian, standard, observer]
+# Articles that open the name of an outlet, and give way to those of a sentence: "dalla Stampa".
+outlet_articles: [the, il, la, le, l, el, las, o, a, der, die, de, het]
+# Words that are put beside an outlet's name, and name no second one: "DSports Radio".
+outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
+# Where journalists post; no source.
+platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, bluesky]
+# Words that open the credit of a picture.
+pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]
