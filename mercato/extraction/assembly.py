@@ -341,7 +341,6 @@ class Assembler:
             condition=self.conditions.condition(draft.condition),
             certainty=draft.certainty,
             terms=draft.terms,
-            when=draft.when,
             person_facts=self.careers.person_facts(draft.being),
             attribution=Attribution(tuple(draft.chain)),
             evidence=tuple(Evidence(role, self.document.span(*span)) for role, span in spans),
@@ -368,7 +367,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.7.0")
+READER_VERSION = ReaderVersion("rules", "0.8.0")
 
 
 def _is_player(being: Being) -> bool:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import Counter
 from datetime import date
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from mercato.extraction.assembly import READER_VERSION, Assembler
+from mercato.extraction.citations.outlet_names import OutletNamer
 from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.drafter import Drafter, cap, targets
@@ -26,6 +27,15 @@ from mercato.extraction.steps.events import EventReader
 from mercato.extraction.terms.dating import Dating
 from mercato.model import BlockKind, Claim, Document
 from mercato.register import Register
+
+
+class _Ruled(NamedTuple):
+    """What the rules make of a document: claims, by their ids how each was found, and what the later steps need."""
+
+    claims: list[Claim]
+    traits: dict[str, dict[str, float]]
+    trace: Trace | None
+    dating: Dating
 
 
 class RuleReader:
@@ -49,7 +59,7 @@ class RuleReader:
         self.judge = chosen_judge() if judge is None else judge or None
         fitted = self.judge.record if self.judge is not None else self.confidence
         self.threshold = least(fitted.threshold if fitted is not None else 0.0) if threshold is None else threshold
-        self._tools: dict[str, tuple[Language, Namer, Chunker]] = {}
+        self._tools: dict[str, tuple[Language, Namer, OutletNamer, Chunker]] = {}
 
     def reads(self, language: str | None) -> bool:
         """Whether the language can be read; an unknown language is read as English."""
@@ -57,33 +67,35 @@ class RuleReader:
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document, in the order of the text. A language that can't be read gives none."""
-        claims, _, trace = self._read(document, traced=self.judge is not None and len(document.text) <= LONGEST)
-        if self.judge is not None and trace is not None:
-            claims = self.judge.judged(document, trace, claims)
-        return [c for c in claims if c.confidence is None or c.confidence >= self.threshold]
+        ruled = self._read(document, traced=self.judge is not None and len(document.text) <= LONGEST)
+        if ruled is None:
+            return []
+        claims = ruled.claims
+        if self.judge is not None and ruled.trace is not None:
+            claims = self.judge.judged(document, ruled.trace, claims)
+        return ruled.dating.dated([c for c in claims if c.confidence is None or c.confidence >= self.threshold])
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
         """All claims of the rules, however sure, each with how it was found: what confidence is fitted on."""
-        claims, traits, _ = self._read(document)
-        return [(claim, traits[claim.id]) for claim in claims if claim.id in traits]
+        ruled = self._read(document)
+        return [(claim, ruled.traits[claim.id]) for claim in ruled.claims if claim.id in ruled.traits] if ruled else []
 
     def proposed(self, document: Document) -> tuple[list[Claim], Trace | None]:
         """What the rules propose, and what the learned step sees of the document: what it is trained on."""
-        claims, _, trace = self._read(document, traced=True)
-        return claims, trace
+        ruled = self._read(document, traced=True)
+        return (ruled.claims, ruled.trace) if ruled else ([], None)
 
-    def _read(
-        self, document: Document, traced: bool = False
-    ) -> tuple[list[Claim], dict[str, dict[str, float]], Trace | None]:
+    def _read(self, document: Document, traced: bool = False) -> _Ruled | None:
         if not self.reads(document.language):
-            return [], {}, None
-        language, namer, chunker = self._for(document.language or "en")
+            return None
+        language, namer, outlets, chunker = self._for(document.language or "en")
         text = document.text
         rows = sentences(document, language)
         if not rows:
-            return [], {}, None
+            return None
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
         namer.name(text, rows)
+        outlets.name(text, rows)
         at_club = language.words.get("at_club_roles", _AT_CLUB)
         resolver = self._resolver(document, language, rows)
         elliptic = resolver.elliptic
@@ -129,8 +141,7 @@ class RuleReader:
             cap(drafts)
         claims = assembler.claims(drafts, drafter.presupposed)
         dating = Dating(document, language, [(reading.row, reading.marks) for reading in read])
-        trace = Trace(assembler, read, dating) if traced else None
-        return [dating.dated(claim) for claim in claims], assembler.traits, trace
+        return _Ruled(claims, assembler.traits, Trace(assembler, read) if traced else None, dating)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None
@@ -142,10 +153,11 @@ class RuleReader:
         resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver
 
-    def _for(self, code: str) -> tuple[Language, Namer, Chunker]:
+    def _for(self, code: str) -> tuple[Language, Namer, OutletNamer, Chunker]:
         if code not in self._tools:
             language = load_language(code)
-            self._tools[code] = (language, Namer(self.register, language), Chunker(self.register, language))
+            namers = Namer(self.register, language), OutletNamer(self.register, language)
+            self._tools[code] = (language, *namers, Chunker(self.register, language))
         return self._tools[code]
 
 

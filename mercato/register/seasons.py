@@ -15,7 +15,7 @@ from mercato.register.records import Window, WindowKind
 REFERENCE = "ENG"
 """Whose calendar is meant where no country is named: most of the big leagues keep close to it."""
 
-_NAME = re.compile(r"[0-9]{4}-(?:winter|summer)")
+_NAME = re.compile(r"[12][0-9]{3}-(?:winter|summer)")
 _USUAL = {WindowKind.SUMMER: ((6, 10), (9, 1)), WindowKind.WINTER: ((1, 1), (2, 1))}
 
 

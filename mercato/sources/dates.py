@@ -38,6 +38,8 @@ _DAY_FIRST = re.compile(
 _MONTH_FIRST = re.compile(r"(?:\w+\.?,? )?(?P<name>[^\W\d_]+)\.? (?P<day>\d{1,2})(?:st|nd|rd|th)?,? (?P<year>\d{4})")
 # Looked for inside a text, a month begins where a word does: else each letter of a long word would be tried.
 _MONTH_YEAR = re.compile(r"(?<![^\W\d_])(?P<name>[^\W\d_]+)\.?(?: de|,)? (?P<year>\d{4})")
+# Programs write the year 1 for "no date"; and before this year there was no football.
+_FIRST_YEAR = 1850
 _WITH_NAME = (_DAY_FIRST, _MONTH_FIRST, _MONTH_YEAR)
 
 
@@ -55,11 +57,10 @@ def parse_moment(value: str) -> Moment | None:
         clock = _CLOCK.search(value)
         written = value[: clock.start()] if clock else value
         day = _from_numbers(written) or _from_slashes(written) or _from_names(written)
-        if day is None:
-            return _from_mail(value)
-        return _at(day, clock) if clock else day
+        moment = _from_mail(value) if day is None else _at(day, clock) if clock else day
     except (ValueError, OverflowError):
         return None
+    return moment if moment and moment.at.year >= _FIRST_YEAR else None
 
 
 def is_to_come(moment: Moment | None, now: float | None = None) -> bool:

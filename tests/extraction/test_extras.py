@@ -117,35 +117,6 @@ def test_the_kind_of_a_price(text: str, kind: MoneyKind) -> None:
 
 
 @pytest.mark.parametrize(
-    ("day", "text", "window"),
-    [
-        ("2021-06-15", "Everton want to sign Ross Barkley this summer.", "2021-summer"),
-        ("2024-10-02", "Everton want to sign Ross Barkley in January.", "2025-winter"),
-        ("2025-01-10", "Everton want to sign Ross Barkley in January.", "2025-winter"),
-        ("2024-10-02", "Everton want to sign Ross Barkley in the summer.", "2025-summer"),
-        ("2024-05-02", "Everton want to sign Ross Barkley next summer.", "2025-summer"),
-        ("2024-10-02", "Everton want to sign Ross Barkley at the end of the season.", "2025-summer"),
-        ("2021-06-15", "Everton wanted to sign Ross Barkley last summer.", "2020-summer"),
-        ("2021-06-15", "Everton want to sign Ross Barkley in the summer of 2022.", "2022-summer"),
-        # traps: the time belongs to something else
-        ("2021-06-15", "Everton want to sign Ross Barkley, whose contract expires next summer.", None),
-        ("2021-06-15", "Everton want Federico Chiesa, who joined Juventus last summer.", None),
-        ("2021-06-15", "Everton want Ross Barkley, who has been at Chelsea since January 2018.", None),
-        ("2021-06-15", "Everton want to sign Ross Barkley.", None),
-    ],
-)
-def test_the_window_that_a_move_is_for(day: str, text: str, window: str | None) -> None:
-    claim = move(text, day)
-    assert (claim.when.window if claim.when else None) == window
-    if claim.when is not None:
-        assert words(claim, EvidenceRole.WHEN) == [claim.when.text]
-
-
-def test_without_a_day_no_window_is_made_up() -> None:
-    assert move("Everton want to sign Ross Barkley this summer.", None).when is None
-
-
-@pytest.mark.parametrize(
     ("text", "certainty"),
     [
         ("Everton want to sign Ross Barkley.", Certainty.REPORTED),

@@ -18,71 +18,10 @@ def traced(language: str, text: str) -> Trace:
     return trace
 
 
-@pytest.mark.parametrize(
-    ("text", "window"),
-    [
-        ("Roma winger Ada Novello, who was wanted by Arsenal in the summer, is fit again.", "2021-summer"),
-        ("Arsenal tried to sign Roma winger Ada Novello in the summer.", "2021-summer"),
-        ("Arsenal want to sign Roma winger Ada Novello in the summer.", "2022-summer"),
-        ("Roma winger Ada Novello is wanted by Arsenal in January.", "2022-winter"),
-    ],
-)
-def test_the_verb_tells_which_summer_is_meant(text: str, window: str) -> None:
-    (claim,) = steps(text, "2021-09-10")
-    assert claim.when is not None
-    assert claim.when.window == window
-
-
-@pytest.mark.parametrize(
-    ("text", "day", "window"),
-    [
-        ("Arsenal had a €9m (£8m) bid for Roma's Ada Novello, 24, rejected.", "2021-09-03", "2021-summer"),
-        ("Arsenal had a bid for Roma winger Ada Novello rejected.", "2022-02-03", "2022-winter"),
-        ("Arsenal had a bid for Roma winger Ada Novello rejected.", "2021-11-03", None),
-        ("Arsenal tried to sign Roma's Ada Novello last summer and remain keen.", "2021-11-03", None),
-        ("Arsenal want Roma's Ada Novello on loan with an option to buy next summer.", "2021-07-03", None),
-        ("Arsenal have had a bid for Roma winger Ada Novello rejected.", "2021-09-03", None),
-        ("Arsenal made an approach for Roma winger Ada Novello last week.", "2021-09-23", None),
-        ("Arsenal made an approach for Roma coach Ada Novello.", "2021-09-23", None),
-        ("Arsenal are keen on Roma winger Ada Novello, who was injured.", "2021-09-03", None),
-        ("Roma winger Ada Novello has revealed he was close to joining Arsenal.", "2021-09-03", "2021-summer"),
-        (
-            "Arsenal want Roma's Ada Novello for free when his contract ends next summer.",
-            "2021-07-03",
-            "2022-summer",
-        ),
-        ("Arsenal want Roma's Ada Novello, whose contract expires next summer.", "2021-07-03", None),
-        ("Arsenal want Roma's Ada Novello on loan until next summer.", "2021-07-03", None),
-    ],
-)
-def test_tense_and_deal_tell_the_window(text: str, day: str, window: str | None) -> None:
-    (claim,) = (claim for claim in steps(text, day) if claim.kind is ClaimKind.MOVE)
-    assert (claim.when and claim.when.window) == window
-
-
-@pytest.mark.parametrize(("day", "window"), [("2021-03-10", "2021-summer"), ("2021-07-10", "2022-summer")])
-@pytest.mark.parametrize(
-    ("language", "text"),
-    [
-        ("es", "El Sevilla quiere fichar a Mattia Perin el verano que viene."),
-        ("fr", "Lille veut recruter Mattia Perin l'été prochain."),
-        ("it", "La Lazio vuole prendere Mattia Perin la prossima estate."),
-    ],
-)
-def test_the_summer_ahead_is_the_first_that_has_not_begun(language: str, text: str, day: str, window: str) -> None:
-    claims = reader().read(document_from_text(text, key="test", date=day, language=language))
-    assert [claim.when and claim.when.window for claim in claims] == [window]
-
-
 def test_a_source_in_brackets_is_no_photo_credit() -> None:
     text = "Der FC Bayern will Mattia Perin von Juventus verpflichten. (Quelle: Marca)"
     (claim,) = reader().read(document_from_text(text, key="test", language="de"))
     assert [link.name for link in claim.attribution.chain] == ["Marca"]
-
-
-def test_the_past_of_another_clause_is_not_the_claims() -> None:
-    (claim,) = steps("Arsenal eye Roma winger Ada Novello after losing two forwards last summer.", "2021-11-10")
-    assert claim.when is None
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ READ = [
 def test_verbs_stand_behind_their_subject(code: str, text: str, order: str) -> None:
     document = document_from_text(text, key="a", date="2025-07-15", language=code)
     rules = reader()
-    language, namer, _ = rules._for(code)
+    language, namer, *_ = rules._for(code)
     rows = sentences(document, language)
     fill_items(text, rows, rules.register.index.find(text), language.figures.read(text), language)
     namer.name(text, rows)

@@ -8,8 +8,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from mercato.errors import Misused
 from mercato.register import Window, WindowKind, load_register
-from mercato.register.seasons import Calendar, order
+from mercato.register.seasons import Calendar, check_name, order
 
 ENGLAND = Window("ENG", "2021/22", WindowKind.SUMMER, date(2021, 6, 9), date(2021, 8, 31))
 
@@ -66,3 +67,9 @@ def test_windows_go_on_in_order(day: date) -> None:
     calendar = Calendar(())
     assert calendar.current(day).closes >= day
     assert order(calendar.current(day).name) <= order(calendar.current(date.fromordinal(day.toordinal() + 1)).name)
+
+
+@pytest.mark.parametrize("name", ["0000-summer", "2025-spring", "2025", "2025-summer\n"])
+def test_what_names_no_window_is_refused(name: str) -> None:
+    with pytest.raises(Misused, match="2025-summer or 2026-winter"):
+        check_name(name)

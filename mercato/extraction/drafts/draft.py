@@ -23,7 +23,6 @@ from mercato.model import (
     ReaderVersion,
     Stage,
     Terms,
-    Timing,
 )
 
 LOANS = frozenset({Deal.LOAN, Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION})
@@ -45,7 +44,6 @@ class Draft(msgspec.Struct, eq=False):
     condition: Span | None = None
     chain: list[Link] = []
     certainty: Certainty = Certainty.REPORTED
-    when: Timing | None = None
     terms: Terms = Terms()
     previous: bool = False
     # The last sentence that says more of it.

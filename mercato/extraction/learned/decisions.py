@@ -10,6 +10,7 @@ from itertools import groupby
 import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
+from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import LOANS, claim_id
 from mercato.extraction.drafts.opinions import WISHES
@@ -117,7 +118,7 @@ class Decisions:
             claim = self._claim(at, his[at], his[home].club if home is not None else None)
             if claim is not None:
                 moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
-                yield self.candidates.trace.dating.dated(claim)
+                yield claim
 
     def _claim(self, at: int, candidate: Candidate, home: ClubName | None) -> Claim | None:
         """A candidate's claim. None without what it needs: a contract its end, a price its sum, a stay its club."""
@@ -155,7 +156,7 @@ class Decisions:
             fee=fee and or_usual(fee, kind, deal),
             until=until,
             certainty=_certainty(base.certainty, stage),
-            attribution=self._sources(terms, base.attribution.chain),
+            attribution=self._sources(being, terms, base.attribution.chain),
             confidence=round(self.record.chance(self._claimed[at]), 4),
         )
         return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
@@ -245,21 +246,30 @@ class Decisions:
                     return replace(fee, high=more.high + (fee.high if more.high < fee.low else 0)), (words,)
         return fee, ()
 
-    def _sources(self, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:
+    def _sources(self, being: Being, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:
         """Whom the text names for a claim, origin first: as the rules have them where both agree."""
         named = {tie: mention.value for tie, mention in terms.items() if isinstance(mention.value, Link)}
         spans = {link.span for link in known}
         cited = {tie: self.scores.belongs[tie] + _VOICE * (link.span in spans) for tie, link in named.items()}
         citing = {terms[tie].sentence for tie in named if cited[tie] >= _CITED}
         links = {t: link for t, link in named.items() if terms[t].sentence in citing and cited[t] >= _CITED_TOO}
-        chain: dict[str, Link] = {}
-        for tie in sorted(links, key=lambda tie: -self.scores.besides[tie]):
-            # The rules' link may be a journalist with his outlet, and stands for both.
-            link = next((link for link in known if links[tie].name in link.name), links[tie])
-            chain.setdefault(link.name, link)
-        if chain.keys() == {link.name for link in known}:
-            return Attribution(known)
-        return Attribution(tuple(self.candidates.trace.attribution.with_employers(list(chain.values()))))
+        links = {tie: link for tie, link in links.items() if not self._is_for_others(being, terms[tie])} or links
+        ordered = [links[tie] for tie in sorted(links, key=lambda tie: -self.scores.besides[tie])]
+        chain = self.candidates.trace.attribution.chains.of(ordered)
+        agreed = {link.name for link in chain} == {link.name for link in known}
+        return Attribution(known if agreed else tuple(chain))
+
+    def _is_for_others(self, being: Being, source: Mention) -> bool:
+        """Whether a source is the credit in brackets of a paragraph on other players, as in a round-up."""
+        trace, mentions = self.candidates.trace, self.candidates.mentions
+        row = trace.sentences[source.sentence].row
+        if not ends_in_brackets(row):
+            return False
+        people = self.candidates.people
+        there = [
+            one for one in people if any(trace.sentences[m.sentence].row.block == row.block for m in mentions[one])
+        ]
+        return being not in there and any(map(trace.resolver.is_player, there))
 
 
 def _sure(candidate: Candidate) -> float:

@@ -16,7 +16,7 @@ from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRo
 
 Words = Mention | Mark | Node | Sentence
 _PAY = frozenset({EvidenceRole.WAGE, EvidenceRole.LENGTH})
-_MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.WHEN, EvidenceRole.HEDGE})
+_MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.HEDGE})
 
 
 class Grounds:
@@ -34,15 +34,13 @@ class Grounds:
         self.sentence = candidates.trace.sentences[self.number]
 
     def held_like_its_neighbour(self, claim: Claim) -> Claim:
-        """A move with the condition, time and certainty that the rules give another of the person's in the sentence."""
+        """A move with the condition and certainty that the rules give another of the person's in the sentence."""
         row = self.sentence.row
         for other in self.candidates.all:
             known = other.proposed if other.being is self.candidate.being and other.kind is ClaimKind.MOVE else None
             if known is not None and row.start <= known.evidence[0].span.start < row.end:
                 words = tuple(evidence for evidence in known.evidence if evidence.role in _MANNER)
-                return replace(
-                    claim, condition=known.condition, when=known.when, certainty=known.certainty, evidence=words
-                )
+                return replace(claim, condition=known.condition, certainty=known.certainty, evidence=words)
         return claim
 
     def paid_as_offered(self, stay: Claim, home: ClubName | None) -> Claim:

@@ -23,7 +23,6 @@ from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.cells import conversions
 from mercato.extraction.phrases.nodes import ClubMention, Mark, Node, PersonMention, Row
 from mercato.extraction.steps.event import Event
-from mercato.extraction.terms.dating import Dating
 from mercato.model import Link, LinkKind, Money
 
 _WORD = re.compile(r"https?://\S+|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
@@ -66,12 +65,11 @@ class Reading(msgspec.Struct, eq=False):
 class Trace:
     """The tokens of a document that the rules have read. Each sentence closes with a token of its own, at `ends`."""
 
-    def __init__(self, rules: Assembler, read: list[Reading], dating: Dating) -> None:
+    def __init__(self, rules: Assembler, read: list[Reading]) -> None:
         self.text = rules.document.text
         self.resolver = rules.resolver
         self.attribution = rules.attribution
         self.conditions = rules.conditions
-        self.dating = dating
         self.sentences = read
         self.tokens: list[Features] = []
         self.mentions: list[Mention] = []
@@ -269,7 +267,7 @@ def _of_source(link: Link) -> Features:
         return named("source", link.kind.value)
     words = link.name.lower().split()
     telling = not name_words()["outlet"].isdisjoint(words)
-    shape = f"source of {min(len(words), 3)} {link.name.istitle()}"
+    shape = f"source of {min(len(words), 3)} {link.name.partition('.')[0].istitle()}"
     return named(
         "source",
         f"unknown source {telling}",

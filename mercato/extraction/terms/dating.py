@@ -1,166 +1,223 @@
-"""The window that a finished claim is for, by the tense and the times of the clause that it rests on.
+"""The window that a finished claim is for, by the times and the tense of the words that it rests on.
 
 "Was wanted by Leeds in the summer" is said of the window that has closed. So is, in the weeks after a deadline, what is
-told in the past tense without any time: "Leeds had a bid rejected". This comes last, as it holds for the claims of the
-learned step too, of which the rules that give a step its time know nothing.
+told in the past tense without any time: "Leeds had a bid rejected". A claim without a time of its own takes the window
+ahead that its sentence names, or the text for the same person. This comes last, as it holds for the claims of the rules
+and of the learned step alike.
 """
 
 from __future__ import annotations
 
-from bisect import bisect_left
+from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import pairwise
 from typing import NamedTuple
 
-from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.terms.scene import times_of
-from mercato.model import BlockKind, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage, Timing
+from mercato.extraction.terms.tenses import Stretch, Tenses
+from mercato.model import BlockKind, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Stage, Timing
 
-_PARTING = frozenset({",", ";", ":", "(", ")"})
-_JUST_CLOSED = {"summer": range(9, 13), "winter": range(2, 9)}  # months in which a bare "the summer" may lie behind
-_FAR_FROM_WINTER = range(2, 7)  # months in which whoever means the coming January says "next"
-_AFTERMATH = {2: "winter", 9: "summer"}  # the months that begin with the big leagues' deadlines
-_LONGEST = 300  # characters of a clause
-_AGES = (ItemKind.NUMBER, ItemKind.AGE)
+# Months in which "in the summer" beside a past tense is the last one, and in which it is so beside no tense at all.
+_BEHIND = {"summer": (9, 10, 11, 12, 1), "winter": range(2, 9)}
+_JUST_BEHIND = {"summer": (9, 10), "winter": range(2, 7)}
+_AUTUMN = 9
+_AFTERMATH = {2: "winter", _AUTUMN: "summer"}  # the months that begin with the big leagues' deadlines
+_FARTHEST_MONTH = 9  # months ahead
+_BOUND_REACH = 4  # words before a time: "until the end of June"
+_OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
 _BOUGHT_LATER = (Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION)
 _STEP_ROLES = (EvidenceRole.TRIGGER, EvidenceRole.STAGE)
+_FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
+_OVER = (Stage.DONE, *_FAILED)
+_SEASON_ENDS = ("", "05", "06", "07")  # months of a contract's end that mean the summer
+_LEAVING = (ClaimKind.MOVE, ClaimKind.EXIT)
 
 
-class DatedClause(NamedTuple):
-    """The characters of a clause that speaks of a window, and its words for that; a `hint` overrules nothing."""
+class _Told(NamedTuple):
+    """A stretch with the times that may be a step's, and whether it stands in a sentence of the text's body."""
 
-    start: int
-    end: int
-    window: str | None
-    """None where its time is not that of the move: an option's, or that of a pursuit which is said to go on."""
-    words: Span
-    hint: bool = False
-    deal: Deal | None = None
-    """The only deal that it holds for."""
+    stretch: Stretch
+    times: list[Time]
+    in_body: bool
+
+
+class _Dated(NamedTuple):
+    timing: Timing
+    behind: bool
 
 
 class Dating:
-    """The clauses of a document that speak of a window, and the claims that rest on one of them alone."""
+    """Gives the claims of a document their windows. A sentence is looked at only where a claim rests on it."""
 
-    def __init__(self, document: Document, language: Language, read: list[tuple[Sentence, list[Mark]]]) -> None:
+    def __init__(self, document: Document, language: Language, read: Sequence[tuple[Sentence, list[Mark]]]) -> None:
         self._document = document
-        self._rows = [row for row, _ in read]
-        words = language.words
-        self._past: frozenset[str] = words.get("hindsight", frozenset())
-        self._tenses: frozenset[str] = self._past | words.get("no_hindsight", frozenset())
-        self._until: frozenset[str] = words.get("until_words", frozenset())
-        self._persisting: frozenset[str] = words.get("persisting", frozenset())
-        self._relatives = words["relatives"]
-        self._parting = _PARTING | self._relatives | words["breaks"] | words["background"]
-        self._parting |= words.get("recalling", frozenset())
-        self._clauses = [list(self._dated_clauses(row, noticed)) for row, noticed in read]
+        self._read = read
+        self._starts = [row.start for row, _ in read]
+        self._tenses = Tenses(language)
+        self._bounding: frozenset[str] = language.words["until_words"] | language.words.get("bounding", frozenset())
+        self._expiring: frozenset[str] = language.words.get("expiring", frozenset())
+        self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
+        self._upon: frozenset[str] = language.words.get("upon", frozenset())
+        self._persisting: frozenset[str] = language.words.get("persisting", frozenset())
+        self._told: dict[int, list[_Told]] = {}
         self._named: dict[str, list[int]] = defaultdict(list)
-        for item in (item for row in self._rows for item in row.items):
+        for item in (item for row, _ in read for item in row.items):
             if isinstance(item.value, ClubName):
                 self._named[item.value.name].append(item.start)
 
-    def _dated_clauses(self, row: Sentence, noticed: list[Mark]) -> Iterator[DatedClause]:
+    def dated(self, claims: list[Claim]) -> list[Claim]:
+        """The claims with their times. Without a day of publication none is made up."""
         if self._document.published is None:
-            return
+            return claims
         day = self._document.published.day
-        times = times_of(row.items, noticed, day, behind=False)
-        for time in times:
-            clause = list(self._clause_before(row.items, time)) if time.window else []
-            if not clause:
-                continue
-            start, words = clause[-1].start, self._document.span(time.start, time.end)
-            tenses = {item.key for item in clause} & self._tenses
-            if window := self._past_window(time, tenses, day):
-                goes_on = any(item.start > time.end and item.key in self._persisting for item in row.items)
-                yield DatedClause(start, time.end, None if goes_on else window, words)
-            elif any(m.entry.name in _BOUGHT_LATER and start <= m.start < time.start for m in noticed):
-                yield DatedClause(start, time.end, None, words)
-            elif time.window and self._is_ahead(time, tenses, clause):
-                if not any(m.entry.category == "contracts" and start <= m.start < time.start for m in noticed):
-                    yield DatedClause(start, time.end, time.window, words, hint=True)
-                if time.window.endswith("summer"):  # if only as the end of a contract
-                    yield DatedClause(row.start, row.end, time.window, words, hint=True, deal=Deal.FREE)
-        # A headline's "wanted by Leeds" has lost its "is".
-        if (season := _AFTERMATH.get(day.month)) and row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM):
-            yield from self._in_past_tense(row, times, f"{day.year}-{season}")
+        own = [self._own(claim, day) if claim.stage else None for claim in claims]
+        ahead: dict[str, Timing] = {}
+        ends: dict[str, Timing] = {}
+        for claim, found in zip(claims, own, strict=True):
+            if found and not found.behind and found.timing.window and _is_open(claim):
+                ahead.setdefault(claim.person.name, found.timing)
+            elif claim.kind is ClaimKind.CONTRACT and (end := _summer_of_end(claim, day)):
+                ends.setdefault(claim.person.name, end)
+        dated = []
+        for claim, found in zip(claims, own, strict=True):
+            when = found.timing if found else None
+            if when is None and _is_open(claim):
+                name = claim.person.name
+                when = ends[name] if claim.deal is Deal.FREE and name in ends else ahead.get(name)
+            dated.append(_with(claim, when))
+        return dated
 
-    def _is_ahead(self, time: Time, tenses: set[str], before: list[Item]) -> bool:
-        """ "next summer", "will bid in January"; a date with its year, or behind "until", is where something ends."""
-        if time.past or any(item.key in self._until for item in before[:2]):
-            return False
-        return bool(tenses) and tenses.isdisjoint(self._past) if time.two_sided else time.date is None
-
-    def _in_past_tense(self, row: Sentence, times: list[Time], window: str) -> Iterator[DatedClause]:
-        """The stretches from a clause in the past tense up to the next in another, that name no time ahead."""
-        stretches: list[list[Item]] = [[]]
-        for clause in self._clauses_of(row.items):
-            before, now = ({item.key for item in items} & self._tenses for items in (stretches[-1], clause))
-            if (before and now and not before | now <= self._past) or clause[0].key in self._relatives:
-                stretches.append([])
-            stretches[-1] += clause
-        for items in stretches:
-            verbs = [item for item in items if item.key in self._tenses]
-            if verbs and all(verb.key in self._past for verb in verbs):
-                start, end = items[0].start, items[-1].end
-                if not any(start <= t.start < end and not (t.past or t.two_sided or t.window == window) for t in times):
-                    yield DatedClause(start, end, window, self._document.span(verbs[0].start, verbs[0].end), hint=True)
-
-    def _clauses_of(self, items: list[Item]) -> Iterator[list[Item]]:
-        """The items of a sentence, parted before each word or mark that may begin a clause."""
-        cuts = [at for at in range(len(items)) if at == 0 or self._parts(items, at)]
-        return (items[start:end] for start, end in pairwise([*cuts, len(items)]))
-
-    def _parts(self, items: list[Item], at: int) -> bool:
-        around_age = items[at].key in _PARTING and any(i.kind in _AGES for i in items[max(at - 1, 0) : at + 2])
-        return items[at].key in self._parting and not around_age
-
-    def _clause_before(self, items: list[Item], time: Time) -> Iterator[Item]:
-        for at in reversed(range(bisect_left(items, time.start, key=lambda item: item.start))):
-            if self._parts(items, at) or time.start - items[at].start > _LONGEST:
-                return
-            yield items[at]
-
-    def _past_window(self, time: Time, tenses: set[str], day: date) -> str | None:
-        """The past window that a time stands for beside these verbs, if any."""
-        if time.window == f"{day.year}-summer" and day.month in _JUST_CLOSED["summer"]:
-            return time.window  # "this summer"
-        if not tenses <= self._past:
-            return None
-        if time.past:
-            return time.window
-        season = str(time.window).partition("-")[2]
-        told = tenses or day.month in _FAR_FROM_WINTER
-        behind = told and time.two_sided and day.month in _JUST_CLOSED[season]
-        return f"{day.year}-{season}" if behind else None
-
-    def dated(self, claim: Claim) -> Claim:
-        """The claim with its window. A suitor named elsewhere too may have come back, and keeps the present."""
+    def _own(self, claim: Claim, day: date) -> _Dated | None:
+        """What the sentences of a claim say. A pursuit that goes on is for the window ahead, a refusal for its own."""
         places = [e.span.start for e in claim.evidence if e.role in _STEP_ROLES]
-        if not places or claim.stage is None:
-            return claim
-        timed = claim.when.span.start if claim.when and claim.when.span else places[0]
-        kept = tuple(e for e in claim.evidence if e.role is not EvidenceRole.WHEN)
-        places += self._named[claim.to.name] if claim.to else ()
-        for clause in self._clauses[bisect_left(self._rows, timed, key=lambda row: row.end)]:
-            if clause.hint and not _takes_hint(claim, clause):
+        found = [self._at(place, claim, day) for place in places]
+        ahead = next((one for one in found if one and not one.behind), None)
+        behind = next((one for one in found if one and one.behind), None)
+        if claim.stage in _OVER:
+            return (behind or ahead) if all(found) else None
+        if behind and not ahead and all(found) and not self._goes_on(claim, places, day):
+            return behind
+        if ahead or not _is_open(claim):
+            return ahead
+        nearby = (self._of(told, claim, day) for place in places for told in self._sentence(place))
+        return next((one for one in nearby if one and not one.behind and one.timing.window), None)
+
+    def _goes_on(self, claim: Claim, places: list[int], day: date) -> bool:
+        """Whether a suitor of the past is said to be one still, or is named where the text doesn't look back."""
+        rows = (self._read[self._number(place)][0] for place in places)
+        if any(item.key in self._persisting for row in rows for item in row.items):
+            return True
+        named = (self._at(place, claim, day) for place in self._named[claim.to.name if claim.to else ""])
+        return not all(one and one.behind for one in named)
+
+    def _at(self, place: int, claim: Claim, day: date) -> _Dated | None:
+        told = next((told for told in self._sentence(place) if place < told.stretch.end), None)
+        return self._of(told, claim, day) if told else None
+
+    def _of(self, told: _Told, claim: Claim, day: date) -> _Dated | None:
+        """The time of a stretch for a claim. No deadline holds for a renewal or for a coach."""
+        for time in told.times:
+            if window := _past_window(time, told.stretch, claim, day):
+                return _Dated(self._timing(time.start, time.end, window), behind=True)
+            if time.past or (time.two_sided and not _is_ahead(time, told.stretch, day)):
                 continue
-            if clause.window and all(clause.start <= place < clause.end for place in places):
-                when = Timing(clause.words.text, clause.window, None, clause.words)
-                return replace(claim, when=when, evidence=(*kept, Evidence(EvidenceRole.WHEN, clause.words)))
-            if claim.when and claim.when.span == clause.words and claim.when.window != clause.window:
-                return replace(claim, when=None, evidence=kept)  # these words were taken for the next of their kind
+            if window := _coming_window(time, day):
+                return _Dated(self._timing(time.start, time.end, window), behind=False)
+            if time.date and time.until is None and not _is_year(time):
+                return _Dated(replace(self._timing(time.start, time.end, None), date=time.date), behind=False)
+        season = _AFTERMATH.get(day.month)
+        if season and told.in_body and told.stretch.is_past and claim.kind in _LEAVING and claim.role is Role.PLAYER:
+            return _Dated(self._timing(*told.stretch.past[0], f"{day.year}-{season}"), behind=True)
+        return None
+
+    def _timing(self, start: int, end: int, window: str | None) -> Timing:
+        words = self._document.span(start, end)
+        return Timing(words.text, window, None, words)
+
+    def _number(self, place: int) -> int:
+        return max(bisect_right(self._starts, place) - 1, 0)
+
+    def _sentence(self, place: int) -> list[_Told]:
+        number = self._number(place)
+        if number not in self._told:
+            self._told[number] = list(self._stretches(*self._read[number]))
+        return self._told[number]
+
+    def _stretches(self, row: Sentence, marks: list[Mark]) -> Iterator[_Told]:
+        assert self._document.published is not None
+        times = times_of(row.items, marks, self._document.published.day, behind=False)
+        in_body = row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM)  # "wanted by Leeds" has lost its "is"
+        for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
+            inside = (time for time in times if stretch.start <= time.start < stretch.end)
+            yield _Told(stretch, [time for time in inside if self._may_be_a_steps(time, stretch, row, marks)], in_body)
+
+    def _may_be_a_steps(self, time: Time, stretch: Stretch, row: Sentence, marks: list[Mark]) -> bool:
+        """No limit ("until June"), no option's time, and a contract's only for who goes "when his contract ends"."""
+        at = bisect_right(row.items, time.start, key=lambda item: item.start)
+        before = [item.key for item in row.items[max(at - 1 - _BOUND_REACH, 0) : at] if item.start >= stretch.start]
+        if not self._bounding.isdisjoint(before) or (_is_year(time) and self._places.isdisjoint(before[-2:])):
+            return False
+        near = [m.entry for m in marks if stretch.start <= m.start <= time.end and time.start - m.end <= _OWNER_REACH]
+        if any(entry.name in _BOUGHT_LATER for entry in near):
+            return False
+        of_contract = any(entry.category == "contracts" for entry in near) or not self._expiring.isdisjoint(before)
+        return not of_contract or stretch.opener in self._upon
+
+
+def _is_year(time: Time) -> bool:
+    return time.until is None and len(time.date or "") == len("YYYY")
+
+
+def _is_open(claim: Claim) -> bool:
+    """Whether it is a move or an exit that may still come."""
+    return claim.kind in _LEAVING and claim.stage not in _OVER
+
+
+def _past_window(time: Time, stretch: Stretch, claim: Claim, day: date) -> str | None:
+    """The closed window that a time stands for in this stretch, if any."""
+    if time.window is None:
+        return None
+    year, season = int(time.window[:4]), time.window[5:]
+    if time.past:
+        return time.window
+    if time.window == f"{day.year}-summer" and day.month >= _AUTUMN:  # "this summer"
+        return time.window if not stretch.present or day.month == _AUTUMN or claim.stage in _OVER else None
+    just = day.month in _JUST_BEHIND[season] and (not stretch.present or claim.stage in _FAILED)
+    behind = just or (stretch.is_past and day.month in _BEHIND[season] and claim.stage is not Stage.AGREED)
+    return f"{year - 1}-{season}" if behind and time.two_sided else None
+
+
+def _is_ahead(time: Time, stretch: Stretch, day: date) -> bool:
+    """Whether "in July" is the next July: not beside a past tense, and not in the weeks after the last one."""
+    months = (int(time.date[5:7]) - day.month) % 12 if time.date else 0
+    return not stretch.is_past and months <= _FARTHEST_MONTH
+
+
+def _coming_window(time: Time, day: date) -> str | None:
+    """The window that a time ahead stands for: "in 2027" and, from October on, "this summer" are a later year's."""
+    if time.window == f"{day.year}-summer" and day.month > _AUTUMN:
+        return f"{day.year + 1}-summer"
+    if _is_year(time) and str(time.date) > str(day.year):
+        return f"{time.date}-summer"
+    return time.window
+
+
+def _summer_of_end(contract: Claim, day: date) -> Timing | None:
+    """The summer ahead in which a contract ends: the earliest in which its player can go for nothing."""
+    year, _, month = (contract.until or "").partition("-")
+    words = next((e.span for e in contract.evidence if e.role is EvidenceRole.UNTIL), None)
+    ahead = len(year) == len("YYYY") and f"{year}-06" >= f"{day:%Y-%m}"
+    return Timing(words.text, f"{year}-summer", None, words) if words and ahead and month[:2] in _SEASON_ENDS else None
+
+
+def _with(claim: Claim, when: Timing | None) -> Claim:
+    if when is None or when.span is None:
         return claim
-
-
-def _takes_hint(claim: Claim, clause: DatedClause) -> bool:
-    """No deadline holds for a renewal or for a coach, and what is done is dated by its day."""
-    bound = claim.kind is not ClaimKind.STAY and claim.role is Role.PLAYER and claim.stage is not Stage.DONE
-    return bound and claim.when is None and clause.deal in (None, claim.deal)
+    return replace(claim, when=when, evidence=(*claim.evidence, Evidence(EvidenceRole.WHEN, when.span)))

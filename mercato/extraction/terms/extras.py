@@ -1,4 +1,4 @@
-"""Further terms of a claim: what amounts pay for, costs without an amount, pay, length, sell-on, when, how sure.
+"""Further terms of a claim: what amounts pay for, costs without an amount, pay, length, sell-on, how sure.
 
 Each is bound to the step of a transfer that stands nearest to its words; a step that lies behind takes none.
 """
@@ -11,7 +11,7 @@ from datetime import date
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.times import Time, figure_in
+from mercato.extraction.grammar.times import figure_in
 from mercato.extraction.phrases.nodes import Mark, Node
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.amounts import Amount
@@ -24,27 +24,21 @@ from mercato.model import (
     EvidenceRole,
     Money,
     MoneyKind,
-    Span,
     Stage,
     Terms,
-    Timing,
     Wage,
 )
 
 Range = tuple[int, int]
-WHEN_REACH = 120  # between a step and its window
 HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
-CONTRACT_REACH = 40  # between a contract and the date on which it ends
 AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
-_CUES = frozenset({"costs", "lengths", "sell_on", "when", "seasons", "speculation", "reporting"})
-_FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT, ItemKind.DATE})
+_CUES = frozenset({"costs", "lengths", "sell_on", "speculation", "reporting"})
+_FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT})
 _STEPS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
 _PARTS = (MoneyKind.LOAN_FEE, *PURCHASES)
 _SURENESS = (Certainty.ASKED, Certainty.SPECULATED, Certainty.REPORTED, Certainty.FACT)
-_TERM_ROLES = frozenset(
-    {EvidenceRole.COST, EvidenceRole.WAGE, EvidenceRole.LENGTH, EvidenceRole.SELL_ON, EvidenceRole.WHEN}
-)
+_TERM_ROLES = frozenset({EvidenceRole.COST, EvidenceRole.WAGE, EvidenceRole.LENGTH, EvidenceRole.SELL_ON})
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,7 +92,6 @@ class ExtrasReader:
         self._wages(said, steps)
         self._lengths(said, steps)
         self._sell_on(said, steps)
-        self._when(said, steps, drafts)
         self._hedges(said, steps)
 
     def carry(self, said: Said, moves: list[Draft]) -> None:
@@ -115,13 +108,13 @@ class ExtrasReader:
 
     # Which step
 
-    def _owners(self, said: Said, span: Range, steps: list[Draft], strict: bool = False) -> list[Draft]:
-        """The drafts of the step nearest to the words: none where that step lies behind, or (`strict`) has no draft."""
+    def _owners(self, said: Said, span: Range, steps: list[Draft]) -> list[Draft]:
+        """The drafts of the step nearest to the words: none where that step lies behind."""
         if not said.events:
             return steps
         event = min(said.events, key=lambda e: gap(e.span, span))
         own = [d for d in steps if d.event is not None and d.event.span == event.span]
-        if own or strict or any(event is other for other in said.told):
+        if own or any(event is other for other in said.told):
             return own
         spans = [d.event.span for d in steps if d.event is not None]
         nearest = min(spans, key=lambda other: gap(other, span))
@@ -228,38 +221,6 @@ class ExtrasReader:
                     draft.terms = replace(draft.terms, sell_on_percent=item.value.number)
                     draft.spans.append((EvidenceRole.SELL_ON, span))
 
-    # When
-
-    def _when(self, said: Said, steps: list[Draft], drafts: list[Draft]) -> None:
-        if not any(i.kind is ItemKind.DATE for i in said.items) and not said.group("when"):
-            return
-        taken = [span for d in drafts for role, span in d.spans if role is EvidenceRole.UNTIL]
-        for time in times_of(said.items, said.marks, self.day, behind=False):
-            span = (time.start, time.end)
-            if any(gap(span, other) == 0 for other in taken) or not self._is_for_a_step(said, time):
-                continue
-            for draft in self._owners(said, span, steps, strict=True):
-                assert draft.event is not None
-                finite = _is_finished(said, draft.event)
-                if draft.when is None and gap(draft.event.span, span) <= WHEN_REACH and (finite or not time.past):
-                    text = self.text[time.start : time.end]
-                    draft.when = Timing(text, time.window, None if time.window else time.date, Span(*span, text))
-                    draft.spans.append((EvidenceRole.WHEN, span))
-
-    def _is_for_a_step(self, said: Said, time: Time) -> bool:
-        """A window or a month by a preposition of its own; the end of a contract and "since 2020" are for none."""
-        if time.window is None and (time.date is None or len(time.date) < 7 or time.past):
-            return False
-        for mark in said.group("contracts"):
-            if mark.start < time.start and time.start - mark.end <= CONTRACT_REACH:
-                between = (mark.end, time.start)
-                if not any(between[0] <= e.span[0] < between[1] for e in said.events):
-                    return False
-        before = [n for n in said.nodes if n.end <= time.start]
-        if not before or time.start - before[-1].end > 1:
-            return True
-        return not (before[-1].has("background") or before[-1].has("breaks"))
-
     # How sure
 
     def _hedges(self, said: Said, steps: list[Draft]) -> None:
@@ -298,16 +259,9 @@ class ExtrasReader:
                     take_terms(move, exit_)
 
 
-def _is_finished(said: Said, event: Event) -> bool:
-    """Whether the first word of a step stands in a past form: "wanted to sign"."""
-    head = next((n for n in said.nodes if n.start == event.span[0]), None)
-    return head is not None and any(entry.form in ("past", "pp") for entry in head.entries)
-
-
 def take_terms(first: Draft, later: Draft) -> None:
     """Adds to a draft the further terms of another for the same claim, with their words; the surer word holds."""
     old, new = first.terms, later.terms
-    took = first.when is None and later.when is not None
     if new != Terms():
         amounts = (*old.amounts, *(a for a in new.amounts if a not in old.amounts))
         cost = old.cost or (new.cost if first.fee is None and later.fee is None else None)
@@ -318,9 +272,6 @@ def take_terms(first: Draft, later: Draft) -> None:
             old.sell_on_percent if old.sell_on_percent is not None else new.sell_on_percent,
             cost,
         )
-        took = True
-    if took:
-        first.when = first.when or later.when
         known = {role for role, _ in first.spans}
         first.spans.extend(s for s in later.spans if s[0] in _TERM_ROLES and s[0] not in known)
     if later.kind is first.kind and Certainty.DENIED not in (first.certainty, later.certainty):

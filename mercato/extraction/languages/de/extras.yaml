@@ -43,8 +43,10 @@ sell_on: ["weiterverkauf", "weiterverkaufsbeteiligung", "am weiterverkauf", "an 
 speculation: ["könnte", "könnten", "möglicherweise", "vielleicht", "gerüchte", "spekulationen", "eventuell", "womöglich"]
 reporting: ["soll", "sollen", "angeblich", "offenbar", "dem vernehmen nach", "laut", "medienberichten", "zufolge", "wohl"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["war", "waren", "hatte", "hatten", "wollte", "wollten"]
-no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will"]
+hindsight: ["war", "waren", "hatte", "hatten", "wollte", "wollten", "wurde", "wurden", "galt", "kam", "stand", "scheiterte", "platzte", "versuchte", "lehnte", "wechselte", "holte", "bot", "gab", "blieb"]
+no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will", "werden", "sollen", "kann", "dürfte", "wollen", "möchte", "würde", "bleibt", "gilt", "plant"]
+bounding: ["seit"]
+upon: ["wenn", "sobald"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

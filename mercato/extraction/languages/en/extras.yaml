@@ -2,10 +2,10 @@
 # Windows and dates told without a figure, by what they mean on the day of publication (times.py).
 when:
   summer_this: ["this summer", "this coming summer", "in this summer 's", "this summer 's"]
-  summer_coming: ["in the summer", "in summer", "for the summer", "during|over the summer", "the summer window", "the summer transfer window", "the upcoming|coming|forthcoming summer", "in the upcoming|coming summer", "next summer window", "summer move|transfer|switch|swoop|exit|departure|deal|bid|return", "come the summer"]
+  summer_coming: ["in the summer", "in summer", "for the summer", "during|over the summer", "the summer window", "the summer transfer window", "the upcoming|coming|forthcoming summer", "in the upcoming|coming summer", "next summer window", "summer move|transfer|switch|swoop|exit|departure|deal|bid|return", "come the summer", "the summer", "summer bids|approach|interest|links|target"]
   summer_next: ["next summer", "the following summer", "in summer next year"]
   summer_last: ["last summer", "the previous summer", "in the last summer window", "previous summer window", "the summer just gone"]
-  winter_coming: ["in january", "in the january window", "in the january transfer window", "the january window", "the january transfer window", "this january", "in the winter", "this winter", "the winter window", "in the winter window", "the winter transfer window", "during the winter", "mid-season", "january move|transfer|switch|swoop|exit|departure|deal|bid|return", "winter move|transfer|switch|exit|departure|deal", "in the new year"]
+  winter_coming: ["in january", "in the january window", "in the january transfer window", "the january window", "the january transfer window", "this january", "in the winter", "this winter", "the winter window", "in the winter window", "the winter transfer window", "during the winter", "mid-season", "january move|transfer|switch|swoop|exit|departure|deal|bid|return", "winter move|transfer|switch|exit|departure|deal", "in the new year", "january loan|approach|target|signing|offer|enquiry|clearout"]
   winter_next: ["next january", "next winter"]
   winter_last: ["last january", "last winter", "the previous january"]
   season_end: ["at the end of the season|campaign", "at the end of this season|campaign", "at the end of the current season|campaign", "when the season ends", "when the season is over", "at season 's end", "at the season 's end", "once the season ends"]
@@ -50,13 +50,19 @@ sell_on: ["sell-on", "sell-on clause|fee", "sell on clause|fee", "of any|a futur
 # Words by which the text itself only supposes, and those by which it passes on what others say.
 speculation: ["could", "may", "might", "possibly", "potentially", "perhaps", "rumoured", "speculation", "speculated", "it remains to be seen", "tipped", "could yet", "conceivably"]
 reporting: ["reportedly", "allegedly", "apparently", "understood", "said to be", "believed", "thought", "is|are said to", "reports", "claims", "reported"]
-# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["was", "were", "had", "tried", "attempted", "failed", "attracted", "missed", "made", "turned", "rejected", "wanted", "came", "did", "didn't", "wasn't", "weren't", "blocked", "refused", "dismissed", "snubbed", "declined", "resisted", "collapsed", "fell", "broke", "pulled", "enquired", "considered", "explored", "chose", "opted", "decided", "asked", "offered", "submitted", "approached", "pushed", "thought", "saw", "took", "went", "gave", "deadline", "deadline-day"]
-no_hindsight: ["is", "are", "has", "have", "will", "would", "could", "may", "might", "want", "wants", "be", "due", "can", "must", "should", "remain", "remains", "plan", "plans", "hope", "hopes", "expect", "expects", "look", "looks", "continue", "continues", "lead", "leads", "face", "faces", "eye", "eyes", "now", "yesterday", "today", "week", "weekend", "recently"]
+# Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back. An entry may be an ending: "-ava".
+hindsight: ["was", "were", "had", "tried", "attempted", "failed", "attracted", "missed", "made", "turned", "rejected", "wanted", "came", "did", "didn't", "wasn't", "weren't", "blocked", "refused", "dismissed", "snubbed", "declined", "resisted", "collapsed", "fell", "broke", "pulled", "enquired", "considered", "explored", "chose", "opted", "decided", "asked", "offered", "submitted", "approached", "pushed", "thought", "saw", "took", "went", "gave", "deadline", "deadline-day", "joined", "left", "signed", "secured", "held", "spoke", "lost", "needed", "felt", "became", "told", "allowed", "agreed", "aimed", "prepared", "identified", "expressed", "ended", "proved", "sold", "bought"]
+no_hindsight: ["is", "are", "has", "have", "will", "would", "could", "may", "might", "want", "wants", "be", "due", "can", "must", "should", "remain", "remains", "plan", "plans", "hope", "hopes", "expect", "expects", "look", "looks", "continue", "continues", "lead", "leads", "face", "faces", "eye", "eyes", "now", "yesterday", "today", "week", "weekend", "recently", "won't", "set", "expected", "intend", "intends", "aim", "aims", "believe", "believes"]
+# Behind these a time is a contract's, though no phrase for a contract stands there: "which expires in June".
+expiring: ["ending", "expiring", "expires", "expire", "ends", "runs", "pre-contract"]
+# Like "until": a time behind one of these is where something begins or ends.
+bounding: ["since", "beyond", "before"]
+# "When his contract ends in June" is the time of a move too.
+upon: ["when", "once"]
 # What follows one of these has a tense of its own: "has revealed he was close to a move".
 recalling: ["says", "said", "revealed", "reveals", "admits", "admitted", "claims", "claimed", "confirmed", "insists", "denied", "that"]
 # Behind a past time one of these brings the story into the present: "missed out last summer but remain keen".
-persisting: ["remain", "again", "revive", "reignite", "rekindle"]
+persisting: ["remain", "remains", "revive", "reignite", "rekindle"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "collapses", "refuses", "rejects"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

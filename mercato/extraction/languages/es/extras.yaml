@@ -1,7 +1,7 @@
 # Further terms of a claim: the window it is for, what an amount pays for, costs without an amount, how sure it is.
 when:
   summer_this: ["este verano", "este mismo verano"]
-  summer_coming: ["en verano", "en el mercado de verano", "en el mercado estival"]
+  summer_coming: ["en verano", "en el mercado de verano", "en el mercado estival", "a mitad de año"]
   summer_ahead: ["el próximo verano", "próximo verano", "el verano que viene"]
   summer_next: ["el verano siguiente"]
   summer_last: ["el verano pasado", "el pasado verano"]
@@ -43,8 +43,11 @@ sell_on: ["futura venta", "futuro traspaso", "próxima venta", "de la plusvalía
 speculation: ["podría", "podrían", "quizá", "quizás", "tal vez", "posiblemente", "rumores", "se rumorea", "cabe la posibilidad"]
 reporting: ["al parecer", "supuestamente", "presuntamente", "según", "se dice", "habría", "estaría", "tendría"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["había", "habían", "estuvo", "intentó", "quiso", "fue"]
-no_hindsight: ["es", "está", "ha", "han", "será", "podría", "quiere"]
+hindsight: ["había", "habían", "estuvo", "intentó", "quiso", "fue", "-ó", "-aron", "-ieron", "-aba", "-aban", "era", "eran", "fueron", "quería", "querían", "tuvo", "vino", "hizo", "dijo", "pudo"]
+no_hindsight: ["es", "está", "ha", "han", "será", "podría", "quiere", "-rá", "-rán", "-ría", "-rían", "son", "están", "va", "quieren", "puede", "sigue", "acaba", "acaban"]
+expiring: ["acaba", "termina", "vence", "expira", "libre"]
+bounding: ["desde"]
+upon: ["cuando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

@@ -43,8 +43,11 @@ sell_on: ["à la revente", "plus-value", "une future revente", "un futur transfe
 speculation: ["pourrait", "pourraient", "peut-être", "rumeur", "rumeurs", "éventuel", "éventuelle", "n'est pas à exclure"]
 reporting: ["semble", "selon", "d'après", "aurait", "auraient", "serait", "seraient", "paraît-il", "il se dit"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["était", "étaient", "avait", "avaient", "voulait"]
-no_hindsight: ["est", "sont", "a", "ont", "sera", "va", "pourrait", "veut"]
+hindsight: ["était", "étaient", "avait", "avaient", "voulait", "-ait", "-aient", "fut"]
+no_hindsight: ["est", "sont", "a", "ont", "sera", "va", "pourrait", "veut", "-rait", "-raient", "-era", "-ront", "vont", "doit", "peut", "veulent", "reste", "souhait", "intérêt", "parfait", "forfait"]
+expiring: ["expire", "libre"]
+bounding: ["depuis"]
+upon: ["quand", "lorsque"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

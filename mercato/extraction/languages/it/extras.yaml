@@ -1,10 +1,10 @@
 # Further terms of a claim: the window it is for, what an amount pays for, costs without an amount, how sure it is.
 when:
   summer_this: ["questa estate", "quest'estate", "in questa sessione estiva"]
-  summer_coming: ["in estate", "per l'estate", "nel mercato estivo", "nella sessione estiva", "d'estate", "in vista dell'estate"]
+  summer_coming: ["in estate", "per l'estate", "nel mercato estivo", "nella sessione estiva", "d'estate", "in vista dell'estate", "per giugno"]
   summer_ahead: ["la prossima estate", "l'estate prossima", "la prossima stagione estiva"]
   summer_last: ["la scorsa estate", "l'estate scorsa", "nella scorsa estate", "nella sessione di mercato che si è chiusa"]
-  winter_coming: ["a gennaio", "nel mercato di gennaio", "nella sessione invernale", "nella finestra invernale", "in inverno", "nel mercato invernale", "per gennaio", "nel|al mercato di riparazione"]
+  winter_coming: ["a gennaio", "nel mercato di gennaio", "nella sessione invernale", "nella finestra invernale", "in inverno", "nel mercato invernale", "per gennaio", "nel|al mercato di riparazione", "quest'inverno"]
   winter_last: ["lo scorso gennaio", "nel gennaio scorso", "lo scorso inverno"]
   season_end: ["a fine stagione", "al termine della stagione", "alla fine della stagione", "a fine campionato", "a stagione finita", "alla fine di questa stagione"]
   season_next: ["la prossima stagione", "per la prossima stagione", "nella prossima stagione", "l'anno prossimo"]
@@ -43,8 +43,11 @@ sell_on: ["futura rivendita", "sulla rivendita", "su una futura rivendita", "sul
 speculation: ["potrebbe", "potrebbero", "forse", "magari", "voci", "si vocifera", "si mormora", "non è da escludere", "eventuale", "eventualmente"]
 reporting: ["pare", "sembra", "a quanto pare", "si dice", "avrebbe", "avrebbero", "sarebbe", "sarebbero", "secondo", "presunto", "indiscrezioni"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["era", "erano", "aveva", "avevano", "fu", "provò"]
-no_hindsight: ["è", "sono", "ha", "hanno", "sarà", "potrebbe", "vuole"]
+hindsight: ["era", "erano", "aveva", "avevano", "fu", "provò", "-ava", "-avano", "-eva", "-evano", "-iva", "-ivano", "-ò", "-arono", "furono", "volle", "chiese", "disse", "fece"]
+no_hindsight: ["è", "sono", "ha", "hanno", "sarà", "potrebbe", "vuole", "-rà", "-ranno", "-rebbe", "-rebbero", "saranno", "sarebbe", "può", "però", "resta", "piace", "punta", "pensa", "vogliono", "prova", "trattativa", "alternativa", "offensiva", "sportiva", "estiva", "definitiva", "arriva"]
+expiring: ["scade", "scadrà", "scadenza", "svincola", "libero"]
+bounding: ["dal", "dall'", "da", "oltre", "sino"]
+upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

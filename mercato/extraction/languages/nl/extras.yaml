@@ -44,6 +44,8 @@ reporting: ["naar verluidt", "volgens", "vermoedelijk"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
 hindsight: ["was", "waren", "had", "hadden", "wilde"]
 no_hindsight: ["is", "zijn", "heeft", "gaat", "kan", "wil"]
+bounding: ["sinds"]
+upon: ["wanneer", "zodra"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["niet", "geen", "tenzij", "mislukt", "afketst"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

@@ -1,7 +1,7 @@
 # Further terms of a claim: the window it is for, what an amount pays for, costs without an amount, how sure it is.
 when:
   summer_this: ["este verão", "neste verão", "neste defeso"]
-  summer_coming: ["no verão", "mercado de verão", "no meio do ano"]
+  summer_coming: ["no verão", "mercado de verão", "no meio do ano", "para|pelo o? verão"]
   summer_ahead: ["no próximo verão"]
   summer_next: ["no verão seguinte"]
   summer_last: ["no verão passado", "no último verão"]
@@ -43,8 +43,11 @@ sell_on: ["futura venda", "futura transferência", "mais-valia", "venda futura"]
 speculation: ["poderia", "poderiam", "talvez", "possivelmente", "rumores", "especula-se", "não está descartada", "eventual"]
 reporting: ["alegadamente", "supostamente", "segundo", "teria", "estaria", "terá", "ao que parece"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["tinha", "havia", "esteve", "tentou", "quis"]
-no_hindsight: ["é", "está", "tem", "vai", "pode", "quer"]
+hindsight: ["tinha", "havia", "esteve", "tentou", "quis", "-ou", "-eu", "-iu", "-aram", "-eram", "-iram", "-ava", "-avam", "foi", "foram", "era", "teve", "fez", "queria"]
+no_hindsight: ["é", "está", "tem", "vai", "pode", "quer", "-rá", "-rão", "-ria", "-riam", "são", "estão", "têm", "vão", "deve", "querem", "continua", "europeu"]
+expiring: ["acaba", "termina", "vence", "expira", "livre"]
+bounding: ["desde"]
+upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

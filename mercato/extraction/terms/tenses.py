@@ -1,0 +1,91 @@
+"""The stretches of a sentence that stand in one tense: what is looked back on, and what is told of now or of later."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+from mercato.extraction.grammar.language import Language
+
+_WORD = re.compile(r"[^\W\d_]+(?:-\w+|['’]t\b)?|, \d\d,|[,;:]")  # an age between commas parts nothing
+_STEM = 3  # letters before an ending
+_LONGEST_ENDING = 7
+
+
+@dataclass(slots=True)
+class Stretch:
+    """Characters in one tense, with the first word and the places of the verbs that tell the tense."""
+
+    start: int
+    end: int
+    opener: str = ""
+    past: list[tuple[int, int]] = field(default_factory=list)
+    present: bool = False
+    """Whether a verb speaks of now or of later."""
+
+    @property
+    def has_tense(self) -> bool:
+        """Whether any verb tells its tense."""
+        return self.present or bool(self.past)
+
+    @property
+    def is_past(self) -> bool:
+        """Whether it looks back and nowhere else: "said he would go" does not."""
+        return bool(self.past) and not self.present
+
+
+class Tenses:
+    """Tells tenses by a language's words and endings ("-ava"); a whole word or a longer ending goes first."""
+
+    def __init__(self, language: Language) -> None:
+        words = language.words
+        self._is_past = dict.fromkeys(words.get("hindsight", ()), True)
+        self._is_past |= dict.fromkeys(words.get("no_hindsight", ()), False)
+        self._subordinate: frozenset[str] = words["relatives"] | words["background"]
+        self._joining: frozenset[str] = words["conjunctions"]
+        self._parting = self._subordinate | self._joining | words["breaks"] | {",", ";", ":"}
+        self._parting |= words.get("recalling", frozenset())
+
+    def stretches(self, text: str, start: int, end: int) -> list[Stretch]:
+        """A sentence in stretches. What has no verb, a list or an apposition, belongs to the words before it."""
+        found: list[Stretch] = []
+        for piece in self._pieces(text, start, end):
+            if found and self._goes_on(found[-1], piece, text):
+                found[-1].end = piece.end
+                found[-1].past += piece.past
+                found[-1].present |= piece.present
+            else:
+                found.append(piece)
+        return found
+
+    def _goes_on(self, last: Stretch, piece: Stretch, text: str) -> bool:
+        if piece.opener in self._subordinate or piece.opener == ";":
+            return False
+        if last.opener in self._subordinate:  # "Ada, who came in January, dreams of": only a list goes on
+            listed = piece.opener == "," and not text[piece.start + 2 : piece.end][:1].islower()
+            return not piece.has_tense and (listed or piece.opener in self._joining)
+        if not piece.has_tense or (piece.opener in self._joining and last.present):
+            return True
+        return not last.has_tense or (last.is_past and piece.is_past)
+
+    def _pieces(self, text: str, start: int, end: int) -> Iterator[Stretch]:
+        """The sentence parted before each word or mark that may begin a clause."""
+        piece = Stretch(start, end)
+        for word in _WORD.finditer(text, start, end):
+            lower = word[0].lower().replace("’", "'")
+            if lower in self._parting:
+                piece.end = word.start()
+                yield piece
+                piece = Stretch(word.start(), end, lower)
+            elif word[0].islower() or word.start() == start:  # Will Hughes is no verb
+                tense = self._tense(lower, may_be_name=not word[0].islower())
+                piece.past += [word.span()] if tense else []
+                piece.present |= tense is False
+        yield piece
+
+    def _tense(self, word: str, may_be_name: bool) -> bool | None:
+        """Whether a word is in the past tense; None where it tells none."""
+        sizes = () if may_be_name else range(min(len(word) - _STEM, _LONGEST_ENDING), 0, -1)
+        forms = (word, *(f"-{word[-size:]}" for size in sizes))
+        return next((self._is_past[form] for form in forms if form in self._is_past), None)

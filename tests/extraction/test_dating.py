@@ -1,0 +1,141 @@
+"""The window that a claim is for: by its words of time, their tense, its sentence and its text."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.model import Claim, ClaimKind, EvidenceRole
+from tests.extraction.reading import read, steps
+
+
+def move(text: str, day: str | None, language: str = "en") -> Claim:
+    return next(claim for claim in read(text, day, language) if claim.kind is ClaimKind.MOVE)
+
+
+@pytest.mark.parametrize(
+    ("day", "text", "window"),
+    [
+        ("2021-06-15", "Everton want to sign Ross Barkley this summer.", "2021-summer"),
+        ("2024-10-02", "Everton want to sign Ross Barkley in January.", "2025-winter"),
+        ("2025-01-10", "Everton want to sign Ross Barkley in January.", "2025-winter"),
+        ("2024-10-02", "Everton want to sign Ross Barkley in the summer.", "2025-summer"),
+        ("2024-05-02", "Everton want to sign Ross Barkley next summer.", "2025-summer"),
+        ("2024-10-02", "Everton want to sign Ross Barkley at the end of the season.", "2025-summer"),
+        ("2021-06-15", "Everton wanted to sign Ross Barkley last summer.", "2020-summer"),
+        ("2021-06-15", "Everton want to sign Ross Barkley in the summer of 2022.", "2022-summer"),
+        # traps: the time belongs to something else
+        ("2021-06-15", "Everton want to sign Ross Barkley, whose contract expires next summer.", None),
+        ("2021-06-15", "Everton want Federico Chiesa, who joined Juventus last summer.", None),
+        ("2021-06-15", "Everton want Ross Barkley, who has been at Chelsea since January 2018.", None),
+        ("2021-06-15", "Everton want to sign Ross Barkley.", None),
+    ],
+)
+def test_the_window_that_a_move_is_for(day: str, text: str, window: str | None) -> None:
+    claim = move(text, day)
+    assert (claim.when.window if claim.when else None) == window
+    if claim.when is not None:
+        assert [e.span.text for e in claim.evidence if e.role is EvidenceRole.WHEN] == [claim.when.text]
+
+
+def test_without_a_day_no_window_is_made_up() -> None:
+    assert move("Everton want to sign Ross Barkley this summer.", None).when is None
+
+
+@pytest.mark.parametrize(
+    ("text", "window"),
+    [
+        ("Roma winger Ada Novello, who was wanted by Arsenal in the summer, is fit again.", "2021-summer"),
+        ("Arsenal tried to sign Roma winger Ada Novello in the summer.", "2021-summer"),
+        ("Arsenal want to sign Roma winger Ada Novello in the summer.", "2022-summer"),
+        ("Roma winger Ada Novello is wanted by Arsenal in January.", "2022-winter"),
+    ],
+)
+def test_the_verb_tells_which_summer_is_meant(text: str, window: str) -> None:
+    (claim,) = steps(text, "2021-09-10")
+    assert claim.when is not None
+    assert claim.when.window == window
+
+
+@pytest.mark.parametrize(
+    ("text", "day", "window"),
+    [
+        ("Arsenal had a €9m (£8m) bid for Roma's Ada Novello, 24, rejected.", "2021-09-03", "2021-summer"),
+        ("Arsenal had a bid for Roma winger Ada Novello rejected.", "2022-02-03", "2022-winter"),
+        ("Arsenal had a bid for Roma winger Ada Novello rejected.", "2021-11-03", None),
+        ("Arsenal tried to sign Roma's Ada Novello last summer and remain keen.", "2021-11-03", None),
+        ("Arsenal want Roma's Ada Novello on loan with an option to buy next summer.", "2021-07-03", None),
+        ("Arsenal have had a bid for Roma winger Ada Novello rejected.", "2021-09-03", None),
+        ("Arsenal made an approach for Roma winger Ada Novello last week.", "2021-09-23", None),
+        ("Arsenal made an approach for Roma coach Ada Novello.", "2021-09-23", None),
+        ("Arsenal are keen on Roma winger Ada Novello, who was injured.", "2021-09-03", None),
+        ("Roma winger Ada Novello has revealed he was close to joining Arsenal.", "2021-09-03", "2021-summer"),
+        (
+            "Arsenal want Roma's Ada Novello for free when his contract ends next summer.",
+            "2021-07-03",
+            "2022-summer",
+        ),
+        ("Arsenal want Roma's Ada Novello, whose contract expires next summer.", "2021-07-03", None),
+        ("Arsenal want Roma's Ada Novello on loan until next summer.", "2021-07-03", None),
+    ],
+)
+def test_tense_and_deal_tell_the_window(text: str, day: str, window: str | None) -> None:
+    (claim,) = (claim for claim in steps(text, day) if claim.kind is ClaimKind.MOVE)
+    assert (claim.when and claim.when.window) == window
+
+
+@pytest.mark.parametrize(("day", "window"), [("2021-03-10", "2021-summer"), ("2021-07-10", "2022-summer")])
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("es", "El Sevilla quiere fichar a Mattia Perin el verano que viene."),
+        ("fr", "Lille veut recruter Mattia Perin l'été prochain."),
+        ("it", "La Lazio vuole prendere Mattia Perin la prossima estate."),
+    ],
+)
+def test_the_summer_ahead_is_the_first_that_has_not_begun(language: str, text: str, day: str, window: str) -> None:
+    claims = read(text, day, language)
+    assert [claim.when and claim.when.window for claim in claims] == [window]
+
+
+def test_the_past_of_another_clause_is_not_the_claims() -> None:
+    (claim,) = steps("Arsenal eye Roma winger Ada Novello after losing two forwards last summer.", "2021-11-10")
+    assert claim.when is None
+
+
+@pytest.mark.parametrize(
+    ("language", "day", "text", "window"),
+    [
+        ("it", "2021-11-10", "In estate la Lazio voleva prendere Mattia Perin dalla Juventus.", "2021-summer"),
+        ("it", "2021-11-10", "In estate la Lazio proverà a prendere Mattia Perin dalla Juventus.", "2022-summer"),
+        ("es", "2021-11-10", "En verano el Sevilla ofreció diez millones por Mattia Perin.", "2021-summer"),
+        ("pt", "2021-11-10", "No verão o Benfica sondou Mattia Perin.", "2021-summer"),
+        ("fr", "2021-03-10", "Lille suivait Mattia Perin cet hiver.", "2021-winter"),
+        ("fr", "2021-11-10", "Lille voudrait recruter Mattia Perin cet hiver.", "2022-winter"),
+        ("en", "2021-11-10", "Arsenal want to sign Roma winger Ada Novello this summer.", "2022-summer"),
+        ("en", "2021-04-10", "Arsenal want Roma's Ada Novello when his contract expires in 2022.", "2022-summer"),
+        ("en", "2021-04-10", "Arsenal want Roma's Ada Novello, who came in January and has a clause.", None),
+        ("en", "2021-08-10", "Arsenal are in talks for Roma's Ada Novello, first scouted in June.", None),
+        ("en", "2021-02-10", "Arsenal target Ada Novello, the Roma left-back, is in talks with the club.", None),
+    ],
+)
+def test_a_time_is_heeded_in_its_tense(language: str, day: str, text: str, window: str | None) -> None:
+    when = move(text, day, language).when
+    assert (when and when.window) == window
+
+
+def test_a_refused_bid_stays_in_its_window_though_another_is_to_come() -> None:
+    claim = move("Arsenal had a bid for Roma's Ada Novello rejected. He may go abroad in January.", "2021-09-02")
+    assert claim.when is not None
+    assert claim.when.window == "2021-summer"
+
+
+def test_a_further_suitor_has_the_window_that_the_text_names_for_the_player() -> None:
+    claims = steps("Arsenal want to sign Roma's Ada Novello next summer. Everton are also keen on him.", "2021-10-10")
+    assert [claim.when and claim.when.window for claim in claims] == ["2022-summer"] * 2
+
+
+def test_who_goes_for_nothing_goes_when_his_contract_ends() -> None:
+    text = "Arsenal want Roma's Ada Novello on a free transfer. His contract runs until June 2022."
+    when = move(text, "2021-10-10").when
+    assert when is not None
+    assert when.window == "2022-summer"
