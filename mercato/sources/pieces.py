@@ -73,7 +73,7 @@ def _without_trailer(text: str, piece: Piece, words: Cues) -> Iterator[Piece]:
     credit = words.closing_credit.search(text, max(start, end - MAX_CREDIT), end)
     if credit is None or not is_credit(credit.group()) or words.photo.match(text, start, end):
         yield piece
-    elif credit.start() - start <= _MAX_BARE_CAPTION:
+    elif credit.start() - start <= _MAX_BARE_CAPTION and end - start < len(text):  # a post is no caption
         yield Piece(start, end, BlockKind.CAPTION)
     else:
         yield from trimmed(text, start, credit.start())

@@ -119,3 +119,9 @@ def test_names_for_two_clubs_and_for_a_renowned_one_have_their_row_in_the_regist
     shared = {fold_name(row.name): row.ids for row in reader().register.shared_names}
     assert all(len(shared[fold_name(name)]) == 2 for name in name_words()["pairs"])
     assert all(fold_name(name) in shared for name in name_words()["renowned"])
+
+
+def test_an_owner_is_one_though_his_surname_alone_came_first() -> None:
+    _, trace = reader().proposed(document("Perez speaks out\n\nFlorentino Perez is in talks with Arsenal."))
+    assert trace is not None
+    assert [being.role for being in trace.resolver.beings] == ["official"]

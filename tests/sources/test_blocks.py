@@ -212,6 +212,10 @@ def test_captions_and_boilerplate_are_not_read() -> None:
     assert {BlockKind.CAPTION, BlockKind.CREDIT, BlockKind.BOILERPLATE} <= unread
 
 
+def test_a_post_with_a_photo_credit_is_no_caption() -> None:
+    assert [kind for kind, _ in kinds(f"{PROSE} Photo: EFE")] == ["paragraph", "credit"]
+
+
 def check_cover(document: Document) -> None:
     """Blocks lie in order without overlap, without outer spaces, and leave nothing but spaces out."""
     at, text = 0, document.text
