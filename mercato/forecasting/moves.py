@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from enum import StrEnum
+from functools import cache
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -20,7 +21,8 @@ from mercato.errors import DataFileError, Misused
 from mercato.model import ClubRef, PersonRef
 from mercato.model.rumours import ListedMove
 from mercato.register import WindowKind
-from mercato.register.seasons import season_windows, window_name
+from mercato.register.register import load_shipped
+from mercato.register.seasons import Calendar, season_windows, window_name
 
 
 class MoveKind(StrEnum):
@@ -107,6 +109,7 @@ COLUMNS: dict[str, tuple[str, ...]] = {
 
 _LEAGUES = ("league", "from_league", "to_league")
 _SHOWN = 12
+_FIRST_SEASON = 1850
 _FOR_SUMMER = range(4, 11)  # months; what is signed in spring is for the summer
 _NOBODY = frozenset({"", "without club", "unknown", "retired", "career break", "ban", "disqualification", "vereinslos"})
 _KINDS = {
@@ -191,6 +194,8 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
     if day and day > datetime.now(UTC).date() + timedelta(days=1) and kind is not MoveKind.LOAN_END:
         raise DataFileError(f"{where}: the date {day} is yet to come. Correct it, or leave the row out until then.")
     season, window = _season_and_window(where, cells, day)
+    if (cells.get("season") or cells.get("window")) and kind is not MoveKind.LOAN_END:
+        _check_when(where, season, window, day)
     seen = cells.get("seen", "").casefold()
     if seen not in ("", "in", "out", "both"):
         raise DataFileError(f"{where}: seen {seen!r} is unknown; known: in, out, both.")
@@ -237,6 +242,29 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
     if not _SEASON.match(season):
         raise DataFileError(f"{where}: the season {season!r} is not written as 2021/22.")
     return season, window_name(season, kind) if kind else None
+
+
+def _check_when(where: str, season: str, window: str | None, day: date | None) -> None:
+    """Refuse a move that can't have been completed for its window, or its season: on its day, or by now."""
+    today = datetime.now(UTC).date()
+    if not _FIRST_SEASON <= int(season[:4]) <= today.year + 1:
+        raise DataFileError(f"{where}: no move can have been completed in the season {season}. Correct `season`.")
+    first, last = (window, window) if window else season_windows(season)
+    earliest, latest = _calendar().reach(first)[0], _calendar().reach(last)[1]
+    when = f"the window {window}" if window else f"the season {season}"
+    if day and not earliest <= day <= latest:
+        raise DataFileError(
+            f"{where}: the day {day} does not fit {when}, whose moves are made from {earliest} to {latest}. "
+            "Correct one of them, or give the day alone."
+        )
+    if not day and earliest > today:
+        raise DataFileError(f"{where}: no move can have been completed for {when} yet. Correct `season` and `window`.")
+
+
+@cache
+def _calendar() -> Calendar:
+    """Windows are shipped only: a user's register adds none."""
+    return Calendar(load_shipped().windows)
 
 
 def _kind(where: str, cell: str) -> MoveKind:

@@ -57,11 +57,19 @@ def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, wind
         ("player,to,season,seen\nAnn,Bexley,2021/22,yes\n", "seen 'yes' is unknown"),
         ("player,to,date\nAnn,Bexley,\n", "neither a season nor a date"),
         ("player,to,date\nAnn,Bexley,yesterday\n", "not written as YYYY-MM-DD"),
+        ("player,to,date,season\nAnn,Bexley,2019-07-01,2021/22\n", "csv:2: the day 2019-07-01 does not fit the season"),
+        ("player,to,date,window\nAnn,Bexley,2021-07-20,winter\n", "does not fit the window 2022-winter"),
+        ("player,to,season\nAnn,Bexley,2921/22\n", "no move can have been completed in the season 2921/22"),
     ],
 )
 def test_what_is_wrong_is_named_with_its_line(tmp_path, text, complaint):
     with pytest.raises(DataFileError, match=complaint.replace("(", "\\(")):
         read_moves(written(tmp_path, text))
+
+
+def test_a_loan_may_end_after_its_season(tmp_path):
+    (move,) = read_moves(written(tmp_path, "player,to,date,season,kind\nAnn,Bexley,2022-06-30,2021/22,loan_end\n"))
+    assert move.season == "2021/22"
 
 
 def test_ends_of_loans_renewals_and_promotions_change_no_club(tmp_path):

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import hmac
-from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, HTTPException, Request, Response
 
@@ -22,12 +21,7 @@ from mercato.interfaces.api.shapes import (
     VerdictGiven,
 )
 from mercato.model.folding import fold
-from mercato.register.seasons import Calendar, season_windows
 
-if TYPE_CHECKING:
-    from mercato.forecasting.moves import Move
-
-_FIRST_SEASON = 1850
 _REALM = {"WWW-Authenticate": "Bearer"}
 
 
@@ -73,23 +67,6 @@ def _check(sent: NewDocument) -> None:
     check_date(sent.published or None, "`published`")
     if sent.language and language_code(sent.language) is None:
         raise Misused(f"`language` {sent.language!r} is no code of a language. Write it as en, or leave it out.")
-
-
-def _check_when(move: Move, calendar: Calendar) -> None:
-    """Raise Misused for a move that can't have been completed for its window, or its season: on its day, or by now."""
-    today = datetime.now(UTC).date()
-    if not _FIRST_SEASON <= int(move.season[:4]) <= today.year + 1:
-        raise Misused(f"No move can have been completed in the season {move.season}. Correct `season`.")
-    first, last = (move.window, move.window) if move.window else season_windows(move.season)
-    earliest, latest = calendar.reach(first)[0], calendar.reach(last)[1]
-    when = f"the window {move.window}" if move.window else f"the season {move.season}"
-    if move.day and not earliest <= move.day <= latest:
-        raise Misused(
-            f"`day` {move.day} does not fit {when}, whose moves are made from {earliest} to {latest}. "
-            "Correct one of them, or give the `day` alone."
-        )
-    if not move.day and earliest > today:
-        raise Misused(f"No move can have been completed for {when} yet. Correct `season` and `window`.")
 
 
 router = APIRouter(dependencies=[Depends(_may_write)])
@@ -146,8 +123,6 @@ def add_outcome(sent: NewOutcome, desk: AtDesk) -> Response:
         move = one_move(f"told by {sent.author}", cells | {"player": sent.person})
     except DataFileError as error:
         raise Misused(str(error).partition(": ")[2]) from None  # what stands before is a line of a file
-    if sent.season or sent.window:
-        _check_when(move, Calendar(desk.register.windows))
     return answer({"id": move.id, "new": (new := desk.add_outcome(move))}, status=201 if new else 200)
 
 
