@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, Generic, TypeVar
 
 from mercato.errors import SourceUnusable
+from mercato.register.delimited import Fault
 from mercato.register.index import collecting_paused
 from mercato.register.matching import (
     ClubMatcher,
@@ -21,7 +22,7 @@ from mercato.register.matching import (
 )
 from mercato.register.records import Club, Person
 from mercato.register.register import load_shipped
-from mercato.register.sheets import ClubRows, Fault, PeopleRows, Rows, Sheet, kind_of
+from mercato.register.sheets import ClubRows, PeopleRows, Rows, Sheet, kind_of
 from mercato.register.store import RegisterStore, Row, Source
 from mercato.register.tables import shipped_digest
 
@@ -48,7 +49,7 @@ class ImportReport:
 
     `merged`: rows found to be a known person or club; `added`: new ones; `unchanged`: rows that stood there already,
     just so; `removed`: rows of an earlier import of this file that it no longer has. `unknown_values` counts cells
-    whose position, nation or league we have no word for ("nationality 'Atlantis'"); the rest of such a row is used.
+    whose position, nation, club or league we have no word for ("nationality 'Atlantis'"); the rest of a row is used.
     """
 
     file: str
@@ -62,6 +63,7 @@ class ImportReport:
     conflicts: tuple[Conflict, ...]
     unknown_columns: tuple[str, ...]
     unknown_values: dict[str, int] = field(default_factory=dict)
+    encoding: str = "UTF-8"
 
 
 def import_file(path: Path, store: RegisterStore, licence: str = "", step: Step | None = None) -> ImportReport:
@@ -157,6 +159,12 @@ class _Import(Generic[R]):
         with collecting_paused():
             found = [self._placed(record, line) for line, record in self._read(sheet, step)]
         count = len(found) + len(self.faults)
+        if self.faults and not found:
+            first = self.faults[0]
+            raise SourceUnusable(
+                f"{sheet.path}: {count:,} of {count:,} rows can't be read; line {first.line}: {first.reason}. "
+                "The register is as it was; mend the file and import it again."
+            )
         changes = store.replace(replace(self.source, rows=count), found)
         merged = sum(1 for row in found if row.target and row.record.id in changes.written)
         return ImportReport(
@@ -171,6 +179,7 @@ class _Import(Generic[R]):
             conflicts=tuple(self.conflicts),
             unknown_columns=sheet.unknown_columns,
             unknown_values=dict(Counter(self.rows.unknown_values).most_common()),
+            encoding=sheet.encoding,
         )
 
     def _read(self, sheet: Sheet, step: Step | None) -> Iterator[tuple[int, R]]:

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import csv
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import Protocol, TypeVar
 
 from mercato.errors import DataFileError
 from mercato.register import tables
+from mercato.register.checks import valid_day
+from mercato.register.delimited import Delimited, Fault
 from mercato.register.index import fold_name
 from mercato.register.matching import name_key
 from mercato.register.records import Club, Person
@@ -20,8 +20,8 @@ from mercato.register.register import Register
 
 R_co = TypeVar("R_co", Person, Club, covariant=True)
 
-# Columns that we know but have no use for: they say where a row comes from.
-_IDLE = frozenset({"sources"})
+# Columns that we know but have no use for: one says where a row comes from, and spreadsheets add nameless ones.
+_IDLE = frozenset({"sources", ""})
 _ALIASES = {"date_of_birth": "born", "aliases": "names", "nation": "nationality"}
 _PEOPLE_COLUMNS = frozenset(
     {
@@ -36,16 +36,9 @@ _CLUB_COLUMNS = frozenset(
         "nicknames", "codes",
     }
 )  # fmt: skip
-_DELIMITERS = ",;\t"
+_DAY_COLUMNS = frozenset({"born", "club_as_of"})
+_WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # how .xlsx and .ods begin, and .xls
 _FIRST_YEAR = 1850  # nobody born earlier is in football's news
-
-
-@dataclass(frozen=True, slots=True)
-class Fault:
-    """A row that can't be read, and why."""
-
-    line: int
-    reason: str
 
 
 class Rows(Protocol[R_co]):
@@ -62,13 +55,15 @@ def kind_of(path: Path, content: bytes) -> str:
 
     Raises DataFileError where that can't be told.
     """
-    header = {_column(name) for name in _header(content)[1]}
+    if content.startswith(_WORKBOOKS):
+        raise DataFileError(f'{path} is a workbook or an archive, no CSV. Save the list as "CSV UTF-8".')
+    header = {_column(name) for name in Delimited(content).header} - {""}
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(
             f"{path}: the first line does not tell whether these are people or clubs. It has "
-            f"{', '.join(sorted(header)[:12])}; it must have `name`, and for people such as date_of_birth, "
-            "nationality, position, for clubs such as country, league, aliases."
+            f"{', '.join(sorted(header)[:12]) or 'no columns'}; it must have `name`, and for people such as "
+            "date_of_birth, nationality, position, for clubs such as country, league, aliases."
         )
     return "people" if len(people) > len(clubs) else "clubs"
 
@@ -78,43 +73,27 @@ def _column(name: str) -> str:
     return _ALIASES.get(plain, plain)
 
 
-def _header(content: bytes) -> tuple[str, list[str]]:
-    """The delimiter and the names of the columns."""
-    first = content.removeprefix(b"\xef\xbb\xbf").split(b"\n", 1)[0].decode("utf-8", "replace").strip("\r")
-    delimiter = max(_DELIMITERS, key=first.count)
-    try:
-        return delimiter, next(csv.reader([first], delimiter=delimiter), [])
-    except csv.Error:
-        return delimiter, []
-
-
 class Sheet:
-    """The lines of a CSV file as rows by column. A row is a line: a quotation mark left open spoils no other line."""
+    """The rows of a CSV file by column."""
 
     def __init__(self, path: Path, content: bytes, columns: frozenset[str]) -> None:
         self.path = path
-        self._lines = content.removeprefix(b"\xef\xbb\xbf").splitlines()
-        self._delimiter, header = _header(content)
-        self._header = [_column(name) for name in header]
+        self._file = Delimited(content)
+        self.encoding = self._file.encoding
+        self._header = [_column(name) for name in self._file.header]
         self.unknown_columns = tuple(sorted({name for name in self._header if name not in columns | _IDLE}))
         if "name" not in self._header:
             raise DataFileError(f"{path}: the first line has no column `name`; it has {', '.join(self._header[:12])}.")
+        if twice := sorted(name for name in columns if self._header.count(name) > 1):
+            raise DataFileError(f"{path}: the first line has two columns for `{twice[0]}`. Rename or remove one.")
 
     def __iter__(self) -> Iterator[tuple[int, tables.Row | Fault]]:
-        for number, raw in enumerate(self._lines[1:], 2):
-            if raw.strip():
-                yield number, self._row(number, raw)
+        for line, cells in self._file:
+            yield line, cells if isinstance(cells, Fault) else self._row(cells)
 
-    def _row(self, number: int, raw: bytes) -> tables.Row | Fault:
-        try:
-            cells = next(csv.reader([raw.decode("utf-8")], delimiter=self._delimiter, strict=True))
-        except UnicodeDecodeError as error:
-            return Fault(number, f"not UTF-8 at byte {error.start + 1} of the line")
-        except csv.Error as error:
-            return Fault(number, f"no CSV: {error}")
-        if len(cells) != len(self._header):
-            return Fault(number, f"{len(cells)} cells, but the first line has {len(self._header)}")
-        return {column: cell.strip() for column, cell in zip(self._header, cells, strict=True)}
+    def _row(self, cells: list[str]) -> tables.Row:
+        row = dict(zip(self._header, cells, strict=True))
+        return row | {column: self._file.day(row[column]) for column in _DAY_COLUMNS if column in row}
 
 
 class _Words:
@@ -176,9 +155,10 @@ class PeopleRows:
         if not name:
             raise tables.RowError("no name")
         words = self._words.ours
-        born = _day(get("born") or _year(get("birth_year", "")), "date of birth")
-        number = get("tm_id") or _transfermarkt(get("id", "")) or _transfermarkt(get("other_ids", ""))
+        born = _day(get("born") or _whole(get("birth_year", "")), "date of birth")
+        number = _whole(get("tm_id", "")) or _transfermarkt(get("id", "")) or _transfermarkt(get("other_ids", ""))
         nations = (words("country", nation, "nationality") for nation in tables.split(get("nationality")))
+        _check_spells(get("spells"))
         return {
             **row,
             "id": get("id") or _made_id(name, born[:4]),
@@ -189,10 +169,17 @@ class PeopleRows:
             "position": words("position", get("position", "")),
             "role": words("role", get("role", "")),
             "gender": words("gender", get("gender", "")),
-            "club_id": get("club_id") or (self._club_named(get("club", "")) if get("club") else "") or "",
+            "club_id": get("club_id") or self._club(get("club", "")),
             "club_as_of": _day(get("club_as_of", ""), "club_as_of", to_come=True),
             "tm_id": number,
         }
+
+    def _club(self, name: str) -> str:
+        """The id of the only club of that name; a name of none, or of several, is counted."""
+        found = self._club_named(name) if name else ""
+        if found is None:
+            self.unknown_values[f"club {name!r}"] += 1
+        return found or ""
 
 
 class ClubRows:
@@ -216,7 +203,7 @@ class ClubRows:
         name = get("name", "")
         if not name:
             raise tables.RowError("no name")
-        number = get("tm_id") or _transfermarkt(get("id", ""))
+        number = _whole(get("tm_id", "")) or _transfermarkt(get("id", ""))
         country = self._words.ours("country", get("country", ""))
         made = f"tm:{number}" if number else _made_id(name, country.lower())
         return {
@@ -237,8 +224,8 @@ def _transfermarkt(ids: str) -> str:
     return found[1] if found else ""
 
 
-def _year(cell: str) -> str:
-    """A year; spreadsheets make 1998.0 of it."""
+def _whole(cell: str) -> str:
+    """A whole number; spreadsheets make 1998.0 of it."""
     return cell.removesuffix(".0")
 
 
@@ -246,13 +233,17 @@ def _day(cell: str, what: str, to_come: bool = False) -> str:
     """A date as YYYY-MM-DD, YYYY-MM or YYYY, checked. Raises RowError."""
     if not cell:
         return ""
-    try:
-        day = date.fromisoformat((cell + "-01-01")[:10] if len(cell) in (4, 7) else cell)
-    except ValueError:
-        raise tables.RowError(f"{what} {cell!r} is no date of the form YYYY-MM-DD or YYYY") from None
-    if not _FIRST_YEAR <= day.year <= (2100 if to_come else date.today().year):
+    if not valid_day(cell):
+        raise tables.RowError(f"{what} {cell!r} is no date of the form YYYY-MM-DD or YYYY")
+    if not _FIRST_YEAR <= int(cell[:4]) <= (2100 if to_come else date.today().year):
         raise tables.RowError(f"{what} {cell!r} can't be")
     return cell
+
+
+def _check_spells(cell: str | None) -> None:
+    for spell in tables.spells(cell):
+        for day in (spell.start, spell.end):
+            _day(day, "a spell's day", to_come=True)
 
 
 def _made_id(name: str, further: str) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from itertools import islice
 from pathlib import Path
@@ -153,7 +153,8 @@ class RegisterStore:
             old = {id_: (target, data) for id_, target, data in stored}
             written = {id_ for id_, row in new.items() if old.get(id_) != row}
             removed = old.keys() - new.keys()
-            if written or removed or source.number not in {known.number for known in self.sources()}:
+            noted = {replace(known, imported=source.imported) for known in self.sources()}
+            if written or removed or source not in noted:
                 self._db.execute("INSERT OR IGNORE INTO sources VALUES (?,?,?,?,?,?,?,?)", _values(source))
                 self._db.execute(
                     "UPDATE sources SET path=?, digest=?, rows=?, imported=?, licence=?, basis=? WHERE number=?",

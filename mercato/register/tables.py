@@ -78,7 +78,7 @@ def spells(cell: str | None) -> tuple[CareerSpell, ...]:
     found = []
     for part in split(cell):
         club_id, at, rest = part.rpartition("@")
-        times, *flags = rest.split()
+        times, *flags = rest.split() or [""]
         start, dots, end = times.partition("..")
         if not at or not dots:
             raise RowError(f"spell {part!r} is not of the form clubid@from..to")

@@ -125,7 +125,7 @@ def test_import_verbose_and_json(run, write) -> None:
 def test_import_goes_on_after_a_file_that_cannot_be_read(run, write, tmp_path: Path) -> None:
     code, out, err = run("import", tmp_path / "nowhere.csv", write("people.csv", PEOPLE, ROW))
     assert code == 1
-    assert "1 rows of people" in out
+    assert "1 row of people" in out
     assert "nowhere.csv" in err
     assert "1 of 2 files could not be imported" in err
 

@@ -113,6 +113,13 @@ def test_a_file_that_moved_is_the_same_file(store, place, write) -> None:
     assert len(store.sources()) == 1
 
 
+def test_a_licence_and_a_new_place_are_noted_though_no_row_changed(store, write) -> None:
+    path = write("people.csv", PEOPLE, UNKNOWN)
+    import_file(path, store)
+    import_file(path.rename(path.with_name("elsewhere.csv")), store, licence="CC0")
+    assert [(Path(source.path).name, source.licence) for source in store.sources()] == [("elsewhere.csv", "CC0")]
+
+
 def test_a_file_takes_the_place_of_its_earlier_rows(store, place, write) -> None:
     import_file(
         write("people.csv", PEOPLE, UNKNOWN, UNKNOWN.replace("n:new", "n:old").replace("2001-", "1999-")), store
@@ -155,7 +162,7 @@ def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, writ
 
 
 def test_bytes_that_are_no_utf8_spoil_their_row_only(store, place, write) -> None:
-    path = write("people.csv", PEOPLE, UNKNOWN)
+    path = write("people.csv", PEOPLE, UNKNOWN.replace("Qwertz", "Qwärtz"))
     path.write_bytes(path.read_bytes() + b"n:lat,Ib\xe1\xf1ez,,,,,,,,,,,,,\n")
     report, _ = read(store, path, place)
     assert [fault.reason for fault in report.unreadable] == ["not UTF-8 at byte 9 of the line"]
@@ -176,6 +183,63 @@ def test_other_delimiters_and_a_byte_order_mark(store, place, write, delimiter: 
     lines = (PEOPLE.replace(",", delimiter), UNKNOWN.replace(",", delimiter))
     report, _ = read(store, write("people.csv", *lines, encoding="utf-8-sig"), place)
     assert report.added == 1
+
+
+SAVED = 'Name;Date of birth;tm_id;Notes;;\r\nJörg\xa0Qwertz;2001-03-24;7654321.0;"left\r\nfoot";;\r\n;;;;;\r\n'
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        SAVED.encode("utf-8-sig"), SAVED.encode("cp1252"), SAVED.replace(";", "\t").encode("utf-16"),
+        SAVED.replace("\r\n", "\r").encode(), f"sep=;\r\n{SAVED}".encode(),
+    ],
+)  # fmt: skip
+def test_a_list_is_read_as_spreadsheets_save_it(store, place, tmp_path: Path, content: bytes) -> None:
+    (tmp_path / "p.csv").write_bytes(content)
+    report, register = read(store, tmp_path / "p.csv", place)
+    person = register.people["n:jorg-qwertz-2001"]
+    assert (report.rows, report.unreadable, report.unknown_columns) == (1, (), ("notes",))
+    assert (person.name, person.born, person.tm_id) == ("Jörg Qwertz", "2001-03-24", "7654321")
+    assert (report.encoding == "Windows-1252") is (content == SAVED.encode("cp1252"))
+
+
+@pytest.mark.parametrize(
+    ("cell", "other", "born"),
+    [
+        ("4.3.2001", "1999", "2001-03-04"), ("04/03/2001", "24/03/1999", "2001-03-04"),
+        ("4/3/2001", "3/24/1999", "2001-04-03"), ("2001-03-04 00:00:00", "1999", "2001-03-04"),
+        ("04/03/2001", "1999", None), ("20010304", "1999", None), ("2001-W12", "1999", None),
+    ],
+)  # fmt: skip
+def test_a_day_is_read_where_the_file_shows_its_order(store, place, write, cell, other, born) -> None:
+    _, register = read(store, write("p.csv", "id,name,date_of_birth", f"n:a,Al Zzyzx,{cell}", f"n:b,Bo,{other}"), place)
+    assert (register.people["n:a"].born if "n:a" in register.people else None) == born
+
+
+def test_a_spell_needs_its_days(store, write) -> None:
+    report = import_file(write("p.csv", "name,spells", "Al,Q1422@2020..", "Bo,Q1422@then..now", "Cy,Q1422@"), store)
+    assert [fault.reason[:19] for fault in report.unreadable] == ["a spell's day 'then", "spell 'Q1422@' is n"]
+
+
+def test_a_club_that_is_not_known_is_counted(store, write) -> None:
+    report = import_file(write("p.csv", "name,club", "Al Zzyzx,Qwertz Town", "Bo Zzyzx,Juventus", "Cy Zzyzx,"), store)
+    assert report.unknown_values == {"club 'Qwertz Town'": 1}
+
+
+@pytest.mark.parametrize(
+    ("lines", "said"),
+    [
+        (("name,date_of_birth", "Al Zzyzx,36974"), "1 of 1 rows can't be read; line 2: date of birth '36974'"),
+        (("name,date_of_birth,born", "Al Zzyzx,2001,"), "two columns for `born`"),
+        (("PK\x03\x04",), "is a workbook"),
+    ],
+)
+def test_a_file_that_gives_nothing_leaves_its_earlier_rows(store, write, lines, said: str) -> None:
+    import_file(write("people.csv", PEOPLE, UNKNOWN), store)
+    with pytest.raises((DataFileError, SourceUnusable), match=said):
+        import_file(write("people.csv", *lines), store)
+    assert [row.record.id for row in store.people()] == ["n:new"]
 
 
 def test_a_list_may_have_few_columns_in_any_order(store, place, write) -> None:

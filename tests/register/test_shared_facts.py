@@ -10,8 +10,9 @@ from pathlib import Path
 import pytest
 
 from mercato.register import Club, Person, Register
+from mercato.register.delimited import Fault
 from mercato.register.matching import club_conflicts, club_names, name_key, person_conflicts, person_names
-from mercato.register.sheets import ClubRows, Fault, PeopleRows, Rows
+from mercato.register.sheets import ClubRows, PeopleRows, Rows
 from tests.shared_data import SHARED, needs_shared
 
 pytestmark = needs_shared

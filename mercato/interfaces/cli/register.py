@@ -14,6 +14,7 @@ from mercato.errors import MercatoError
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, progress, say
 from mercato.interfaces.wording.harmless import one_line
+from mercato.model.counting import counted
 from mercato.settings import REGISTER, register_path
 
 if TYPE_CHECKING:
@@ -83,7 +84,7 @@ def _comes_later(path: Path) -> bool:
 
     try:
         with path.open("rb") as file:
-            return kind_of(path, file.readline(100_000)) == "people"
+            return kind_of(path, file.read(100_000)) == "people"
     except (OSError, MercatoError):
         return True
 
@@ -100,7 +101,7 @@ def _show_report(report: ImportReport, as_json: bool, verbose: bool) -> None:
         print_json(_trimmed(report, verbose))
         return
     lines = [
-        f"{report.file}: {report.rows:,} rows of {report.kind}",
+        f"{report.file}: {counted(report.rows, 'row')} of {report.kind}",
         f"  merged with what was known  {report.merged:,}",
         f"  added                       {report.added:,}",
         f"  unchanged since last time   {report.unchanged:,}",
@@ -115,6 +116,8 @@ def _show_report(report: ImportReport, as_json: bool, verbose: bool) -> None:
             (f"    line {c.line}: {c.name} ({c.id}): {c.field} {c.known}, file {c.theirs}" for c in report.conflicts),
             verbose,
         )
+    if report.encoding != "UTF-8":
+        lines.append(f'  read as {report.encoding}; if names look wrong, save it as "CSV UTF-8" and import it again')
     if report.unknown_columns:
         lines.append(f"  columns not used: {', '.join(report.unknown_columns)}")
     if report.unknown_values:

@@ -1,0 +1,99 @@
+"""A list as spreadsheets save it: its encoding, its delimiter, cells of several lines, days in a country's order."""
+
+from __future__ import annotations
+
+import codecs
+import csv
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+WESTERN = "Windows-1252"
+_DELIMITERS = ",;\t"
+_NAMED_DELIMITER = re.compile(rb'"?sep=([,;\t|])"?', re.IGNORECASE)
+_LONGEST_ROW = 20  # lines: a quotation mark that is not closed within them was left open
+_LOCAL_DAY = re.compile(r"(?<![0-9])([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4})(?![0-9])")
+_TIME = re.compile(r"[ T][0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?Z?$")
+_MONTHS = 12
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """A row that can't be read, and why."""
+
+    line: int
+    reason: str
+
+
+class Delimited:
+    """The header and the rows of a file. A row that is broken spoils no other."""
+
+    def __init__(self, content: bytes) -> None:
+        if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+            content = content.decode("utf-16", "replace").encode()
+        # No other encoding says what it is. Where not one letter beyond ASCII is UTF-8, this is the likeliest.
+        western = not content.isascii() and content.decode("utf-8", "ignore").isascii()
+        self.encoding = WESTERN if western else "UTF-8"
+        self._lines = content.removeprefix(codecs.BOM_UTF8).splitlines() or [b""]
+        named = _NAMED_DELIMITER.fullmatch(self._lines[0])
+        self._first = 2 if named else 1
+        header = b"".join(self._lines[self._first - 1 : self._first]).decode(self.encoding, "replace")
+        self._delimiter = named[1].decode() if named else max(_DELIMITERS, key=header.count)
+        try:
+            self.header: list[str] = next(csv.reader([header], delimiter=self._delimiter), [])
+        except csv.Error:
+            self.header = []
+
+    def __iter__(self) -> Iterator[tuple[int, list[str] | Fault]]:
+        """Each row that is not empty, with the number of its first line."""
+        at = self._first
+        while at < len(self._lines):
+            cells, lines = self._cells(at, 1), 1
+            if isinstance(cells, Fault) and self._lines[at].count(b'"') % 2:
+                cells, lines = self._of_several_lines(at) or (cells, 1)
+            if cells:
+                yield at + 1, cells
+            at += lines
+
+    def day(self, cell: str) -> str:
+        """A day as YYYY-MM-DD where it is in a country's order and the file shows which; else the cell, less a time."""
+        cell = _TIME.sub("", cell)
+        found = _LOCAL_DAY.fullmatch(cell)
+        if not found:
+            return cell
+        day_first = True if found[2] == "." else self._day_first
+        if day_first is None:
+            return cell
+        day, month = found.group(1, 3) if day_first else found.group(3, 1)
+        return f"{found[4]}-{month:0>2}-{day:0>2}"
+
+    @cached_property
+    def _day_first(self) -> bool | None:
+        """What the days after the 12th show; None where there are none, or where they disagree."""
+        days = _LOCAL_DAY.findall(b"\n".join(self._lines).decode("ascii", "replace"))
+        shown = {int(one) > _MONTHS for one, _, other, _ in days if max(int(one), int(other)) > _MONTHS}
+        return shown.pop() if len(shown) == 1 else None
+
+    def _of_several_lines(self, at: int) -> tuple[list[str], int] | None:
+        for lines in range(2, _LONGEST_ROW + 1):
+            if not isinstance(cells := self._cells(at, lines), Fault):
+                return cells, lines
+        return None
+
+    def _cells(self, at: int, lines: int) -> list[str] | Fault:
+        """The cells of these lines as one row; none where all are empty."""
+        try:
+            text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
+            cells = [
+                " ".join(cell.split()) for cell in next(csv.reader([text], delimiter=self._delimiter, strict=True))
+            ]
+        except UnicodeDecodeError as error:
+            return Fault(at + 1, f"not {self.encoding} at byte {error.start + 1} of the line")
+        except csv.Error as error:
+            return Fault(at + 1, f"no CSV: {error}")
+        if not any(cells):
+            return []
+        if len(cells) != len(self.header):
+            return Fault(at + 1, f"{len(cells)} cells, but the first line has {len(self.header)}")
+        return cells
