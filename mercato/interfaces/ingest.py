@@ -29,12 +29,14 @@ class Ingested:
     """A document that is now safe in the ledger, what was found in it, and what of that was new.
 
     `not_kept` is what it came with this time, by field, where the ledger has it with something else from before.
+    `seen_later`: it was to count as seen on its date, but the ledger saw the article later, and that stands.
     """
 
     document: Document
     claims: list[Claim]
     appended: Appended
     not_kept: dict[str, str] = field(default_factory=dict)
+    seen_later: bool = False
 
     @property
     def is_left(self) -> bool:
@@ -57,6 +59,7 @@ class Report:
     claims_new: int = 0
     undated: int = 0
     not_corrected: int = 0
+    seen_later: int = 0
     other_languages: Counter[str] = field(default_factory=Counter)
     skipped: Counter[str] = field(default_factory=Counter)
     unusable: list[str] = field(default_factory=list)
@@ -74,6 +77,7 @@ class Report:
                 self.documents_new += event.appended.document_new
                 self.undated += event.document.published is None
                 self.not_corrected += bool(event.not_kept)
+                self.seen_later += event.seen_later
                 if event.is_left:
                     self.other_languages[str(event.document.language)] += 1
                 self.claims += len(event.claims)
@@ -93,10 +97,17 @@ class Shelf:
 
     def append(self, document: Document, claims: list[Claim], version: ReaderVersion | None) -> Appended:
         """Store a document with its claims."""
-        seen = None
+        return self.ledger.append(document, claims, self._seen(document), version)
+
+    def seen_later(self, document: Document) -> bool:
+        """Whether the article's last text, this or another, was seen after the date on which this is to count."""
+        seen = self._seen(document)
+        return seen is not None and any(last.seen_at > seen for last in self.ledger.documents(document.key, "latest"))
+
+    def _seen(self, document: Document) -> datetime | None:
         if self.as_published and document.published is not None:
-            seen = min(document.published.latest, datetime.now(UTC))
-        return self.ledger.append(document, claims, seen, version)
+            return min(document.published.latest, datetime.now(UTC))
+        return None
 
 
 def ingest(
@@ -148,9 +159,9 @@ def _ingest_one(document: Document, reader: Reader, shelf: Shelf) -> Ingested | 
     except DocumentSkipped as skip:
         return skip
     if appended.document_new:
-        return Ingested(document, claims, appended)
+        return Ingested(document, claims, appended, seen_later=appended.version > 1 and shelf.seen_later(document))
     kept = shelf.ledger.document(document.id).document
-    return Ingested(kept, claims, appended, _not_kept(document, kept))
+    return Ingested(kept, claims, appended, _not_kept(document, kept), shelf.seen_later(document))
 
 
 def _not_kept(given: Document, kept: Document) -> dict[str, str]:

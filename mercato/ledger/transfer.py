@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
-from mercato.errors import LedgerBusy, LedgerError, Misused
+from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger.address import is_address
 from mercato.ledger.dialect import Database, Row
 from mercato.ledger.ledger import Ledger
@@ -81,12 +81,11 @@ def restore(source: Path, target: Path | str, replace: bool = False, step: Step 
 
     The backup is checked before anything is touched. Whoever has the ledger open sees the restored one next.
     """
+    _check_places(source, target)
     with Ledger.open(source, create=False) as opened:
         _check(opened)
         if is_address(target):
             return _copied_to_server(opened, str(target), step or _no_step)
-        if Path(target).absolute() == opened.path:
-            raise Misused(f"{target} is the ledger itself. Give the backup's file, and the ledger with --ledger.")
         try:
             kept = _restored(opened, Path(target), replace)
         except LedgerBusy:
@@ -98,6 +97,22 @@ def restore(source: Path, target: Path | str, replace: bool = False, step: Step 
             kept = _put_aside(Path(target).absolute())
             _restored(opened, Path(target), replace)
     return _held(target, kept)
+
+
+def _check_places(backup: Path, target: Path | str) -> None:
+    """Before either is opened: an empty file would become an empty ledger, and a folder be put aside as damaged."""
+    if not os.access(backup, os.F_OK):
+        raise NotFound(f"There is no backup at {backup}. Give a file that `mercato ledger backup` made.")
+    if backup.is_dir():
+        raise Misused(f"{backup} is a folder. Give the file of one backup in it.")
+    if not backup.stat().st_size:
+        raise LedgerError(f"{backup} is empty, no backup. The ledger is as it was; take another backup.")
+    if not os.access(target, os.F_OK):
+        return
+    if Path(target).is_dir():
+        raise Misused(f"{target} is a folder. Give the ledger's file with --ledger.")
+    if backup.samefile(target):
+        raise Misused(f"{target} is the ledger itself. Give the backup's file, and the ledger with --ledger.")
 
 
 def _restored(source: Ledger, target: Path, replace: bool) -> Path | None:

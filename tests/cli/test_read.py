@@ -195,6 +195,18 @@ def test_another_date_and_outlet_are_said_not_to_be_stored(article: str, capsys:
     assert (said["outlet"], said["not_kept"]) == ("BBC", {"outlet": "Marca"})
 
 
+@pytest.mark.parametrize("first", [[], ["--as-published"]])
+@pytest.mark.parametrize("edit", ["", " Nothing is signed."])
+def test_a_text_that_cannot_count_from_its_date_is_told_of(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], first: list[str], edit: str
+) -> None:
+    rows = tmp_path / "rows.jsonl"
+    for text, options in ((ARTICLE, first), (ARTICLE + edit, ["--as-published"])):
+        rows.write_text(json.dumps({"id": 1, "text": text, "date": "2025-06-09"}))
+        assert main(["read", str(rows), *options]) == 0
+    assert ("1 seen after their date already" in capsys.readouterr().err) is not bool(first)
+
+
 def test_a_language_that_is_not_read_is_counted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     path = tmp_path / "haber.txt"
     path.write_text("Galatasaray, Napoli'nin golcüsü Victor Osimhen için 75 milyon euro teklif etti.", "utf-8")

@@ -194,6 +194,29 @@ def test_a_damaged_backup_is_not_restored(tmp_path: Path) -> None:
     assert rows(path) == before
 
 
+@pytest.mark.parametrize(
+    ("backup", "target", "said"),
+    [
+        ("empty.sqlite", "ledger.sqlite", "is empty, no backup"),
+        ("none.sqlite", "ledger.sqlite", "no backup at"),
+        ("folder", "ledger.sqlite", "Give the file of one backup"),
+        ("ledger.sqlite", "folder", "Give the ledger's file"),
+        ("folder/../ledger.sqlite", "ledger.sqlite", "the ledger itself"),
+    ],
+)
+def test_a_restore_from_or_to_a_wrong_place_touches_nothing(
+    tmp_path: Path, backup: str, target: str, said: str
+) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        fill(ledger)
+    (tmp_path / "empty.sqlite").touch()
+    (tmp_path / "folder").mkdir()
+    before = {path: path.stat().st_size for path in tmp_path.iterdir()}
+    with pytest.raises((LedgerError, Misused, NotFound), match=said):
+        transfer.restore(tmp_path / backup, tmp_path / target, replace=True)
+    assert {path: path.stat().st_size for path in tmp_path.iterdir()} == before
+
+
 def run(*arguments: str) -> dict:
     result = CliRunner().invoke(command, [*arguments, "--json"], catch_exceptions=False)
     assert result.exit_code == 0, result.output

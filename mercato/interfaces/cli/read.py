@@ -109,6 +109,11 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
             f"  {report.not_corrected:,} read before with another date, outlet or language: the ledger keeps the old "
             "ones. Only a changed text is stored anew"
         )
+    if report.seen_later:
+        yield (
+            f"  {report.seen_later:,} seen after their date already, and --as-published does not undo that: "
+            "read an archive into a new ledger (--ledger), and an edited article without --as-published"
+        )
     if report.other_languages:
         which = ", ".join(f"{count:,} {code}" for code, count in report.other_languages.most_common())
         yield f"  left for later, in a language that is not read: {which}"
