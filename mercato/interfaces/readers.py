@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -112,7 +113,10 @@ def _model_reader(register: Register) -> ModelReader:
     address, model = settings.MODEL_URL.value, settings.MODEL.value
     if not address or not model:
         missing = settings.MODEL_URL if not address else settings.MODEL
-        raise Misused(f"--reader {ReaderName.MODEL} needs to know which: set {missing.variable}. {missing.meaning}")
+        raise Misused(f"A reader with a model needs to know which: set {missing.variable}. {missing.meaning}")
+    if not re.fullmatch(r"https?://(?:[\w.-]+|\[[\w:]+\])(?::\d{1,5})?(?:[/?]\S*)?", address):
+        raise Misused(f"{settings.MODEL_URL.variable} is no address: give one such as http://localhost:11434/v1.")
+    _prices()  # a slip in them is told before anything is paid for
     endpoint = Endpoint(address, model, settings.MODEL_KEY.value, seconds=timeout_seconds(settings.MODEL_TIMEOUT))
     return ModelReader(RememberedEndpoint(endpoint, settings.home() / "answers").complete, model, register)
 
@@ -142,11 +146,20 @@ def tally_lines(reader: object) -> Iterator[str]:
 
 
 def _cost(tally: Tally) -> str:
+    prices = _prices()
+    if prices is None:
+        return ""
+    cost = (tally.prompt_tokens * prices[0] + tally.completion_tokens * prices[1]) / 1e6
+    return f", about {cost:.4f} at {settings.MODEL_PRICE.value}"
+
+
+def _prices() -> tuple[float, float] | None:
+    """Of a million tokens in and out, where they are set."""
     price = settings.MODEL_PRICE.value
     if not price:
-        return ""
+        return None
     try:
         into, out = (float(part) for part in price.split("/"))
     except ValueError:
         raise Misused(f"MERCATO_MODEL_PRICE is {price!r}: give two numbers, such as 0.15/0.60.") from None
-    return f", about {(tally.prompt_tokens * into + tally.completion_tokens * out) / 1e6:.4f} at {price}"
+    return into, out

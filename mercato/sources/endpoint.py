@@ -1,15 +1,16 @@
 """A language model behind an address that speaks OpenAI's chat completions: one question, one answer, with patience.
 
 What is tried again: answers of status 408, 409, 425, 429 and 5xx, time-outs, broken connections. What is not: a refused
-key, an unknown model, a question that the server will not take in any of the forms known here.
+key, an unknown model, an empty account, a question that the server will not take in any of the forms known here.
 """
 
 from __future__ import annotations
 
 import json
+import re
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import Any
 
@@ -21,6 +22,15 @@ from mercato.sources.fetch import make_client, retry_after
 _AGAIN = frozenset((408, 409, 425, 429))
 _LONGEST_PAUSE = 60.0
 _MAX_ANSWER = 4_000_000  # bytes; an answer of 8,000 tokens has some 40,000
+_PATH = "/chat/completions"
+_NOT_TAKEN = (400, 413, 422)
+# What servers call it in their refusals; they have no codes in common.
+_FORM = re.compile(r"response.format|json.(?:schema|object|mode)|structured.output", re.IGNORECASE)
+_TOO_LONG = re.compile(r"context.(?:length|size|window)|(?:prompt|input) is too long", re.IGNORECASE)
+_FILTERED = re.compile(r"content_filter|invalid_prompt")
+_NO_CREDIT = "insufficient_quota"
+# The opening tag may be part of the server's template, and the closing one cut off.
+_THOUGHTS = re.compile(r"\A.*</think>|\A\s*<think>.*", re.DOTALL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,19 +61,32 @@ class Endpoint:
     sleep: Callable[[float], None] = time.sleep
     client: httpx2.Client | None = None
     _form: int = field(default=0, init=False)
+    _left_out: set[str] = field(default_factory=set, init=False)
 
     def complete(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> Completion:
         """The answer to a question, as JSON of that schema where the server can promise it.
 
         SourceUnusable where no question can be answered there; DocumentSkipped where this one was not, after all tries.
         """
+        answer = self._tried(messages, schema)
+        if answer.finish != "length" or answer.text or "max_tokens" in self._left_out:
+            return answer
+        self._left_out.add("max_tokens")  # the model has spent them all on thinking
+        again = self._tried(messages, schema)
+        return replace(
+            again,
+            prompt_tokens=answer.prompt_tokens + again.prompt_tokens,
+            completion_tokens=answer.completion_tokens + again.completion_tokens,
+        )
+
+    def _tried(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> Completion:
         fault = ""
         for attempt in range(self.attempts):
             pause = min(2.0**attempt, _LONGEST_PAUSE)
             try:
                 response = self._post(messages, schema)
             except httpx2.TimeoutException:
-                fault = f"no answer within {self.seconds:g} seconds"
+                fault = f"no answer within {self.seconds:g} seconds (MERCATO_MODEL_TIMEOUT)"
             except httpx2.ConnectError as error:
                 raise SourceUnusable(
                     f"{self.address}: can't be reached ({error}). Is the model's server up?"
@@ -73,8 +96,10 @@ class Endpoint:
             else:
                 if response.status_code == 200:
                     return _completion(response, self.address)
+                if (unanswered := _unanswered(response)) is not None:
+                    return unanswered
                 fault = f"status {response.status_code}: {_message(response)}"
-                if not (response.status_code in _AGAIN or response.status_code >= 500):
+                if not (response.status_code in _AGAIN or response.status_code >= 500) or _NO_CREDIT in response.text:
                     raise SourceUnusable(f"{self.address}: {fault}. {_advice(response.status_code)}")
                 asked = retry_after(response.headers.get("retry-after"), datetime.now(UTC))
                 pause = min(asked if asked is not None else pause, _LONGEST_PAUSE)
@@ -85,7 +110,7 @@ class Endpoint:
         )
 
     def _post(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> httpx2.Response:
-        """Ask; a form of answer that the server does not know is given up for the next plainer one, for good."""
+        """Ask; what the server does not take is given up for good: a parameter, a form of answer for a plainer one."""
         forms: tuple[dict[str, Any] | None, ...] = (
             {"type": "json_schema", "json_schema": {"name": "claims", "strict": True, "schema": schema}},
             {"type": "json_object"},
@@ -93,27 +118,30 @@ class Endpoint:
         )
         while True:
             form = forms[self._form]
-            body: dict[str, Any] = {
-                "model": self.model,
-                "messages": list(messages),
-                "temperature": 0,
-                "max_tokens": self.max_tokens,
-            }
-            if form is not None:
-                body["response_format"] = form
-            response = self._send(body)
-            if response.status_code in (400, 422) and form is not None and "response_format" in response.text:
+            wishes = {"temperature": 0, "max_tokens": self.max_tokens, "response_format": form}
+            wishes = {name: wish for name, wish in wishes.items() if wish is not None and name not in self._left_out}
+            response = self._send({"model": self.model, "messages": list(messages), **wishes})
+            if response.status_code not in _NOT_TAKEN:
+                return response
+            said = response.text
+            if form is not None and _FORM.search(said):
                 self._form += 1
-                continue
-            return response
+            elif "temperature" in wishes and "temperature" in said:
+                self._left_out.add("temperature")
+            elif "max_tokens" in wishes and ("max_tokens" in said or _TOO_LONG.search(said)):
+                self._left_out.add("max_tokens")  # some count the room for the answer into the question's length
+            else:
+                return response
 
     def _send(self, body: Mapping[str, Any]) -> httpx2.Response:
         if self.client is None:
             # Who set the address has allowed its host, inside or outside.
             host = httpx2.URL(self.address).host
             self.client = make_client(frozenset({host}), seconds=self.seconds)
-        headers = {"Authorization": f"Bearer {self.key}"} if self.key else {}
-        address = f"{self.address.rstrip('/')}/chat/completions"
+        # Not compressed, so that the limit on its bytes is one on what is held.
+        headers = {"Accept-Encoding": "identity"} | ({"Authorization": f"Bearer {self.key}"} if self.key else {})
+        base, mark, query = self.address.partition("?")
+        address = f"{base.rstrip('/').removesuffix(_PATH)}{_PATH}{mark}{query}"
         request = self.client.build_request("POST", address, json=body, headers=headers, timeout=self.seconds)
         deadline = time.monotonic() + self.seconds
         response = self.client.send(request, stream=True)
@@ -139,7 +167,7 @@ def _completion(response: httpx2.Response, address: str) -> Completion:
         message = choice["message"]
         usage = answer.get("usage") or {}
         return Completion(
-            text=str(message.get("content") or ""),
+            text=_text(message.get("content") or ""),
             finish=str(choice.get("finish_reason") or "stop"),
             refusal=message.get("refusal"),
             prompt_tokens=int(usage.get("prompt_tokens") or 0),
@@ -151,6 +179,22 @@ def _completion(response: httpx2.Response, address: str) -> Completion:
         ) from error
 
 
+def _text(content: object) -> str:
+    """What a model has answered, in one piece and without its thoughts."""
+    if isinstance(content, list):
+        content = "".join(part["text"] for part in content if part.get("type") == "text")
+    return _THOUGHTS.sub("", str(content)).strip()
+
+
+def _unanswered(response: httpx2.Response) -> Completion | None:
+    """A refusal of this question alone, as a model would give it: it is too long, or not let through."""
+    if response.status_code not in _NOT_TAKEN:
+        return None
+    if response.status_code == 413 or _TOO_LONG.search(response.text):
+        return Completion("", "length")
+    return Completion("", "content_filter", _message(response)) if _FILTERED.search(response.text) else None
+
+
 def _message(response: httpx2.Response) -> str:
     """What the server says is wrong, in one short line."""
     try:
@@ -159,7 +203,7 @@ def _message(response: httpx2.Response) -> str:
         text = error.get("message", error) if isinstance(error, dict) else error
     except ValueError:
         text = response.text
-    return " ".join(str(text).split())[:200]
+    return " ".join(str(text).split())[:200].rstrip(".")
 
 
 def _advice(status: int) -> str:
@@ -167,4 +211,6 @@ def _advice(status: int) -> str:
         return "Set MERCATO_MODEL_KEY to a key that it takes."
     if status == 404:
         return "Set MERCATO_MODEL_URL to the part before /chat/completions, and MERCATO_MODEL to a model it has."
+    if status in (402, 429):
+        return "Add credit to that account, or use --reader rules."
     return "See the documentation of that server."

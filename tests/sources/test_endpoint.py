@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import threading
 import time
@@ -17,6 +18,7 @@ from click.testing import CliRunner
 
 from mercato.errors import DocumentSkipped, Misused, SourceUnusable
 from mercato.interfaces.cli.main import cli
+from mercato.interfaces.readers import make_reader
 from mercato.sources.answers import RememberedEndpoint
 from mercato.sources.endpoint import Endpoint
 
@@ -113,6 +115,95 @@ def test_a_server_without_structured_output_is_asked_more_plainly_from_then_on()
     assert [body["response_format"]["type"] for body in server.bodies] == ["json_schema", "json_object", "json_object"]
 
 
+def refusing(name: str, message: str) -> Callable[[BaseHTTPRequestHandler, dict[str, Any]], None]:
+    def act(handler: BaseHTTPRequestHandler, body: dict[str, Any]) -> None:
+        send(handler, *((400, {"error": {"message": message}}) if name in body else (200, answer("yes"))))
+
+    return act
+
+
+@pytest.mark.parametrize(
+    ("name", "message"),
+    [
+        ("max_tokens", "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead."),
+        ("max_tokens", "The maximum context length is 4096 tokens. You requested 5200 (4000 in the completion)."),
+        ("temperature", "Unsupported value: 'temperature' does not support 0 with this model."),
+        ("response_format", "JSON mode is not enabled for this model"),
+    ],
+)
+def test_what_a_server_does_not_take_is_left_out_from_then_on(name: str, message: str) -> None:
+    with serving(refusing(name, message)) as server:
+        asked, _ = endpoint(server)
+        assert asked.complete(QUESTION, SCHEMA).text == "yes"
+        server.bodies.clear()
+        asked.complete(QUESTION, SCHEMA)
+    (body,) = server.bodies
+    assert {"max_tokens", "temperature", "response_format"} - set(body) == {name}
+
+
+@pytest.mark.parametrize(
+    ("error", "finish"),
+    [
+        ({"message": "the request exceeds the available context size"}, "length"),
+        ({"message": "The prompt was filtered.", "code": "content_filter"}, "content_filter"),
+    ],
+)
+def test_a_question_too_long_or_filtered_does_not_end_the_run(error: dict[str, str], finish: str) -> None:
+    with serving(says(400, {"error": error})) as server:
+        assert endpoint(server)[0].complete(QUESTION, SCHEMA).finish == finish
+
+
+def test_a_service_that_would_compress_its_answer_is_understood() -> None:
+    def act(handler: BaseHTTPRequestHandler, body: dict[str, Any]) -> None:
+        if "gzip" in handler.headers.get("Accept-Encoding", ""):
+            send(handler, 200, gzip.compress(json.dumps(answer("yes")).encode()), Content_Encoding="gzip")
+        else:
+            send(handler, 200, answer("yes"))
+
+    with serving(act) as server:
+        assert endpoint(server)[0].complete(QUESTION, SCHEMA).text == "yes"
+
+
+@pytest.mark.parametrize(
+    "content",
+    ["<think>\nno {or}\n</think>\n\nyes", "no</think>yes", [{"type": "thinking"}, {"type": "text", "text": "yes"}]],
+)
+def test_thoughts_are_no_part_of_an_answer(content: Any) -> None:
+    with serving(says(200, answer(content))) as server:
+        assert endpoint(server)[0].complete(QUESTION, SCHEMA).text == "yes"
+
+
+def test_a_model_that_is_cut_off_while_it_thinks_gets_all_its_room() -> None:
+    with serving(says(200, answer("<think>Well", finish_reason="length")), says(200, answer("yes"))) as server:
+        found = endpoint(server)[0].complete(QUESTION, SCHEMA)
+    assert (found.text, found.completion_tokens) == ("yes", 6)
+    assert ["max_tokens" in body for body in server.bodies] == [True, False]
+
+
+def test_the_address_may_be_given_in_full() -> None:
+    with serving(says(200, answer("yes"))) as server:
+        assert Endpoint(f"{server.address}/chat/completions", "tester").complete(QUESTION, SCHEMA).text == "yes"
+
+
+def test_an_account_without_credit_is_not_waited_for() -> None:
+    with serving(says(429, {"error": {"message": "Over quota.", "code": "insufficient_quota"}})) as server:
+        asked, pauses = endpoint(server)
+        with pytest.raises(SourceUnusable, match=r"Over quota\. Add credit"):
+            asked.complete(QUESTION, SCHEMA)
+    assert pauses == []
+
+
+@pytest.mark.parametrize(("variable", "value"), [("URL", "localhost:11434/v1"), ("PRICE", "0.15")])
+def test_a_slip_in_a_setting_is_told_before_anything_is_asked(
+    variable: str, value: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("MERCATO_MODEL", "tester")
+    monkeypatch.setenv("MERCATO_MODEL_URL", "http://localhost:11434/v1")
+    monkeypatch.setenv(f"MERCATO_MODEL_{variable}", value)
+    with pytest.raises(Misused, match=f"MERCATO_MODEL_{variable}"):
+        make_reader("model", user=False)
+
+
 def test_a_busy_server_is_given_the_time_it_asks_for() -> None:
     busy = says(429, {"error": {"message": "slow down"}}, Retry_After="7")
     with serving(busy, says(503, b"<html>down</html>"), says(200, answer("yes"))) as server:
@@ -207,7 +298,7 @@ def test_the_same_question_is_paid_for_once(tmp_path: Path) -> None:
 
 
 def test_the_commands_read_with_a_model(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    row = {
+    row: dict[str, Any] = {
         "kind": "move", "person": {"name": "Ruben Dias", "words": "Ruben Dias"}, "role": "player",
         "to": {"name": "Chelsea", "words": "Chelsea"}, "from": None, "club": None,
         "stage": {"value": "interest", "words": "keen on"}, "deal": None,
