@@ -5,40 +5,41 @@ from __future__ import annotations
 import json
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypeVar
 
+from mercato.extraction.asked.names import Names, found_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import ASKED_KINDS
+from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import claim_id
 from mercato.extraction.grammar.figures import FigureReader
+from mercato.extraction.learned.trace import Trace
+from mercato.extraction.mentions.beings import Being
+from mercato.extraction.steps.event import Event
+from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
     Attribution,
     Certainty,
     Claim,
     ClaimKind,
-    ClubRef,
     Condition,
     Deal,
     Document,
     Evidence,
     EvidenceRole,
     Link,
-    LinkKind,
     Money,
-    PersonRef,
+    MoneyKind,
     ReaderVersion,
     Role,
     Span,
     Stage,
 )
 from mercato.register import Register
-from mercato.register.index import NameKind
 
 _STAGELESS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
-_CLUB_KINDS = (NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.GROUND)
-_SOURCE_KINDS = (NameKind.OUTLET, NameKind.JOURNALIST)
 _PARTS = {
     ClaimKind.MOVE: ("to", "from"),
     ClaimKind.EXIT: ("from",),
@@ -48,6 +49,8 @@ _PARTS = {
 }
 """The clubs of each kind of claim, the one it can't be without first."""
 _UNTIL = re.compile(r"((?:19|20)\d\d)(-(?:0[1-9]|1[0-2]))?")
+_OPENING = re.compile(r'\{\s*"claims"')
+_T = TypeVar("_T")
 
 
 class BrokenAnswer(Exception):
@@ -55,15 +58,17 @@ class BrokenAnswer(Exception):
 
 
 def claims_in(text: str) -> list[Mapping[str, Any]]:
-    """The rows of an answer; raises BrokenAnswer. A fence of code around the JSON is borne with."""
-    body = re.sub(r"\A\s*```(?:json)?|```\s*\Z", "", text)
+    """The rows of an answer; raises BrokenAnswer. A fence of code or some words around the JSON are borne with."""
+    start = max((found.start() for found in _OPENING.finditer(text)), default=max(text.find("{"), 0))
     try:
-        answer = json.loads(body)
+        answer, _ = json.JSONDecoder().raw_decode(text, start)
     except (ValueError, RecursionError) as fault:
         raise BrokenAnswer(f"it is no JSON ({fault})") from fault
     rows = answer.get("claims") if isinstance(answer, dict) else None
     if not isinstance(rows, list) or not all(isinstance(row, dict) for row in rows):
         raise BrokenAnswer('it is no {"claims": [...]}')
+    if rows and not any(isinstance(row.get("person"), dict) for row in rows):
+        raise BrokenAnswer("its values come without their words")
     return rows
 
 
@@ -74,6 +79,7 @@ class AnswerReader:
     document: Document
     placer: Placer
     register: Register
+    trace: Trace
     figures: FigureReader
     reader: ReaderVersion
     dropped: Counter[str] = field(default_factory=Counter)
@@ -97,8 +103,8 @@ class AnswerReader:
             self._drop(f"{kind} without a stage")
             return None
         near = stage[1].start if stage else None
-        person = self._person(row.get("person"), near)
-        clubs = {part: self._club(row.get(part), near, part) for part in _PARTS[kind]}
+        person = self._named(row.get("person"), self._names.person, "person", near)
+        clubs = {part: self._named(row.get(part), self._names.club, part, near) for part in _PARTS[kind]}
         if person is None:
             self._drop("claim without its person")
             return None
@@ -128,7 +134,7 @@ class AnswerReader:
             club=values.get(EvidenceRole.CLUB),
             stage=value,
             deal=values[EvidenceRole.DEAL],
-            fee=values[EvidenceRole.FEE],
+            fee=or_usual(fee, kind, values[EvidenceRole.DEAL]) if (fee := values[EvidenceRole.FEE]) else None,
             until=values[EvidenceRole.UNTIL],
             certainty=Certainty.DENIED if value is Stage.DENIED else Certainty.REPORTED,
             attribution=Attribution(chain),
@@ -136,6 +142,10 @@ class AnswerReader:
             evidence=(*spans, *(Evidence(EvidenceRole.SOURCE, link.span) for link in chain if link.span)),
             reader=self.reader,
         )
+
+    @property
+    def _names(self) -> Names:
+        return Names(self.register, self.trace, self.placer)
 
     def _drop(self, what: str) -> None:
         self.dropped[what] += 1
@@ -150,42 +160,17 @@ class AnswerReader:
             return None
         return str(row[name]), span
 
-    def _person(self, row: object, near: int | None) -> tuple[PersonRef, Span] | None:
-        """The person by a name of which the text holds at least the last word."""
-        found = self._worded(row, "name", "person", near)
-        if found is None:
+    def _named(
+        self, row: object, settle: Callable[[str, Span], _T | None], what: str, near: int | None
+    ) -> tuple[_T, Span] | None:
+        """Who a name stands for, with its words; counted where the text does not bear it out."""
+        if not isinstance(row, Mapping) or not (name := " ".join(str(row.get("name") or "").split())):
             return None
-        name = " ".join(found[0].split())
-        if not self.placer.holds(name.split()[-1]):
-            self._drop("person")
+        span = self.placer.place(row.get("words"), near) or self._names.place(name)
+        if span is None or (settled := settle(name, span)) is None:
+            self._drop(what)
             return None
-        ids = {entry.id for entry in self.register.index.lookup(name) if entry.kind is NameKind.PERSON}
-        return PersonRef(name, ids.pop() if len(ids) == 1 else None), found[1]
-
-    def _club(self, row: object, near: int | None, what: str) -> tuple[ClubRef, Span] | None:
-        """The club that its name means, where the words mean it too or the text has one of its names elsewhere.
-
-        A name that the register does not have must itself stand in the text.
-        """
-        found = self._worded(row, "name", what, near)
-        if found is None:
-            return None
-        name, span = " ".join(found[0].split()), found[1]
-        meant = [e.id for e in self.register.index.lookup(name) if e.kind in _CLUB_KINDS]
-        shown = [e.id for hit in self.register.index.find(span.text) for e in hit.entries if e.kind in _CLUB_KINDS]
-        for id_ in (i for i in (meant or shown) if i in shown):
-            return self._club_ref(id_), span
-        for id_ in meant:
-            club = self.register.clubs[id_]
-            if any(self.placer.holds(n) for n in (club.name, *(x.text for x in (*club.names, *club.nicknames)))):
-                return self._club_ref(id_), span
-        if not meant and self.placer.holds(name):
-            return ClubRef(name), span
-        self._drop(what)
-        return None
-
-    def _club_ref(self, id_: str) -> ClubRef:
-        return ClubRef(self.register.clubs[id_].name, id_)
+        return settled, span
 
     def _deal(self, row: object, near: int | None) -> tuple[Deal, Span] | None:
         found = self._worded(row, "value", "deal", near)
@@ -195,15 +180,18 @@ class AnswerReader:
     def _until(self, row: object, near: int | None) -> tuple[str, Span] | None:
         """A year, or a month; the year must stand in the words, or be this one's or the next ("this summer")."""
         found = self._worded(row, "value", "until", near)
-        match = _UNTIL.fullmatch(found[0]) if found else None
-        if found is None or match is None:
+        if found is None:
+            return None
+        match = _UNTIL.match(found[0])
+        if match is None:
+            self._drop("until")
             return None
         day = self.document.published.day if self.document.published else None
         told = re.search(rf"{match[1]}|(?<!\d){match[1][2:]}(?!\d)", found[1].text)
         if not told and not (day and int(match[1]) - day.year in (0, 1) and not re.search(r"\d", found[1].text)):
             self._drop("until")
             return None
-        return found[0], found[1]
+        return match[0], found[1]
 
     def _fee(self, row: object, near: int | None) -> tuple[Money, Span] | None:
         """An amount that our own reader of figures finds in the words too."""
@@ -224,30 +212,22 @@ class AnswerReader:
         if currency not in {m.currency for m in read}:
             self._drop("fee")
             return None
-        return Money(low, high, currency), span
+        kinds = (money.kind for money in found_in(self.trace, span, Money) if money.low == low)
+        return Money(low, high, currency, next(kinds, MoneyKind.FEE)), span
 
     def _condition(self, row: object, near: int | None) -> tuple[Condition, Span] | None:
+        """Its words, and the event that the rules read in them."""
         found = self._worded(row, "words", "condition", near)
-        return (Condition(found[1].text, found[1]), found[1]) if found else None
+        if found is None:
+            return None
+        span = found[1]
+        events, people = found_in(self.trace, span, Event), found_in(self.trace, span, Being)
+        return self.trace.conditions.told(Clause((span.start, span.end), events, people=people)), span
 
-    def _sources(self, rows: object, near: int | None) -> Iterator[Link]:
-        """Outlets and journalists by the register's name for the words, else by their name where the words hold it."""
-        for row in rows if isinstance(rows, list) else ():
-            found = self._worded(row, "name", "source", near)
-            if found is None:
-                continue
-            hits = self.register.index.find(found[1].text)
-            entries = [e for hit in hits for e in hit.entries if e.kind in _SOURCE_KINDS]
-            if entries:
-                known = entries[0]
-                journalist = known.kind is NameKind.JOURNALIST
-                table: Mapping[str, Any] = self.register.journalists if journalist else self.register.outlets
-                kind = LinkKind.JOURNALIST if journalist else LinkKind.OUTLET
-                yield Link(kind, table[known.id].name, known.id, found[1])
-            elif self.placer.holds(found[0]):
-                yield Link(LinkKind.OUTLET, found[0], None, found[1])
-            else:
-                self._drop("source")
+    def _sources(self, rows: object, near: int | None) -> list[Link]:
+        """The chain as the rules would write it: a journalist and his outlet are one link."""
+        found = [self._named(row, self._names.source, "source", near) for row in rows] if isinstance(rows, list) else []
+        return self.trace.attribution.chains.of([one[0] for one in found if one is not None])
 
 
 def _member(vocabulary: Any, value: object) -> Any:

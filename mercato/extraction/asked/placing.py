@@ -1,16 +1,22 @@
-"""Where a quotation stands in a text: the same words, whatever the blanks and the shape of quotation marks."""
+"""Where a quotation stands in a text: the same words, whatever the blanks, accents and marks around them."""
 
 from __future__ import annotations
 
 import re
+import unicodedata
 
 from mercato.model import Document, Span
+from mercato.model.folding import fold
 
 _SAME = str.maketrans(
     {"’": "'", "‘": "'", "ʼ": "'", "“": '"', "”": '"', "„": '"', "«": '"', "»": '"', "–": "-", "—": "-"}
 )
 _LONGEST = 400
 """Characters of a quotation; more is no evidence for one value but a copy of the text."""
+_EDGES = " \n.,;:!?\"'…"
+_OMISSION = re.compile(r"\[?(?:\.{3}|…)\]?")
+_OMITTED = r"(?!\w).{0,120}?(?<!\w)"  # the words of half a sentence
+_ACCENTED = re.compile(r"[^\W\d_a-zA-Z]")
 
 
 class Placer:
@@ -19,17 +25,19 @@ class Placer:
     def __init__(self, document: Document, start: int, end: int) -> None:
         self.document = document
         self.start = start
-        self._text = document.text[start:end].translate(_SAME)
+        self._text = _plain(document.text[start:end])
 
     def place(self, words: object, near: int | None = None) -> Span | None:
         """The span of `words`, the nearest to `near` where they stand several times; None where they don't."""
-        if not isinstance(words, str) or not words.strip() or len(words) > _LONGEST:
+        if not isinstance(words, str) or len(words) > _LONGEST:
             return None
-        pieces = words.translate(_SAME).split()
-        pattern = r"\s+".join(map(re.escape, pieces))
-        before = r"(?<!\w)" if pieces[0][0].isalnum() else ""
-        after = r"(?!\w)" if pieces[-1][-1].isalnum() else ""
-        found = [m.span() for m in re.finditer(before + pattern + after, self._text, re.IGNORECASE)]
+        plain = _plain(unicodedata.normalize("NFC", words)).strip(_EDGES)
+        if not plain:
+            return None
+        halves = (r"\s+".join(map(re.escape, half.split())) for half in _OMISSION.split(plain, maxsplit=1))
+        before = r"(?<!\w)" if plain[0].isalnum() else ""
+        after = r"(?!\w)" if plain[-1].isalnum() else ""
+        found = [m.span() for m in re.finditer(before + _OMITTED.join(halves) + after, self._text, re.IGNORECASE)]
         if not found:
             return None
         aim = near - self.start if near is not None else 0
@@ -39,3 +47,8 @@ class Placer:
     def holds(self, word: str) -> bool:
         """Whether a word stands anywhere in the part."""
         return self.place(word) is not None
+
+
+def _plain(text: str) -> str:
+    """A character for each character: letters without accents, marks in one shape."""
+    return _ACCENTED.sub(lambda letter: fold(letter[0])[:1] or letter[0], text.translate(_SAME))

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Protocol
 
 from mercato.errors import DocumentSkipped
 from mercato.extraction.asked.answer import AnswerReader, BrokenAnswer, claims_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import answer_schema, messages, parts, prompt_version
-from mercato.extraction.grammar.language import languages, load_language
+from mercato.extraction.grammar.language import load_language
+from mercato.extraction.reader import RuleReader
+from mercato.extraction.terms.dating import Dating
 from mercato.model import Claim, ClubRef, Document, ReaderVersion
 from mercato.register import Register
 
@@ -19,6 +21,7 @@ PART_CHARACTERS = 8_000
 """A question holds at most so much of a text: two to three thousand tokens in the languages read here."""
 TRIES = 2
 """How often a part is asked about whose answer has not the form asked for."""
+_Answer = tuple[int, int, list[Mapping[str, Any]]]  # from where to where it was asked, and the rows
 
 
 class Reply(Protocol):
@@ -90,19 +93,33 @@ class ModelReader:
         self.part_characters = part_characters
         self.version = ReaderVersion(f"model {model}", prompt_version())
         self.tally = Tally()
+        self._rules = RuleReader(register, judge=False)
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document. Raises DocumentSkipped where no answer could be had or read."""
+        legible = document if self._rules.reads(document.language) else replace(document, language=None)
+        _, trace = self._rules.proposed(legible)
+        if trace is None:
+            return []
+        language = load_language(legible.language or "en")
         claims: dict[tuple[str, ...], Claim] = {}
-        for start, end in parts(document, self.part_characters):
-            for claim in self._part(document, start, end):
-                claims[claim_key(claim)] = claim  # said again later in the text: the later one holds
-        return list(claims.values())
+        for part in parts(document, self.part_characters):
+            for start, end, rows in self._answers(document, *part):
+                placer = Placer(document, start, end)
+                answer = AnswerReader(
+                    document, placer, self.register, trace, language.figures, self.version, self.tally.dropped
+                )
+                claims |= {claim_key(claim): claim for claim in answer.read(rows)}  # of two the later one holds
+        dating = Dating(document, language, [(sentence.row, sentence.marks) for sentence in trace.sentences])
+        return dating.dated(list(claims.values()))
 
-    def _part(self, document: Document, start: int, end: int) -> Iterator[Claim]:
+    def _answers(self, document: Document, start: int, end: int) -> Iterator[_Answer]:
         question = messages(document, document.text[start:end])
         for attempt in range(TRIES):
-            reply = self.ask(question, answer_schema(), fresh=attempt > 0)
+            try:
+                reply = self.ask(question, answer_schema(), fresh=attempt > 0)
+            except DocumentSkipped as skip:  # who asks knows the server, and not the text
+                raise DocumentSkipped(document.key, skip.reason, skip.advice) from skip
             self.tally.count(reply)
             if reply.refusal or reply.finish == "content_filter":
                 self.tally.refused += 1
@@ -118,13 +135,13 @@ class ModelReader:
                 self.tally.broken += 1
                 reason = str(fault)
                 continue
-            yield from self._reader(document, start, end).read(rows)
+            yield start, end, rows
             return
         raise DocumentSkipped(
             document.key, "the model's answer can't be read", f"{TRIES} tries, the last: {reason}. Try another model."
         )
 
-    def _halves(self, document: Document, start: int, end: int) -> Iterator[Claim]:
+    def _halves(self, document: Document, start: int, end: int) -> Iterator[_Answer]:
         """An answer that was cut off: each half of the part by itself; a single block can't be halved."""
         blocks = [b for b in document.blocks if b.kind.is_read and start <= b.start and b.end <= end]
         if len(blocks) < 2:
@@ -133,18 +150,7 @@ class ModelReader:
             )
         middle = len(blocks) // 2
         for half in (blocks[:middle], blocks[middle:]):
-            yield from self._part(document, half[0].start, half[-1].end)
-
-    def _reader(self, document: Document, start: int, end: int) -> AnswerReader:
-        code = document.language if document.language in languages() else "en"
-        return AnswerReader(
-            document,
-            Placer(document, start, end),
-            self.register,
-            load_language(code or "en").figures,
-            self.version,
-            self.tally.dropped,
-        )
+            yield from self._answers(document, half[0].start, half[-1].end)
 
 
 def claim_key(claim: Claim) -> tuple[str, ...]:
