@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import takewhile
 
 import msgspec
 
@@ -86,7 +87,7 @@ def _clause_end(nodes: list[Node], at: int) -> int:
             return _last_end(nodes, at, index)
         if opens and _starts_under_if(nodes, at, index):
             return _last_end(nodes, at, index)
-        if node.key == "," and (opens or _starts_main_clause(nodes, index + 1)):
+        if node.key == "," and (opens or _starts_main_clause(nodes, index + 1) or _is_citation(nodes, index + 1)):
             return _last_end(nodes, at, index)
     return _last_end(nodes, at, len(nodes) - (nodes[-1].key in (".", "!", "?")))
 
@@ -113,6 +114,12 @@ def _starts_main_clause(nodes: list[Node], at: int) -> bool:
     if at >= len(nodes) or not (nodes[at].has("conjunctions") or nodes[at].has("amid")):
         return nodes[at].kind is NodeKind.CLUB if at < len(nodes) else False
     return at + 1 < len(nodes) and nodes[at + 1].kind in (NodeKind.CLUB, NodeKind.PERSON)
+
+
+def _is_citation(nodes: list[Node], at: int) -> bool:
+    """ ", according to Marca": a source stands before the next comma, and no person or club."""
+    kinds = {node.kind for node in takewhile(lambda node: node.key != ",", nodes[at:])}
+    return NodeKind.OUTLET in kinds and kinds.isdisjoint((NodeKind.PERSON, NodeKind.CLUB))
 
 
 def _clause(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:

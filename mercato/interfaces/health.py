@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 
 from mercato.errors import MercatoError, NotFound
 from mercato.ledger.address import shown
+from mercato.model.counting import counted
 from mercato.settings import MAX_BYTES, SETTINGS, TIMEOUT, home, ledger_path, register_path
 from mercato.version import __version__
 
@@ -190,8 +191,8 @@ def _ledger(place: Path | str) -> Iterator[Finding]:
         yield Finding(
             "ledger",
             "contents",
-            f"{held.articles:,} articles in {held.documents:,} versions, {held.readings:,} readings, "
-            f"{held.claims:,} claims, {held.skips:,} skips",
+            f"{counted(held.articles, 'article')} in {counted(held.documents, 'version')}, "
+            f"{counted(held.readings, 'reading')}, {counted(held.claims, 'claim')}, {counted(held.skips, 'skip')}",
         )
         yield from _guarded("ledger", "rumours", lambda: _rumours(ledger))
         problems, unsafe = ledger.integrity_check(), ledger.durability_check()

@@ -52,7 +52,7 @@ def test_every_setting_is_shown_with_its_value(monkeypatch: pytest.MonkeyPatch) 
 def test_a_ledger_is_counted_and_checked(home: Path) -> None:
     with Ledger.open(home / "ledger.sqlite") as ledger:
         ledger.append(document(), [claim(document())])
-        assert "1 articles in 1 versions, 1 readings, 1 claims, 0 skips" in found("contents", "ledger").value
+        assert "1 article in 1 version, 1 reading, 1 claim, 0 skips" in found("contents", "ledger").value
     assert found("integrity").value == "ok"
     assert "bytes" in found("ledger", "places").value
 

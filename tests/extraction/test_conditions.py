@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from mercato.model import Claim, ClaimKind
-from tests.extraction.reading import read
+from tests.extraction.reading import read, steps
 
 
 def only_claim(text: str, language: str = "en") -> Claim:
@@ -51,3 +51,10 @@ def test_a_move_that_is_only_a_condition_is_no_claim() -> None:
     (claim,) = read("Were Chelsea to sign Declan Rice, West Ham would move for Leeds midfielder Kalvin Phillips.")
     assert claim.condition is not None
     assert (claim.person.name, claim.condition.text) == ("Kalvin Phillips", "Were Chelsea to sign Declan Rice")
+
+
+@pytest.mark.parametrize("cited", ["according to Corriere dello Sport", "reports Sky Sports"])
+def test_the_source_behind_a_condition_is_no_part_of_it(cited: str) -> None:
+    (claim,) = steps(f"Milan will move for Mattia Perin if Mike Maignan leaves, {cited}.")
+    assert claim.condition is not None
+    assert claim.condition.text == "if Mike Maignan leaves"

@@ -146,6 +146,6 @@ def test_the_doctor_looks_at_a_server(cluster: Cluster) -> None:
         ledger.append(document(), [claim(document())])
     findings = {(finding.section, finding.name): finding for finding in examine(address)}
     assert findings["ledger", "integrity"].value == "ok"
-    assert "1 claims" in findings["ledger", "contents"].value
+    assert "1 claim," in findings["ledger", "contents"].value
     assert findings["places", "ledger"].value == shown(address)
     assert ("ledger", "durability") not in findings

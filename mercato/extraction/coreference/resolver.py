@@ -262,7 +262,7 @@ class Resolver(Fitting):
             being = Being(name.name, name.people, first=(mention.start, mention.end))
             self.beings.append(being)
         elif len(name.name) > len(being.name):
-            being.name, being.people = name.name, () if name.people else _called(being.people, name.name)
+            being.name, being.people = name.name, name.people or _called(being.people, name.name)
         people = name.people if len(name.name) >= len(being.name) else _called(name.people, being.name)
         if people and len(being.people) != 1:
             being.people = people

@@ -14,6 +14,7 @@ from mercato.errors import Misused
 from mercato.interfaces.cli.options import LedgerPlace, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.opening import book_of, ledger_place
+from mercato.model.counting import counted
 
 if TYPE_CHECKING:
     from mercato.ledger.transfer import Copied
@@ -124,7 +125,7 @@ def _tell(done: str, copied: Copied, as_json: bool) -> None:
     held = copied.counts
     print_lines(
         [
-            f"{done} {copied.place}: {held.articles:,} articles in {held.documents:,} versions, "
-            f"{held.claims:,} claims, {held.skips:,} skips; {copied.size:,} bytes"
+            f"{done} {copied.place}: {counted(held.articles, 'article')} in {counted(held.documents, 'version')}, "
+            f"{counted(held.claims, 'claim')}, {counted(held.skips, 'skip')}; {copied.size:,} bytes"
         ]
     )
