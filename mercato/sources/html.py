@@ -18,6 +18,7 @@ from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
 from mercato.sources.language import KNOWN, language_code, language_of
 from mercato.sources.live_blogs import join_posts
+from mercato.sources.mending import ungarbled
 from mercato.sources.normalise import normalise
 from mercato.sources.page_head import PageHead, read_head
 from mercato.sources.pieces import MAX_CAPTION, Piece, cut
@@ -57,7 +58,7 @@ def document_from_html(
     """
     declared = declared or Declared()
     name = name or key
-    text = decode(data, name, charset or page_charset(data))
+    text = ungarbled(decode(data, name, charset or page_charset(data)))
     head, parts, page_language = _parse(text.replace(_CAPTION_MARK, ""), name, declared.address)
     if not parts:
         raise skipped(name, Reason.SCRIPTS_ONLY)

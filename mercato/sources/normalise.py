@@ -21,10 +21,15 @@ _UNSEEN = re.compile(
 )
 # Halves of surrogate pairs: no text can be written to a file with them.
 _LONE_SURROGATES = re.compile("[\ud800-\udfff]")
+# Bold and italic as posts make them, of mathematical letters and digits; hyphens that only look like the usual one.
+_STYLED = re.compile("[\u210e\U0001d400-\U0001d7ff]")
+_HYPHENS = "\u2010\u2011"
+# An accent typed for an apostrophe.
+_APOSTROPHE = re.compile(r"[`´](?<=\w.)(?=\w)")
 
 
 def normalise(text: str) -> str:
-    r"""The stored form of `text`: composed accents (NFC), `\n` line ends, plain spaces, no unseen characters.
+    r"""The stored form of `text`: composed accents (NFC), `\n` line ends, plain spaces and letters, nothing unseen.
 
     Flags of England, Scotland and Wales lose their tag characters and become plain black flags. Doing it twice changes
     nothing.
@@ -35,6 +40,9 @@ def normalise(text: str) -> str:
         text = _LINE_ENDS.sub("\n", text)
         text = _SPACES.sub(" ", text)
         text = _LONE_SURROGATES.sub("\ufffd", text)
-    if text.isascii() or unicodedata.is_normalized("NFC", text):
-        return text
-    return unicodedata.normalize("NFC", text)
+    if not text.isascii():
+        text = _STYLED.sub(lambda letter: unicodedata.normalize("NFKC", letter[0]), text)
+        for hyphen in _HYPHENS:
+            text = text.replace(hyphen, "-")
+        text = unicodedata.normalize("NFC", text)
+    return _APOSTROPHE.sub("'", text) if "`" in text or "´" in text else text

@@ -10,7 +10,7 @@ from mercato.sources.blocks import blocks_of
 from mercato.sources.bylines import author_in, moment_in
 from mercato.sources.dates import parse_moment
 from mercato.sources.language import language_code, language_of
-from mercato.sources.normalise import normalise
+from mercato.sources.mending import mended
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.wrapping import unwrapped
 
@@ -47,8 +47,8 @@ def document_from_text(
     leaves `published` empty, as does one that is nowhere given. The language is looked for only where none is given.
     DocumentSkipped, under `name` or else `key`, where there is no text.
     """
-    text = unwrapped(normalise(text))
-    heading = " ".join(normalise(title).split()) if title else ""
+    text = unwrapped(mended(text))
+    heading = " ".join(mended(title).split()) if title else ""
     text, headline_end = _under_heading(text, heading) if heading else (text, 0)
     if not text or text.isspace():
         raise skipped(name or key, Reason.EMPTY)

@@ -22,6 +22,9 @@ CASES = [
     ("zero byte and other controls", "Pe\x00rin\x07\x1b", "Perin"),
     ("line end with a zero byte inside", "a\r\x00\nb", "a\nb"),
     ("half of a surrogate pair", "a\ud83db", "a\ufffdb"),
+    ("bold and italic letters", "𝐃𝐎𝐍𝐄: 𝘗𝘦𝘳𝘪𝘯, £𝟰𝟱𝗺", "DONE: Perin, £45m"),
+    ("hyphen that does not break", "24\u2011year\u2010old", "24-year-old"),
+    ("accent for an apostrophe", "aren´t, Perin`s `move`", "aren't, Perin's `move`"),
     ("what is fine stays", "Čeferin’s “£45m” – 100 % ⚽\n\n", "Čeferin’s “£45m” – 100 % ⚽\n\n"),
 ]
 
