@@ -17,6 +17,7 @@ from mercato.extraction.grammar.language import Language, languages, load_langua
 from mercato.extraction.learned import LONGEST, Judge, chosen_judge
 from mercato.extraction.learned.trace import Reading, Trace
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.capitals import as_written, plainly
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.naming import Namer
 from mercato.extraction.mentions.sentences import Sentence, fill_items, sentences
@@ -36,6 +37,7 @@ class _Ruled(NamedTuple):
     traits: dict[str, dict[str, float]]
     trace: Trace | None
     dating: Dating
+    document: Document  # as it was read: see `plainly`
 
 
 class RuleReader:
@@ -72,8 +74,9 @@ class RuleReader:
             return []
         claims = ruled.claims
         if self.judge is not None and ruled.trace is not None:
-            claims = self.judge.judged(document, ruled.trace, claims)
-        return ruled.dating.dated([c for c in claims if c.confidence is None or c.confidence >= self.threshold])
+            claims = self.judge.judged(ruled.document, ruled.trace, claims)
+        claims = ruled.dating.dated([c for c in claims if c.confidence is None or c.confidence >= self.threshold])
+        return claims if ruled.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
         """All claims of the rules, however sure, each with how it was found: what confidence is fitted on."""
@@ -89,10 +92,11 @@ class RuleReader:
         if not self.reads(document.language):
             return None
         language, namer, outlets, chunker = self._for(document.language or "en")
-        text = document.text
         rows = sentences(document, language)
         if not rows:
             return None
+        document = plainly(document, rows, namer.parts)
+        text = document.text
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
         namer.name(text, rows)
         outlets.name(text, rows)
@@ -141,7 +145,7 @@ class RuleReader:
             cap(drafts)
         claims = assembler.claims(drafts, drafter.presupposed)
         dating = Dating(document, language, [(reading.row, reading.marks) for reading in read])
-        return _Ruled(claims, assembler.traits, Trace(assembler, read) if traced else None, dating)
+        return _Ruled(claims, assembler.traits, Trace(assembler, read) if traced else None, dating, document)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

@@ -49,7 +49,7 @@ class FigureReader:
         self._currency = {w.lower(): code for code, words in data["currencies"].items() for w in words}
         self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
         self.number_words, self._in_words = _numbers_in_words(data["number_words"], data["compound_numbers"])
-        self._months: dict[str, int] = data["months"]
+        self.months: dict[str, int] = data["months"]
         self._first_names: list[str] = data.get("months_as_names", [])
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
         self._amount = self._amount_pattern(data)
@@ -81,7 +81,7 @@ class FigureReader:
         """
         symbols = one_of(w for w in self._currency if not w[-1].isalpha())
         codes = one_of(w for w in self._currency if w[-1].isalpha())
-        words = one_of({*self._months, *self._age_words, *self._born_before, *self._spans})
+        words = one_of({*self.months, *self._age_words, *self._born_before, *self._spans})
         starts = rf"\d|(?:{symbols})\s?\d|(?:{codes})\s?\d|(?:{self._in_words}|{words})(?!\w)"
         return re.compile(rf"(?<![^\W_])(?<!\.)(?:{starts})")
 
@@ -141,7 +141,7 @@ class FigureReader:
         )
 
     def _date_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
-        months = one_of(self._months)
+        months = one_of(self.months)
         links = rf"(?:\s(?:{one_of(data['date_links'])}))?" if data.get("date_links") else ""
         return re.compile(
             rf"\b(?:(?P<day>[0-3]?\d)(?:st|nd|rd|th|º|\.)?{links}\s)?(?P<month>{months})\b\.?"
@@ -309,7 +309,7 @@ class FigureReader:
         if match["season"]:
             end = match["seasonend"]
             return f"{match['season']}/{end[-2:]}"
-        month = self._months[match["month"].lower()]
+        month = self.months[match["month"].lower()]
         if not match["month"][0].isupper() and self._decimal == ".":
             return None  # English months have a capital; "may" is a verb
         year, day = match["year"], match["day"] or match["day2"]

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+LINK = r"(?:https?://|pic\.(?:twitter|x)\.com/)\S+"
+"""An address: one token, whatever names and figures seem to stand in it."""
 _SURNAME_PREFIX = r"(?-i:(?<=[a-z,] )[DMN])"  # "D'Errico", "N'diaye": inside a sentence no elided word has a capital
 
 
@@ -22,7 +24,7 @@ def token_pattern(possessive: frozenset[str], elisions: frozenset[str] = frozens
     elided = "|".join(sorted((re.escape(e.rstrip("'")) for e in elisions), key=len, reverse=True))
     elided = rf"(?!{_SURNAME_PREFIX})(?:{elided})['’](?=\w|$)|" if elided else ""
     word = rf"{elided}[^\W\d_]+(?:[-/][^\W_]+|['’](?!(?:{endings})\b)[^\W\d_]+)*"
-    return re.compile(rf"(@\w+|#\w+)|(https?://\S+)|({word})(['’](?:{endings})\b)?|(\d+(?:[.,]\d+)*)|(\S)", re.I)
+    return re.compile(rf"(@\w+|#\w+)|({LINK})|({word})(['’](?:{endings})\b)?|(\d+(?:[.,]\d+)*)|(\S)", re.I)
 
 
 class WordKeys(dict[str, str]):

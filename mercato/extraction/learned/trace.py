@@ -14,6 +14,7 @@ from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
+from mercato.extraction.grammar.tokens import LINK
 from mercato.extraction.grammar.word_lists import bystanders, name_words
 from mercato.extraction.learned.allusions import Allusions
 from mercato.extraction.learned.features import Features, named, of_senses, of_words
@@ -25,7 +26,7 @@ from mercato.extraction.phrases.nodes import ClubMention, Mark, Node, PersonMent
 from mercato.extraction.steps.event import Event
 from mercato.model import Link, LinkKind, Money
 
-_WORD = re.compile(r"https?://\S+|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
+_WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
 _BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
 _MILLION = 1_000_000
 _SUMS_COMPARED = 12

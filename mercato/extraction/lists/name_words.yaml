@@ -33,5 +33,7 @@ outlet_articles: [the, il, la, le, l, el, las, o, a, der, die, de, het]
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Where journalists post; no source.
 platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, bluesky]
+# What the name of a site ends in, also with a capital: "Football.London".
+site_endings: [com, net, org, london]
 # Words that open the credit of a picture.
 pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]

@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
+from functools import cached_property
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.regions import regional_words
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.register import Club, Register
+from mercato.register import Club, NameEntry, NameKind, Register
 from mercato.register.index import fold_name
+from mercato.register.matching import club_names
 
 
 class ClubChoice:
@@ -21,6 +23,16 @@ class ClubChoice:
         self.register = register
         self.words = name_words()
         self.shared = {fold_name(shared.name): shared.ids for shared in register.shared_names}
+
+    def tagged(self, tag: str) -> tuple[NameEntry, ...]:
+        """The clubs that a hashtag may be the code or the name of, in any case: "cfc", "realmadrid"."""
+        entries = self.register.index.lookup(self._run_together.get(fold_name(tag), tag))
+        return tuple(entry for entry in entries if entry.kind is NameKind.CLUB)
+
+    @cached_property
+    def _run_together(self) -> dict[bytes, str]:
+        names = (name for club in self.register.clubs.values() if club.shipped for name in club_names(club))
+        return {fold_name(name).replace(b" ", b""): name for name in names if " " in name}
 
     def among(self, ids: list[str], name: str, named: Counter[str]) -> str:
         """The club that the document names otherwise, else one of the countries it is about, else the best known."""

@@ -70,11 +70,13 @@ class Namer(BorrowedNames):
     def _without_hashes(self, text: str, items: list[Item]) -> list[Item]:
         """ "Robin #Gosens", "#AtleticoMadrid": a hashtag that is a name stands in the sentence as that name."""
         for at, item in enumerate(items):
-            if item.kind is not ItemKind.NAME or item.key[0] != "#" or item.key[1:] in self.register.by_handle:
+            if item.kind is not ItemKind.NAME or item.key[0] != "#":
                 continue
             word = text[item.start + 1 : item.end]
+            if item.key[1:] in self.register.by_handle and not self.clubs.tagged(word):
+                continue
             before = text[items[at - 1].start : item.start].rstrip(" ") if at else ""
-            if names := self.register.index.lookup(_INNER_CAPITAL.sub(" ", word)):
+            if names := self.register.index.lookup(_INNER_CAPITAL.sub(" ", word)) or self.clubs.tagged(word):
                 items[at] = Item(ItemKind.NAME, item.start + 1, item.end, KEYS[ItemKind.NAME], names)
             elif word.istitle() and ((before.istitle() and before.isalpha()) or self._is_well_known(word)):
                 items[at] = Item(ItemKind.WORD, item.start + 1, item.end, word.lower())
@@ -156,6 +158,8 @@ class Namer(BorrowedNames):
     def _settle(self, text: str, items: list[Item], at: int, named: Counter[str]) -> None:
         item = items[at]
         written = text[item.start : item.end]
+        if text[item.start - 1 : item.start] == "#":  # a hashtag has no spaces, and is written in any case
+            written = item.names[0].text if self.clubs.tagged(written) else _INNER_CAPITAL.sub(" ", written)
         if self._opens_clause(items, at, written.lower()):
             item.kind, item.key = ItemKind.WORD, written.lower()
             return

@@ -9,10 +9,17 @@ import msgspec
 
 from mercato.extraction.grammar.items import KEYS, Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import LINK
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.model import BlockKind, Document
 from mercato.register import Hit
 
-_END = re.compile(r"(?<![.!?…])[.!?…]+[\"”’')\]]*(?=\s)|\n+")
+# Behind a stop comes a space or a pictogram; or the next sentence at once, where paragraphs were run together.
+_SPACED = r"[.!?…]*[\"”’')\]]*(?=[\s\u2600-\u2bff\U0001f000-\U0001faff])"
+_RUN_TOGETHER = r"(?:(?<=\w[a-zß-ÿ\d)].)|(?<=\w\w.)(?=.[a-z]))\.{0,2}[”’]?(?=[“‘]?[A-ZÀ-Þ])"
+_END = re.compile(rf"[.!?…](?<![.!?…].)(?:{_SPACED}|{_RUN_TOGETHER})|\n+")
+_LETTERS = re.compile(r"\w+")
+_LINK = re.compile(LINK)
 LONGEST_SENTENCE = 1_500  # characters
 _POSSESSIVE_MARKS = "'’"
 
@@ -29,7 +36,7 @@ class Sentence(msgspec.Struct, eq=False):
 
 
 def split_block(text: str, start: int, end: int, language: Language) -> Iterator[tuple[int, int]]:
-    """The sentences of a block, as offsets. A full stop after an abbreviation or an initial ends none."""
+    """The sentences of a block, as offsets. A full stop after an abbreviation, an initial or in a site ends none."""
     begin = start
     for match in _END.finditer(text, start, end):
         if text[match.start()] == "." and not _ends_sentence(text, begin, match, language, end):
@@ -46,8 +53,11 @@ def _ends_sentence(text: str, begin: int, match: re.Match[str], language: Langua
     word = text[word_start : match.start()].strip("(\"'“‘")
     if len(word) == 1 and word.isupper():
         return False
+    ending = _LETTERS.match(text, match.end())
+    if ending and ending[0].lower() in name_words()["site_endings"]:
+        return False
     following = text[match.end() : min(match.end() + 4, end)].lstrip()
-    if word.lower() in language.abbreviations and match.end() - match.start() == 1:
+    if not language.abbreviations.isdisjoint((word, word.lower())) and match.end() - match.start() == 1:
         numbered = word.lower() in language.words.get("abbreviations_before_numbers", frozenset())
         return numbered and bool(following) and not following[0].isdigit()
     return not following or not following[0].islower()
@@ -124,6 +134,9 @@ def fill_items(
 ) -> None:
     """Gives every sentence its items. Names win over figures, both over words."""
     merged: list[Hit | Figure] = sorted((*hits, *figures), key=lambda found: (found.start, isinstance(found, Figure)))
+    if "/" in text:
+        linked = {at for link in _LINK.finditer(text) for at in range(*link.span())}
+        merged = [found for found in merged if found.start not in linked]
     at, count = 0, len(merged)
     for row in rows:
         while at < count and merged[at].start < row.start:

@@ -1,0 +1,132 @@
+"""Sentences in capitals or in Title Case are read as if they were written plainly: there a capital tells no name."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import fields, is_dataclass, replace
+from typing import Any, TypeVar, cast
+
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import LINK
+from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.word_parts import WordParts
+from mercato.model import Document, Span
+from mercato.register import NameKind
+
+_Record = TypeVar("_Record")
+# Title Case leaves words of up to four letters small. An address is no word.
+_SMALL_WORD = re.compile(r" [a-z]{5,}\b(?![:/]|\.\w)")
+# Addresses, handles and initials stay as they are.
+_WORD = re.compile(rf"{LINK}|[@#]\w+|(?:\b[A-Z]\.){{2,}}|(?<!\w)([^\W\d_]+(?:['’][^\W\d_]+)?)")
+_LEAST = 2  # words of the language with a capital inside a sentence; one may be a name or stressed
+_INITIALS = 3  # letters: "VAR", "MLS"
+
+
+def plainly(document: Document, rows: Sequence[Sentence], parts: WordParts) -> Document:
+    """The document with capitals only where a plain sentence has them. Every character keeps its place."""
+    if "title_case" not in parts.language.words["switches"]:
+        return document
+    text = document.text
+    maybe = (row for row in rows if not _SMALL_WORD.search(text, row.start, row.end))
+    loud = {row for row in maybe if _is_loud(text[row.start : row.end], parts)}
+    if not loud:
+        return document
+    plain = (text[row.start : row.end] for row in rows if row not in loud)
+    usual = {word.lower(): word for sentence in plain for word in _WORD.findall(sentence)[1:]}
+    letters = list(text)
+    for row in loud:
+        sentence = _recased(text[row.start : row.end], usual, parts)
+        if len(sentence) == row.end - row.start:  # "İ" in small letters is two
+            letters[row.start : row.end] = sentence
+    return replace(document, text="".join(letters))
+
+
+def as_written(record: _Record, text: str) -> _Record:
+    """A record, or a tuple of them, with the words of all its spans taken from `text`."""
+    made: Any = record
+    if isinstance(record, Span):
+        made = Span(record.start, record.end, text[record.start : record.end])
+    elif isinstance(record, tuple):
+        made = tuple(as_written(part, text) for part in record)
+    elif is_dataclass(made) and not isinstance(made, type):
+        made = replace(made, **{field.name: as_written(getattr(made, field.name), text) for field in fields(made)})
+    return cast("_Record", made)
+
+
+def _is_loud(sentence: str, parts: WordParts) -> bool:
+    """Whether the words of the language that are part of no name have capitals, more often than not."""
+    anyway = parts.language.words["capital_words"]
+    words = [word for word in _WORD.finditer(sentence) if word[1]][1:]
+    words = [w for w in words if len(key := w[1].lower()) > 1 and _is_word(key, parts) and key not in anyway]
+    if sum(word[1][0].isupper() for word in words) < _LEAST:
+        return False
+    hits = parts.register.index.find(sentence)
+    own = [word[1] for word in words if not any(hit.start <= word.start() < hit.end for hit in hits)]
+    large = len([word for word in own if word[0].isupper()])
+    return large >= _LEAST and large >= len(own) - large
+
+
+def _is_word(key: str, parts: WordParts) -> bool:
+    return key in parts.vocabulary or key in parts.common
+
+
+def _recased(sentence: str, usual: dict[str, str], parts: WordParts) -> str:
+    """Each word as the register writes it in a name, else as the text does elsewhere, else by what it is."""
+    names = _names(sentence, parts)
+    previous = ""
+
+    def recased(found: re.Match[str]) -> str:
+        nonlocal previous
+        if not found[1]:
+            return found[0]
+        word = names.get(found.start()) or _word(found[1], previous, usual, parts)
+        word = word if previous else word[0].upper() + word[1:]
+        previous = word
+        return word
+
+    return _WORD.sub(recased, sentence)
+
+
+def _names(sentence: str, parts: WordParts) -> dict[int, str]:
+    """The words of known names by where they begin; not a lone one that is rather a word ("SET", "AS")."""
+    names: dict[int, str] = {}
+    for hit in parts.register.index.find(sentence):
+        written = sentence[hit.start : hit.end]
+        entries = [entry for entry in hit.entries if entry.language in (None, parts.language.code)]
+        entries = entries if " " not in written else entries or list(hit.entries)
+        if " " not in written and _is_word(written.lower(), parts):
+            entries = [e for e in entries if e.kind is not NameKind.OUTLET and not e.text.isupper()]
+            entries = [] if written.lower() in parts.language.lexicon.first_words else entries
+        if not entries:
+            continue
+        model = entries[0].text if len(entries[0].text) == len(written) else written.title()
+        cased = "".join(c.upper() if like.isupper() else c.lower() for c, like in zip(written, model, strict=False))
+        cased += sentence[hit.end : hit.end + 2].lower() if sentence[hit.end : hit.end + 1] in "'’" else ""
+        names.update({hit.start + word.start(): word[0] for word in _WORD.finditer(cased)})
+    return names
+
+
+def _word(written: str, previous: str, usual: dict[str, str], parts: WordParts) -> str:
+    """A word outside of known names; `previous` is the one before it, as it is now written."""
+    key = written.lower()
+    bare = re.split("['’]", key)[0]
+    if written[0].islower():
+        return written
+    if _is_month(key, previous.lower(), parts.language):
+        return key.capitalize()
+    if key in usual or bare in usual:
+        return usual.get(key) or usual[bare] + key[len(bare) :]
+    titled = written if not written.isupper() else key.capitalize()
+    if key in parts.vocabulary or bare in parts.vocabulary:
+        return key
+    if bare in parts.common:
+        named = previous.istitle() and parts.is_given_name(previous)
+        return key if parts.is_mere_word(bare) or not (named or parts.is_given_name(bare)) else titled
+    return written if len(written) <= _INITIALS and not parts.is_given_name(bare) else titled
+
+
+def _is_month(key: str, previous: str, language: Language) -> bool:
+    """A month that is another word too ("may") is one behind a preposition only."""
+    dated = previous in language.preposition_roles or previous in language.words["until_words"]
+    return key in language.figures.months and (dated or key not in language.lexicon.first_words)
