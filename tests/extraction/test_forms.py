@@ -55,13 +55,13 @@ def test_the_form_changes_nothing(form: str) -> None:
 @pytest.mark.parametrize(
     "written",
     [
-        "Cole Palmer has signed for Man. City.",
-        "Cole Palmer has signed for Man City. pic.twitter.com/aB3xYz9Qk",
-        "Cole Palmer has signed for Man City https://example.com/Everton/Harry-Kane",
+        "Norwich City and Man. City want Declan Rice.",
+        "Norwich City and Man City want Declan Rice. pic.twitter.com/aB3xYz9Qk",
+        "Norwich City and Man City want Declan Rice https://example.com/Everton/Harry-Kane",
     ],
 )
 def test_a_post_is_read_without_its_addresses_and_stops(written: str) -> None:
-    assert said(written) == said("Cole Palmer has signed for Man City.")
+    assert said(written) == said("Norwich City and Man City want Declan Rice.")
 
 
 def test_a_site_with_a_capital_ends_no_sentence() -> None:
