@@ -5,11 +5,13 @@ from __future__ import annotations
 import html
 import re
 import string
+import unicodedata
 from collections.abc import Callable
 
 import pytest
 
-from tests.extraction.reading import steps
+from mercato.model import ClaimKind
+from tests.extraction.reading import read
 
 TEXT = (
     "Chelsea have had a £30m bid for Brentford winger Tobias Hollbeck rejected, according to Sky Sports. "
@@ -36,10 +38,11 @@ FORMS: dict[str, Callable[[str], str]] = {
 }
 
 
-def said(text: str) -> list[tuple[object, ...]]:
+def said(text: str, language: str = "en") -> list[tuple[object, ...]]:
     return [
         (c.kind, c.person.name, c.to, c.from_, c.stage, c.fee, c.until, [link.name for link in c.attribution.chain])
-        for c in steps(text)
+        for c in read(text, language=language)
+        if c.kind is not ClaimKind.SPELL
     ]
 
 
@@ -66,3 +69,49 @@ def test_a_post_is_read_without_its_addresses_and_stops(written: str) -> None:
 
 def test_a_site_with_a_capital_ends_no_sentence() -> None:
     assert said("Chelsea want Declan Rice. (Football.London)")[0][-1] == ["football.london"]
+
+
+TEXTS = {
+    "it": "Tobias Hollbeck è dell'Inter: la società verserà 12 milioni all'Udinese. Nico Varenga lascerà il Torino.",
+    "es": "El Betis fichó a Tobias Hollbeck por 12M de dólares. El Getafe no quiere vender a Nico Varenga.",
+    "de": "Der VfB Stuttgart hat Tobias Hollbeck für fünf Millionen Euro verpflichtet. Nico Varenga verlässt Mainz.",
+    "fr": "Tobias Hollbeck a été prêté à l'OL par son club. Le RC Lens a refusé une offre pour Nico Varenga.",
+    "pt": "O Benfica contratou Tobias Hollbeck por 12 milhões de euros. Nico Varenga não vai sair do Braga.",
+}
+
+
+@pytest.mark.parametrize("language", TEXTS)
+def test_capitals_change_nothing_in_any_language(language: str) -> None:
+    plain = said(TEXTS[language], language)
+    assert {claim[1] for claim in plain} == {"Tobias Hollbeck", "Nico Varenga"}
+    assert said(TEXTS[language].upper(), language) == plain
+
+
+@pytest.mark.parametrize("language", TEXTS)
+def test_accents_may_be_left_out(language: str) -> None:
+    bare = unicodedata.normalize("NFD", TEXTS[language]).encode("ascii", "ignore").decode()
+    assert said(bare, language) == said(TEXTS[language], language)
+
+
+def test_an_apostrophe_may_stand_for_an_accent() -> None:
+    text = "Il Napoli cederà Nicolò Varenga al Torino. Tobias Hollbeck è già dell'Inter."
+    assert said(text.replace("à", "a'").replace("è", "e'"), "it") == said(text, "it")
+
+
+@pytest.mark.parametrize(
+    ("language", "line", "text"),
+    [
+        ("it", "(ANSA) - TORINO, 12 GEN - ", "Tobias Hollbeck ha firmato con l'Udinese."),
+        ("es", "Barcelona, 12 ene (EFE).- ", "Tobias Hollbeck ha fichado por el Getafe."),
+        ("fr", "Marseille (AFP) - ", "Tobias Hollbeck a signé jusqu'en 2027, a annoncé le RC Lens."),
+        ("de", "Stuttgart (dpa/lsw) – ", "Tobias Hollbeck wechselt zum SC Freiburg."),
+    ],
+)
+def test_the_place_of_a_date_line_is_no_club(language: str, line: str, text: str) -> None:
+    plain = [claim[:5] for claim in said(text, language)]
+    assert plain
+    assert [claim[:5] for claim in said(line + text, language)] == plain
+
+
+def test_a_club_before_a_newspaper_is_no_date_line() -> None:
+    assert "Torino" in str(said("Torino (Tuttosport) - Preso Tobias Hollbeck dall'Udinese.", "it")[0][2])

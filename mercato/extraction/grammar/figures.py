@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from itertools import chain
 from typing import Any
 
 from mercato.extraction.grammar.items import Figure, ItemKind
@@ -52,6 +53,9 @@ class FigureReader:
         self.months: dict[str, int] = data["months"]
         self._first_names: list[str] = data.get("months_as_names", [])
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
+        named = (self._currency, self._magnitude, self.number_words, self.months, self._periods, data["add_on_words"])
+        phrases = chain(*named, *data["length_suffixes"].values(), data["age_suffixes"], data["add_on_links"])
+        self.vocabulary = frozenset(word for phrase in phrases for word in phrase.lower().split())
         self._amount = self._amount_pattern(data)
         self._number_word = re.compile(rf"(?:{self._in_words})\b", re.I)
         self._after = self._after_pattern(data)

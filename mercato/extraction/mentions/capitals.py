@@ -5,11 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import fields, is_dataclass, replace
+from functools import lru_cache
 from typing import Any, TypeVar, cast
 
-from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.tokens import LINK
+from mercato.extraction.grammar.language import Language, load_language
+from mercato.extraction.grammar.tokens import LINK, one_of
+from mercato.extraction.mentions.date_lines import without_places
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.spelling import with_accents
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import Document, Span
 from mercato.register import NameKind
@@ -17,29 +20,39 @@ from mercato.register import NameKind
 _Record = TypeVar("_Record")
 # Title Case leaves words of up to four letters small. An address is no word.
 _SMALL_WORD = re.compile(r" [a-z]{5,}\b(?![:/]|\.\w)")
-# Addresses, handles and initials stay as they are.
-_WORD = re.compile(rf"{LINK}|[@#]\w+|(?:\b[A-Z]\.){{2,}}|(?<!\w)([^\W\d_]+(?:['’][^\W\d_]+)?)")
+_LINKS = re.compile(rf"{LINK}|[@#]\w+")
 _LEAST = 2  # words of the language with a capital inside a sentence; one may be a name or stressed
 _INITIALS = 3  # letters: "VAR", "MLS"
 
 
 def plainly(document: Document, rows: Sequence[Sentence], parts: WordParts) -> Document:
-    """The document with capitals only where a plain sentence has them. Every character keeps its place."""
-    if "title_case" not in parts.language.words["switches"]:
-        return document
-    text = document.text
+    """The document with plain capitals and accents, and no place in its date line. Every character stays put."""
+    text = _quiet(with_accents(without_places(document.text, parts), parts), rows, parts)
+    return document if text == document.text else replace(document, text=text)
+
+
+def _quiet(text: str, rows: Sequence[Sentence], parts: WordParts) -> str:
     maybe = (row for row in rows if not _SMALL_WORD.search(text, row.start, row.end))
     loud = {row for row in maybe if _is_loud(text[row.start : row.end], parts)}
     if not loud:
-        return document
+        return text
     plain = (text[row.start : row.end] for row in rows if row not in loud)
-    usual = {word.lower(): word for sentence in plain for word in _WORD.findall(sentence)[1:]}
+    words = _words(parts.language.code)
+    usual = {word.lower(): word for sentence in plain for word in words.findall(sentence)[1:]}
     letters = list(text)
     for row in loud:
-        sentence = _recased(text[row.start : row.end], usual, parts)
+        sentence = _recased(with_accents(text[row.start : row.end], parts), usual, parts)
         if len(sentence) == row.end - row.start:  # "İ" in small letters is two
             letters[row.start : row.end] = sentence
-    return replace(document, text="".join(letters))
+    return "".join(letters)
+
+
+@lru_cache(maxsize=16)
+def _words(code: str) -> re.Pattern[str]:
+    """Words, in a group; addresses, handles and initials stay as they are. An elided word is one of its own."""
+    elided = one_of(word.rstrip("'") for word in load_language(code).words.get("elisions", ()))
+    word = rf"(?i:{elided})['’]|[^\W\d_]+(?:['’][^\W\d_]+)?"
+    return re.compile(rf"{LINK}|[@#]\w+|(?:\b[A-Z]\.){{2,}}|(?<!\w)({word})")
 
 
 def as_written(record: _Record, text: str) -> _Record:
@@ -55,9 +68,14 @@ def as_written(record: _Record, text: str) -> _Record:
 
 
 def _is_loud(sentence: str, parts: WordParts) -> bool:
-    """Whether the words of the language that are part of no name have capitals, more often than not."""
+    """Whether the words of the language that are part of no name have capitals, more often than not.
+
+    Where a language has no Title Case, only a sentence of several words, all in capitals, is so.
+    """
+    if "title_case" not in parts.language.words["switches"]:
+        return " " in sentence and _LINKS.sub("", sentence).isupper()
     anyway = parts.language.words["capital_words"]
-    words = [word for word in _WORD.finditer(sentence) if word[1]][1:]
+    words = [word for word in _words(parts.language.code).finditer(sentence) if word[1]][1:]
     words = [w for w in words if len(key := w[1].lower()) > 1 and _is_word(key, parts) and key not in anyway]
     if sum(word[1][0].isupper() for word in words) < _LEAST:
         return False
@@ -85,7 +103,7 @@ def _recased(sentence: str, usual: dict[str, str], parts: WordParts) -> str:
         previous = word
         return word
 
-    return _WORD.sub(recased, sentence)
+    return _words(parts.language.code).sub(recased, sentence)
 
 
 def _names(sentence: str, parts: WordParts) -> dict[int, str]:
@@ -103,7 +121,7 @@ def _names(sentence: str, parts: WordParts) -> dict[int, str]:
         model = entries[0].text if len(entries[0].text) == len(written) else written.title()
         cased = "".join(c.upper() if like.isupper() else c.lower() for c, like in zip(written, model, strict=False))
         cased += sentence[hit.end : hit.end + 2].lower() if sentence[hit.end : hit.end + 1] in "'’" else ""
-        names.update({hit.start + word.start(): word[0] for word in _WORD.finditer(cased)})
+        names.update({hit.start + word.start(): word[0] for word in _words(parts.language.code).finditer(cased)})
     return names
 
 
@@ -113,7 +131,7 @@ def _word(written: str, previous: str, usual: dict[str, str], parts: WordParts) 
     bare = re.split("['’]", key)[0]
     if written[0].islower():
         return written
-    if _is_month(key, previous.lower(), parts.language):
+    if "title_case" in parts.language.words["switches"] and _is_month(key, previous.lower(), parts.language):
         return key.capitalize()
     if key in usual or bare in usual:
         return usual.get(key) or usual[bare] + key[len(bare) :]
