@@ -101,6 +101,7 @@ def test_an_apostrophe_may_stand_for_an_accent() -> None:
 @pytest.mark.parametrize(
     ("language", "line", "text"),
     [
+        ("en", "Liverpool (AP) — ", "Tobias Hollbeck is wanted by Everton."),
         ("it", "(ANSA) - TORINO, 12 GEN - ", "Tobias Hollbeck ha firmato con l'Udinese."),
         ("es", "Barcelona, 12 ene (EFE).- ", "Tobias Hollbeck ha fichado por el Getafe."),
         ("fr", "Marseille (AFP) - ", "Tobias Hollbeck a signé jusqu'en 2027, a annoncé le RC Lens."),

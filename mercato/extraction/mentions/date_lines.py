@@ -19,7 +19,7 @@ _OPENS = re.compile(rf"\){_DASH}")
 
 def without_places(text: str, parts: WordParts) -> str:
     """The text with spaces for the place and the day of its date lines. The agency stays: it is a source."""
-    if "date_lines" not in parts.language.words["switches"] or not _OPENS.search(text):
+    if not _OPENS.search(text):
         return text
 
     def blanked(line: re.Match[str]) -> str:

@@ -3,8 +3,6 @@ code: de
 name: German
 # Posts and wires may leave accents out.
 dropped_accents: true
-# An agency's report opens with the place where it was written.
-date_lines: true
 abbreviations: ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16", "17", "18", "19", "20", "21", "22", "23", "24", "25", "26", "27", "28", "29", "30", "31", "mio", "mrd", "nr", "z.b", "bzw", "ca", "dr", "prof", "st", "hr", "fr", "usw", "u.a", "d.h", "inkl", "exkl", "max", "min", "evtl", "ggf", "sog", "vgl", "abs", "jan", "feb", "apr", "aug", "sept", "okt", "nov", "dez", "jr", "sen", "vs", "tsd", "i.h.v", "v.l", "e.v", "std"]
 possessive: ["s", "x", "z"]
 # A genitive's ending written to a name: "Leverkusens Wirtz".

@@ -3,8 +3,6 @@ code: es
 name: Spanish
 # Posts and wires may leave accents out.
 dropped_accents: true
-# An agency's report opens with the place where it was written.
-date_lines: true
 abbreviations: ["sr", "sra", "dr", "dra", "d", "ud", "uds", "etc", "ej", "núm", "n", "pág", "art", "aprox", "mill", "mlls", "c", "f", "vs", "st", "ee", "uu", "gral", "máx", "mín", "jr"]
 possessive: []
 articles: ["el", "la", "los", "las", "un", "una", "unos", "unas", "lo"]

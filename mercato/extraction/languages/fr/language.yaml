@@ -3,8 +3,6 @@ code: fr
 name: French
 # Posts and wires may leave accents out.
 dropped_accents: true
-# An agency's report opens with the place where it was written.
-date_lines: true
 abbreviations: ["m", "mm", "mme", "mlle", "st", "ste", "dr", "me", "pr", "etc", "cf", "ex", "env", "av", "vs", "art", "n", "p", "janv", "févr", "avr", "juil", "sept", "oct", "nov", "déc", "min", "jr", "fc", "a.s", "u.s"]
 possessive: []
 # Words that lose their end before a vowel.

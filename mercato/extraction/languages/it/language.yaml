@@ -4,8 +4,6 @@ name: Italian
 # Posts and wires may leave accents out.
 dropped_accents: true
 apostrophe_for_accent: true
-# An agency's report opens with the place where it was written.
-date_lines: true
 abbreviations: ["sig", "dott", "avv", "ing", "prof", "st", "vs", "ecc", "es", "art", "n", "nr", "pag", "min", "gen", "feb", "mar", "apr", "giu", "lug", "ago", "set", "ott", "nov", "dic", "mln", "mil", "ca", "ds", "dg", "ad", "fc", "jr", "u.s", "a.c", "s.s", "ore"]
 possessive: []
 # Words that lose their end before a vowel.

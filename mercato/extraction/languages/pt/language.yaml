@@ -3,8 +3,6 @@ code: pt
 name: Portuguese
 # Posts and wires may leave accents out.
 dropped_accents: true
-# An agency's report opens with the place where it was written.
-date_lines: true
 abbreviations: ["sr", "sra", "dr", "dra", "d", "etc", "ex", "nº", "n", "pág", "art", "aprox", "st", "sto", "sta", "vs", "min", "jr", "jan", "fev", "mar", "abr", "jun", "jul", "ago", "set", "out", "nov", "dez", "f.c", "s.c", "sp", "atl"]
 possessive: []
 elisions: ["d'"]
