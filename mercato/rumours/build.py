@@ -6,7 +6,7 @@ import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 from mercato.model import Claim, ClaimKind, Deal, Stage
 from mercato.model.rumours import (
@@ -182,12 +182,12 @@ def _rumour(
     news = news_of(reports, facts, earlier.facts if earlier else None)
     told = _reports(reports, news, facts)
     nodes = origin_nodes(reports)
-    timeline = _timeline(told)
     sellers = _sellers(entries, names)
     id_ = rumour_id(person, kind, club, window)
     follows = earlier is not None and order(window) - order(earlier.window) == 1
     country = names.country(club)
     season = tools.calendar.window(window, country)
+    timeline = _timeline(told, season.closes)
     fees = tuple(conflicts.fees_said(entries, {r.document_id: person_facts.club_of[r.document_id] for r in reports}))
     clash = conflicts.fee_conflict(fees)
     return Rumour(
@@ -283,10 +283,15 @@ def _role(report: Sourced, new: Sequence[Newness], spoken: set[str]) -> ReportRo
     return ReportRole.CONFIRMATION if spoken else ReportRole.ORIGIN
 
 
-def _timeline(reports: Sequence[Report]) -> tuple[TimelinePoint, ...]:
-    """Each change of stage: the furthest step stands, and a refusal or an end until a step is reported again."""
+def _timeline(reports: Sequence[Report], closes: date) -> tuple[TimelinePoint, ...]:
+    """Each change of stage: the furthest step stands, and a refusal or an end until a step is reported again.
+
+    "Was wanted by Leeds", told after the deadline, takes no refusal back.
+    """
     found: list[TimelinePoint] = []
     for report in reports:
+        if found and report.stage is Stage.INTEREST and report.when.latest.date() > closes:
+            continue
         if report.stage and (not found or (report.echo_of is None and overturns(report.stage, found[-1].stage))):
             found.append(TimelinePoint(report.when, report.stage, report.outlet, report.path[0], report.document_id))
     return tuple(found)

@@ -82,6 +82,7 @@ def test_a_forecast_adds_up_is_kept_and_is_scored_when_its_window_is_over(capsys
     assert (code, out) == (0, "")
     assert "0 of them with their window over" in err
     assert run(capsys, "score", "--ledger", ledger, "--by-date")[1].startswith("model")
+    assert "--by-date" in run(capsys, "score", "--ledger", ledger)[2]
 
 
 def test_without_by_date_an_archive_read_today_says_nothing_of_the_past(capsys, ledger):

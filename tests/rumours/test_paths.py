@@ -87,6 +87,12 @@ def test_the_timeline_has_each_turn_and_ends_at_the_stage(ledger: Ledger, regist
     assert ["new stage" in report.new for report in rumour.reports] == [True, False, True, True, True, False, False]
 
 
+def test_interest_that_is_recalled_after_the_deadline_takes_no_refusal_back(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-08-20", "Marca", move(ADA, "Arsenal", stage="rejected"))
+    say(ledger, "2024-09-15", "Bild", move(ADA, "Arsenal", stage="interest", when=Timing("was", "2024-summer")))
+    assert only(ledger, register).stage == "rejected"
+
+
 def test_a_journalist_with_his_paper_is_one_source(ledger: Ledger, register: Register) -> None:
     journalist = next(j for j in register.journalists.values() if len(j.outlets) == 1)
     paper = register.outlets[journalist.outlets[0]].name

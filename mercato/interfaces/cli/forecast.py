@@ -147,3 +147,5 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
             totals(judged),
         )
     say(f"{counted(len(kept), 'forecast')} kept, {len(judged)} of them with their window over.")
+    if judged and not by_date and all(one.happened is None for one in judged):
+        say("No outcome is known. Import moves; and forecasts that were made with --by-date are judged with it.")
