@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from mercato.model import Block, BlockKind, Document
 from mercato.sources import document_from_text
 from mercato.sources.blocks import blocks_of
-from mercato.sources.normalise import normalise
+from mercato.sources.mending import mended
 
 PROSE = "Milan would like to sign Mattia Perin of Juventus before the season begins."
 MORE = "The keeper has been told that he may leave if another club meets the price."
@@ -237,7 +237,7 @@ LINES = st.sampled_from(
 def test_blocks_cover_any_text_in_order(lines: list[str], joint: str, extra: str) -> None:
     text = joint.join([*lines, extra, PROSE])
     document = document_from_text(text, key="a", language="en")
-    assert document.text.split() == normalise(text).split()
+    assert document.text.split() == mended(text).split()
     check_cover(document)
 
 
