@@ -9,7 +9,7 @@ from mercato.extraction.citations.attribution import AttributionReader
 from mercato.extraction.conditions import ConditionReader
 from mercato.extraction.confidence import Confidence, Setting, traits
 from mercato.extraction.coreference.resolver import Resolver
-from mercato.extraction.drafts.draft import LOANS, Draft, claim_id
+from mercato.extraction.drafts.draft import LOANS, Draft, DraftKey, claim_id
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.beings import Being
@@ -64,7 +64,7 @@ class Assembler:
         self.extras = ExtrasReader(language, day, document.text)
         self.careers = CareerReader(language, resolver, day, document)
         self.rows: list[Sentence] = []
-        self.times: Counter[tuple[ClaimKind, int, str]] = Counter()
+        self.times: Counter[DraftKey] = Counter()
         # How each claim was found, by its id; the confidence rests on it.
         self.traits: dict[str, dict[str, float]] = {}
 
@@ -149,7 +149,7 @@ class Assembler:
         self.conditions.bind(drafts)
         self.attribution.bind(drafts, self.rows)
         self.extras.settle(drafts)
-        merged: dict[tuple[ClaimKind, int, str], Draft] = {}
+        merged: dict[DraftKey, Draft] = {}
         self.times = Counter(draft.key for draft in drafts)
         for draft in drafts:
             if draft.kind in (ClaimKind.CONTRACT, ClaimKind.PRICE) and not self._place(draft):

@@ -117,6 +117,17 @@ class Hit(NamedTuple):
     entries: tuple[NameEntry, ...]
 
 
+_NESTED = 4  # names that may begin in two words
+
+
+def _gives_way(text: str, start: int, end: int, next_spans: list[tuple[int, int, int]]) -> bool:
+    """Whether the name from `start` to `end` has two words, and a name that goes further begins with the second."""
+    if text.count(" ", start, end) != 1:
+        return False
+    further = (-negative_end - 2 for begin, negative_end, _ in next_spans if start < begin < end)
+    return any(stop > end and text[text.rfind(" ", start, stop) + 1].isupper() for stop in further)
+
+
 class NameIndex:
     """Names and what they stand for, searched all at once."""
 
@@ -150,7 +161,8 @@ class NameIndex:
         """The longest-leftmost names in `text`, in order, without overlap.
 
         A name written with a capital is found only where the text has one too; so is its last word: a sentence that
-        opens with "El español" does not name the paper.
+        opens with "El español" does not name the paper. An outlet of two words gives way to a longer name that begins
+        with its second: "The Athletic Bilbao winger", "The Express & Star".
         """
         padded = b" " + (fold_bytes(text) if folded is None else folded) + b" "
         spans = [
@@ -160,7 +172,7 @@ class NameIndex:
         spans.sort()
         hits: list[Hit] = []
         reached = 0
-        for start, negative_end, number in spans:
+        for at, (start, negative_end, number) in enumerate(spans):
             if start < reached:
                 continue
             end = -negative_end - 2  # the padding before the text and after the name
@@ -177,6 +189,8 @@ class NameIndex:
                 if not entries:
                     continue
                 entries = self._kept.setdefault(entries, entries)
+            if last and entries[0].kind is NameKind.OUTLET and _gives_way(text, start, end, spans[at : at + _NESTED]):
+                continue
             hits.append(Hit(start, end, entries))
             reached = end
         return hits

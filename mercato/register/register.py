@@ -86,6 +86,10 @@ class Register:
         ids = dict.fromkeys(entry.id for entry in self.index.lookup(name) if entry.kind is NameKind.PERSON)
         return tuple(self.people[id_] for id_ in ids)
 
+    def is_club(self, name: str) -> bool:
+        """Whether a shipped club has exactly this name. Imported ones don't count: many are called like a word."""
+        return any(entry.kind is NameKind.CLUB and self.clubs[entry.id].shipped for entry in self.index.lookup(name))
+
     @cached_property
     def surnames(self) -> frozenset[bytes]:
         """The last word of every person's name, folded."""

@@ -13,11 +13,13 @@ from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.cells import marks
-from mercato.register import Club, NameKind, Outlet, Register
+from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
 _NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
+_Run = list[Item]
+_Found = tuple[_Run, Outlet | None]
 
 
 class OutletNamer:
@@ -44,22 +46,22 @@ class OutletNamer:
                 words = words[1:]
                 if not (like_nouns and len(words) == 1):
                     self._bent.setdefault(b" ".join(words), outlet)
-            elif len(words) == 2 and name == outlet.name and not any(self._club(word.decode()) for word in words):
+            elif len(words) == 2 and name == outlet.name and not any(map(self.register.is_club, name.split())):
                 for word in words:
                     self._longer[word][outlet.id] = outlet
             for ending in self.language.words.get("joined_genitive", ()):
                 self._bent.setdefault(b" ".join(words) + ending.encode(), outlet)
 
-    def _club(self, name: str) -> Club | None:
-        ids = (entry.id for entry in self.register.index.lookup(name) if entry.kind is NameKind.CLUB)
-        return next((club for id_ in ids if (club := self.register.clubs[id_]).shipped), None)
-
     def name(self, text: str, rows: list[Sentence]) -> None:
         """Makes one item of each such name, with the outlet that is meant."""
         for row in rows:
-            self._free_club(text, row.items)
-            finders = (self._behind_articles, self._in_pieces, self._with_towns)
-            for run, outlet in [found for finder in finders for found in finder(text, row.items)]:
+            capitalised = list(runs(text, row.items, self.language))
+            found = [
+                *self._behind_articles(text, row.items, capitalised),
+                *self._in_pieces(text, capitalised),
+                *self._with_towns(text, row.items, capitalised),
+            ]
+            for run, outlet in found:
                 if all(item in row.items for item in run):
                     at = row.items.index(run[0])
                     whole = Item(ItemKind.OUTLET, run[0].start, run[-1].end, KEYS[ItemKind.OUTLET], value=outlet)
@@ -71,19 +73,9 @@ class OutletNamer:
                 if isinstance(item.value, Outlet) and fold_name(word := text[item.start : item.end]) in self._longer:
                     item.value = self._meant(item.value, word, self._nations_beside(row.items, at), of_clubs)
 
-    def _free_club(self, text: str, items: list[Item]) -> None:
-        """ "The Athletic Bilbao winger": the article that opens a sentence makes no outlet of a club's first word."""
-        if len(items) < 2 or items[0].kind is not ItemKind.OUTLET:
-            return
-        start, end = items[0].start, items[1].end
-        article, _, rest = text[start:end].partition(" ")
-        if article.lower() in self._articles and text[items[1].start].isupper() and (club := self._club(rest)):
-            name = Item(ItemKind.CLUB, end - len(rest), end, KEYS[ItemKind.CLUB], value=ClubName(club.name, club))
-            items[:2] = [Item(ItemKind.WORD, start, start + len(article), article.lower()), name]
-
-    def _behind_articles(self, text: str, items: list[Item]) -> Iterator[tuple[list[Item], Outlet]]:
+    def _behind_articles(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
         """Names whose own article has become the sentence's, or that are declined, where a source would stand."""
-        for run in runs(text, items, self.language):
+        for run in capitalised:
             first = run[0]
             outlet = self._bent.get(fold_name(text[first.start : run[-1].end]))
             if outlet is None or (len(run) == 1 and (first.kind is ItemKind.GROUND or isinstance(first.value, Outlet))):
@@ -97,10 +89,10 @@ class OutletNamer:
                 continue
             end = run[-1].end
             reported = first.kind is ItemKind.OUTLET or beside_report(text, article.start, end, self.language)
-            if reported or self._is_set_off(items, at) or self._is_cited(items, article, end):
+            if reported or self._has_titles_capital(items, at) or self._is_beside_cue(items, article, end):
                 yield run, outlet
 
-    def _is_set_off(self, items: list[Item], at: int) -> bool:
+    def _has_titles_capital(self, items: list[Item], at: int) -> bool:
         """ "à l'Equipe": a common word has a capital only as a title, or as a part of one: "l'Equipe de France"."""
         if items[at].kind is not ItemKind.WORD or "capitalised_nouns" in self.language.words["switches"]:
             return False
@@ -111,7 +103,7 @@ class OutletNamer:
         described = any(item.key in self.language.words["position_nouns"] for item in following)
         return not (self._joined or club.nickname or described)
 
-    def _is_cited(self, items: list[Item], article: Item, end: int) -> bool:
+    def _is_beside_cue(self, items: list[Item], article: Item, end: int) -> bool:
         """Whether a cue stands next to a name with its article, or a journalist does."""
         for cue in marks(items, self.language):
             if cue.entry.category != "attribution" or cue.entry.name == "unnamed":
@@ -122,22 +114,22 @@ class OutletNamer:
         at = items.index(article)
         return any(item.kind is ItemKind.OUTLET for item in (*items[max(0, at - 2) : at], *items[at + 2 : at + 4]))
 
-    def _in_pieces(self, text: str, items: list[Item]) -> Iterator[tuple[list[Item], Outlet | None]]:
+    def _in_pieces(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
         """A known outlet with a word that outlets have: "Rai Sports" is that one, "Radio Sport Valencia" another."""
-        if not any(item.kind is ItemKind.OUTLET and item.value is None for item in items):
+        if not any(item.kind is ItemKind.OUTLET and item.value is None for run in capitalised for item in run):
             return
-        for run in runs(text, items, self.language):
+        for run in capitalised:
             words = [text[item.start : item.end].lower() for item in run]
             rest = [item for item, word in zip(run, words, strict=True) if word not in name_words()["outlet_kinds"]]
             if len(run) > 1 and run[0].kind is run[1].kind is ItemKind.OUTLET and len(rest) <= 1:
                 known = rest[0].value if rest else None
                 yield run, known if isinstance(known, Outlet) else None
 
-    def _with_towns(self, text: str, items: list[Item]) -> Iterator[tuple[list[Item], Outlet | None]]:
+    def _with_towns(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
         """ "COPE Málaga", "según Granada Hoy": the town in the name of a local outlet is no club."""
         if "local_outlets" not in self.language.words["switches"]:
             return
-        for run in runs(text, items, self.language):
+        for run in capitalised:
             rest = [item for item in run if all(entry.kind is not NameKind.CITY for entry in item.names)]
             if not rest or len(rest) != len(run) - 1:
                 continue

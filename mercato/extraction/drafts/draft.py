@@ -26,6 +26,7 @@ from mercato.model import (
 )
 
 LOANS = frozenset({Deal.LOAN, Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION})
+DraftKey = tuple[ClaimKind, int, str]
 
 
 class Draft(msgspec.Struct, eq=False):
@@ -59,15 +60,20 @@ class Draft(msgspec.Struct, eq=False):
         return self.fee.currency == other.fee.currency and self.fee.low > other.fee.high
 
     @property
-    def key(self) -> tuple[ClaimKind, int, str]:
-        """What makes two drafts the same claim."""
-        return self.kind, id(self.being), self.club.key if self.club else ""
+    def key(self) -> DraftKey:
+        """See `draft_key`."""
+        return draft_key(self.kind, self.being, self.club)
 
     def advance(self, event: Event) -> None:
         """Move on to the stage of another step of the same move, never back."""
         if event.stage in LADDER and self.stage in LADDER and LADDER.index(event.stage) > LADDER.index(self.stage):
             self.stage = event.stage
             self.spans.append((EvidenceRole.STAGE, event.span))
+
+
+def draft_key(kind: ClaimKind, being: Being, club: ClubName | None) -> DraftKey:
+    """What makes two drafts the same claim."""
+    return kind, id(being), club.key if club else ""
 
 
 def claim_id(

@@ -18,6 +18,8 @@ _PERCENT = re.compile(
     r"(\d{1,3}(?:[.,]\d)?)(?:\s?%|\s(?:per cent|percent|por ciento|por cento|per cento|Prozent|pour cent))"
 )
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d)\b")
+_BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
+_BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
 _MILLION = 1_000_000
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
 _CURRENCY_REACH = 150
@@ -25,6 +27,11 @@ _NAME_REACH = 12  # characters, up to the capital of "van der Meulen"
 _CHANGE_REACH = 30  # characters; the longest words for a change have fewer
 # The same sum in other money, between a sum and its add-ons: "22 milhões de euros (R$ 143 milhões) e mais 3".
 _OTHER = r"(?:\s?\([^()]{0,40}\)(?=\s))?"
+
+
+def bare_number(written: str) -> float | None:
+    """A number in figures that is small enough to be millions without saying so; else None."""
+    return float(written.replace(",", ".")) if _BARE_SUM.fullmatch(written) else None
 
 
 def _numbers_in_words(simple: Mapping[str, float], form: str) -> tuple[dict[str, float], str]:
@@ -193,6 +200,15 @@ class FigureReader:
     def _names_currency(self, text: str, start: int) -> bool:
         match = self._amount.match(text, start)
         return match is not None and self._currency_of(match) is not None and text[start - 1 : start] != "("
+
+    def bare_sum(self, millions: float, currency: str, text: str, end: int) -> Money | None:
+        """The sum that a bare number stands for, with what follows it at `end`; None where it counts something else."""
+        if self.is_count(text, end):
+            return None
+        high = millions
+        if more := _BARE_HIGH.match(text, end):
+            high = max(millions, (bare_number(more[2]) or 0) + (millions if more[1] == "+" else 0))
+        return Money(millions * _MILLION, high * _MILLION, currency)
 
     def is_count(self, text: str, end: int) -> bool:
         """Whether the bare number that ends at `end` counts something else than money: "14 goals"."""

@@ -19,6 +19,7 @@ from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, STEP, Inputs
 from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.deals import denied_deals
@@ -77,7 +78,7 @@ class Decisions:
         self.record = record
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._denied = denied_deals([sentence.marks for sentence in found.trace.sentences])
-        self._clauses = [mention for mention in found.trace.mentions if isinstance(mention.value, Clause)]
+        self._vetoes = Vetoes(found)
         self._home: list[float] = scores.home.tolist()
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
@@ -109,7 +110,7 @@ class Decisions:
             at: self._home[at] + _VOICE * c.being.is_at(c.club)
             for at, c in his.items()
             if c.club and not (c.club.is_national and self._role(at, c) is Role.PLAYER)
-            if c.being.is_at(c.club) or not self._is_anothers(c.being, c.club)
+            if c.being.is_at(c.club) or not self._vetoes.is_anothers(c.being, c.club)
         }
         possible = (at for at, score in homes.items() if score >= max(_AT_HOME, self._claimed[at]))
         home = max(possible, key=homes.__getitem__, default=None)
@@ -121,16 +122,6 @@ class Decisions:
             if claim is not None:
                 moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
                 yield claim
-
-    def _is_anothers(self, being: Being, club: ClubName) -> bool:
-        """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
-        mentions, is_player = self.candidates.mentions, self.candidates.trace.resolver.is_player
-        for clause in self._clauses:
-            if all(clause.start <= mention.start < clause.end for mention in mentions[club.key]):
-                people = self.candidates.people
-                inside = [one for one in people if any(clause.start <= m.start < clause.end for m in mentions[one])]
-                return being not in inside and any(map(is_player, inside))
-        return False
 
     def _claim(self, at: int, candidate: Candidate, home: ClubName | None) -> Claim | None:
         """A candidate's claim. None without what it needs: a contract its end, a price its sum, a stay its club."""
@@ -227,25 +218,10 @@ class Decisions:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
-            if candidate.proposed.stage not in ENDS and self._persists(candidate):
-                logits[Stage.WITHDRAWN] = -math.inf
+        if self._vetoes.is_not_given_up(candidate):
+            del logits[Stage.WITHDRAWN]
         stage = max(logits, key=logits.__getitem__)
-        return Stage.BID if stage is Stage.REJECTED and self._is_outbid(candidate) else stage
-
-    def _is_outbid(self, candidate: Candidate) -> bool:
-        """Whether an offer is told that is above all that were refused: the network can't compare them."""
-        drafts = (draft for sentence in self.candidates.trace.sentences for draft in sentence.drafts)
-        key = candidate.kind, id(candidate.being), candidate.club.key if candidate.club else ""
-        its = [draft for draft in drafts if draft.key == key]
-        refused = [draft for draft in its if draft.stage is Stage.REJECTED]
-        return bool(refused) and any(all(map(draft.outbids, refused)) for draft in its)
-
-    def _persists(self, candidate: Candidate) -> bool:
-        """Whether every withdrawal from a person is negated: the network takes "has not given up" for giving up."""
-        events = (event for sentence in self.candidates.trace.sentences for event in sentence.events)
-        drops = (event for event in events if event.entry.get("core") == Stage.WITHDRAWN)
-        negated = [event.negated for event in drops if any(being is candidate.being for being, _ in event.people)]
-        return bool(negated) and all(negated)
+        return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:
         logits = dict(zip(DEALS, self.scores.deals[at].tolist(), strict=True))

@@ -12,6 +12,7 @@ import msgspec
 from mercato.extraction.assembly import Assembler
 from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.grammar.figures import bare_number
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.tokens import LINK
@@ -27,8 +28,6 @@ from mercato.extraction.steps.event import Event
 from mercato.model import Link, LinkKind, Money
 
 _WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
-_BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
-_BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
 _MILLION = 1_000_000
 _SUMS_COMPARED = 12
 _SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
@@ -243,8 +242,8 @@ class Trace:
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
                 yield self._date(self._dates.dated(value.date), item.start, item.end, hides=item.end)
-            elif kind is ItemKind.NUMBER and self._currency and _BARE_SUM.fullmatch(item.key):
-                yield self._bare_sum(float(item.key.replace(",", ".")), item.start, item.end)
+            elif kind is ItemKind.NUMBER and self._currency and (millions := bare_number(item.key)) is not None:
+                yield self._bare_sum(millions, item.start, item.end)
 
     def _ends(self, reading: Reading) -> Iterator[Mention]:
         """The end of a contract that is told by what it has left; of words that overlap, the first."""
@@ -256,11 +255,7 @@ class Trace:
 
     def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
         """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
-        amount, counts = millions * _MILLION, self._figures.is_count(self.text, end)
-        high = amount
-        if more := _BARE_HIGH.match(self.text, end):
-            high = max(amount, float(more[2].replace(",", ".")) * _MILLION + (amount if more[1] == "+" else 0))
-        money = None if counts else Money(amount, high, self._currency or "")
+        money = self._figures.bare_sum(millions, self._currency or "", self.text, end)
         return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:

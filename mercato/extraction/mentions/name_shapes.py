@@ -47,12 +47,6 @@ class NameShapes:
                 out[-1].end = items[end - 1].end
                 at = end
                 continue
-            if kind is ItemKind.PERSON and self._is_double_barrelled(text, items, at):
-                item.end = items[at + 2].end
-                item.value = PersonName(text[item.start : item.end])
-                out.append(item)
-                at += 3
-                continue
             if kind is ItemKind.CLUB and out and opens_club(out[-1], item, suffixes):
                 item.start = out.pop().start
             if kind in _SETTLED or (kind is ItemKind.WORD and not text[item.start].isupper()):
@@ -85,12 +79,6 @@ class NameShapes:
             out.append(items[at])
             at += 1
         return out
-
-    def _is_double_barrelled(self, text: str, items: list[Item], at: int) -> bool:
-        """ "Kyle Walker-Peters" is not Kyle Walker: a known full name with a further name behind a hyphen."""
-        item = items[at]
-        joined = at + 2 < len(items) and text[item.end : items[at + 2].start] == "-"
-        return joined and " " in text[item.start : item.end] and self._is_name_word(text, items, at + 2)
 
     def may_be_clubs(self, text: str, items: list[Item]) -> list[Item]:
         """Unknown names that nothing shows to be a person's ("joins Chorley", "o Leça"), for the learned step."""

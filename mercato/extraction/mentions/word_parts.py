@@ -80,11 +80,7 @@ class WordParts:
         """ "Marseilles", "Atléticos": names in other languages only, and in this one the genitive of a club's."""
         if not item.names or any(entry.language in (None, self.language.code) for entry in item.names):
             return False
-        return text.endswith(self.genitive, 0, item.end) and self._is_club(text[item.start : item.end - 1])
-
-    def _is_club(self, name: str) -> bool:
-        found = self.register.index.lookup(name)
-        return any(e.kind is NameKind.CLUB and self.register.clubs[e.id].shipped for e in found)
+        return text.endswith(self.genitive, 0, item.end) and self.register.is_club(text[item.start : item.end - 1])
 
     def without_hyphens(self, items: list[Item]) -> list[Item]:
         """The items without the hyphens behind names: "BVB-Trainer" is the Dortmund coach."""
@@ -136,7 +132,7 @@ class WordParts:
         names = tuple(e for e in found if e.kind in _OWNERS and e.language in (None, language) and e.text[:1].isupper())
         called = any(e.kind is NameKind.CLUB_NICKNAME for e in names)  # "des Rekordmeisters"
         common = stem.lower() in self.vocabulary or self.is_noun(stem.lower())
-        if not names or (common and not called and not self._is_club(stem)):  # Sunderland is no "-land"
+        if not names or (common and not called and not self.register.is_club(stem)):  # Sunderland is no "-land"
             return False
         item.kind, item.key, item.names, item.end = ItemKind.NAME, "<name>", names, item.end - len(end)
         return True
