@@ -36,6 +36,7 @@ EVENT_KEYS = frozenset(
             "negatable",
             "affirms",
             "implied",
+            "wins",
             "near",
             "needs",
             "alone",

@@ -218,8 +218,7 @@ class Decisions:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
-        if self._vetoes.is_not_given_up(candidate):
-            del logits[Stage.WITHDRAWN]
+        logits |= dict.fromkeys(self._vetoes.stages(candidate), -math.inf)
         stage = max(logits, key=logits.__getitem__)
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 

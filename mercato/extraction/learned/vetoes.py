@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Collection
 
 from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ENDS, Stage
+from mercato.model import ENDS, LADDER, ClaimKind, Stage
 
 
 class Vetoes:
@@ -23,19 +24,31 @@ class Vetoes:
         self._persists: dict[Being, bool] = {}
         for sentence in trace.sentences:
             for draft in sentence.drafts:
-                self._drafts[draft.key].append(draft)
+                club = draft.club if draft.kind is ClaimKind.MOVE else None  # as the candidates have it
+                self._drafts[draft_key(draft.kind, draft.being, club)].append(draft)
             for event in sentence.events:
                 for being, _ in event.people if event.entry.get("core") == Stage.WITHDRAWN else ():
                     self._persists[being] = event.negated and self._persists.get(being, True)
 
-    def is_not_given_up(self, candidate: Candidate) -> bool:
-        """Whether the rules have the step as going on, and every withdrawal from its person is negated."""
+    def stages(self, candidate: Candidate) -> Collection[Stage]:
+        """The stages that a step can't have which the rules have as going on.
+
+        What has prevailed has not failed, and is no more than one step short of where the rules have it. Nobody is
+        given up where every withdrawal from him is negated.
+        """
         stage = candidate.proposed.stage if candidate.proposed else None
-        return stage is not None and stage not in ENDS and self._persists.get(candidate.being, False)
+        if stage is None or stage in ENDS:
+            return ()
+        if any(draft.event and draft.event.prevails and draft.stage is stage for draft in self._of(candidate)):
+            return (*ENDS, *LADDER[: max(LADDER.index(stage) - 1, 0)])
+        return (Stage.WITHDRAWN,) if self._persists.get(candidate.being) else ()
+
+    def _of(self, candidate: Candidate) -> list[Draft]:
+        return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
 
     def is_outbid(self, candidate: Candidate) -> bool:
         """Whether an offer is told that is above all that were refused."""
-        drafts = self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
+        drafts = self._of(candidate)
         refused = [draft for draft in drafts if draft.stage is Stage.REJECTED]
         return bool(refused) and any(all(map(draft.outbids, refused)) for draft in drafts)
 

@@ -60,6 +60,8 @@ class Event(msgspec.Struct, eq=False):
     # Behind a word for what has happened by now: "following their signing of".
     after: bool = False
     previous: bool = False
+    # Chosen over what was refused, or won against rivals: "turned down Arsenal to join Leeds".
+    prevails: bool = False
     # A finite verb with no subject: in some languages the one spoken of before is meant.
     dropped: bool = False
     # Where nobody is named the language leaves it to the reader who is meant.

@@ -8,6 +8,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.stages import govern
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind, Row
 from mercato.extraction.steps.chains import Chains
+from mercato.extraction.steps.choices import prevail
 from mercato.extraction.steps.event import (
     FINITE,
     Chain,
@@ -47,7 +48,7 @@ class EventReader(Chains, Parts, Verbless):
             self._in_capacity(nodes, chain, event)
             if event.frame in ("bid", "talks") and event.entry.get("noun") and self._is_awaited(nodes, chain):
                 event.stage = govern("sure", event.stage or Stage.INTEREST)
-            if chain.purposive and events:
+            if events and not prevail(nodes, events[-1], event, chain.purposive) and chain.purposive:
                 self._serve(events[-1], event)
             if event.frame == "renew" and events and events[-1].frame == "put_up" and not event.people:
                 self._offer_renewal(events[-1], event)

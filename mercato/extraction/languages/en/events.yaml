@@ -12,6 +12,7 @@
 #   one_sided true: done by one side; two clubs that do it are two suitors ("A and B have enquired about X")
 #   aside     true: the words for a clause; what stands behind them belongs to the step before
 #   caps      true: what the text says in the present is settled and not yet done ("here we go")
+#   wins      true: its subject outdoes the clubs behind it ("beat Arsenal to the signing of X")
 #   behind    words one of which must stand behind it ("send X out on loan")
 - name: sign
   frame: acquire
@@ -994,7 +995,7 @@
 - name: rival
   frame: rival
   core: interest
-  patterns: ["{make} a|their|its move|moves", "{join} .. in|on .. race|trail|hunt|chase", "fight|battle|race|contest|tussle|competition with", "{face} .. competition|challenge|battle|fight|rivalry from|with", "competition|rivalry|challenge|threat from", "{rival}", "{outbid}", "{hijack} .. move|deal for", "{fend} off .. interest|competition from", "{gazump}", "{pip} .. to", "{vie} with", "{steal} .. march on", "up against"]
+  patterns: ["{make} a|their|its move|moves", "{join} .. in|on .. race|trail|hunt|chase", "fight|battle|race|contest|tussle|competition with", "{face} .. competition|challenge|battle|fight|rivalry from|with", "competition|rivalry|challenge|threat from", "{rival}", "{outbid}", "{hijack} .. move|deal for", "{gazump}", "{vie} with", "{steal} .. march on", "up against"]
 - name: include
   frame: swap
   core: interest
@@ -1077,7 +1078,18 @@
   frame: rival
   core: interest
   implied: step
-  patterns: ["{beat}", "{challenge}", "{overtake}", "{battle} with|against?", "{battle}", "{join}", "{lead}", "{fight} off", "ahead of", "{compete} with|against", "from under the nose|noses of", "under the nose|noses of"]
+  patterns: ["{challenge}", "{overtake}", "{battle} with|against?", "{battle}", "{join}", "{lead}", "ahead of", "{compete} with|against", "from under the nose|noses of", "under the nose|noses of"]
+- name: outdo
+  frame: rival
+  core: interest
+  implied: step
+  wins: true
+  patterns: ["{beat}", "{pip}", "{beat}|{fight}|{see} off"]
+- name: outdo_interest
+  frame: rival
+  core: interest
+  wins: true
+  patterns: ["{beat}|{fight}|{see}|{fend}|{hold} off .. interest|competition from", "{beat} .. interest|competition from"]
 - name: other_way
   frame: leave
   core: done

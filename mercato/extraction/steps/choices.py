@@ -1,0 +1,49 @@
+"""A step that prevails over others: "turned down Arsenal to join Leeds", "beat Arsenal to the signing of X".
+
+Elsewhere a purpose has come as far as the step that serves it ("made a bid to sign"). Here that step is over, and the
+purpose is what came of it.
+"""
+
+from __future__ import annotations
+
+from mercato.extraction.grammar.stages import govern
+from mercato.extraction.phrases.nodes import Node
+from mercato.extraction.steps.event import MOODS, Event
+from mercato.model import Stage
+
+_CHOSEN = {"join": Stage.AGREED, "renew": Stage.AGREED, "stay": Stage.ADVANCED}
+
+
+def prevail(nodes: list[Node], earlier: Event, purpose: Event, purposive: bool) -> bool:
+    """Gives a purpose its own stage where it has prevailed over the step before it, and says whether it has."""
+    if earlier.negated or earlier.passive or purpose.negated or purpose.governors:
+        return False
+    if purposive and _is_chosen(earlier, purpose):
+        stage = _CHOSEN[purpose.frame]
+        for governor in (MOODS.get(earlier.entry.form), *reversed(earlier.governors)):
+            stage = stage if governor in (None, "refuse") else govern(str(governor), stage)
+    elif _is_won(nodes, earlier, purpose):
+        stage, purpose.buyers = Stage.DONE, earlier.buyers[:1]
+    else:
+        return False
+    purpose.stage, purpose.prevails = stage, True
+    return True
+
+
+def _is_chosen(refusal: Event, purpose: Event) -> bool:
+    """Whether somebody refuses some clubs for another one; "rejected an offer to join Leeds" names no other."""
+    refuses = refusal.frame == "reject" or "refuse" in refusal.governors or refusal.stage is Stage.REJECTED
+    if not refuses or purpose.frame not in _CHOSEN or refusal.subject is None or not refusal.subject.people:
+        return False
+    refused = {club.name.key for club in (*refusal.buyers, *refusal.partner_clubs)}
+    taken = {club.name.key for club in (purpose.buyers if purpose.frame == "join" else purpose.keepers)}
+    return bool(refused and taken) and refused.isdisjoint(taken)
+
+
+def _is_won(nodes: list[Node], race: Event, prize: Event) -> bool:
+    """Whether a club has outdone its rivals; "hope to beat" and "must beat" leave the race open."""
+    if not race.entry.get("wins") or race.governors or len(race.buyers) < 2 or race.subject is None:
+        return False
+    if prize.frame != "acquire" or not any(node.has("prep", "goal") for node in nodes[prize.at - 2 : prize.at]):
+        return False
+    return race.entry.form in ("past", "pp") or nodes[race.at - 1] is race.subject
