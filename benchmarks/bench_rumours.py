@@ -15,12 +15,16 @@ import json
 import math
 import os
 import random
+import shutil
 import statistics
 import sys
 import tempfile
 import time
+from contextlib import ExitStack
 from datetime import UTC, datetime, timedelta
+from itertools import pairwise
 from pathlib import Path
+from typing import NamedTuple
 
 from mercato.extraction import RuleReader
 from mercato.ledger import Ledger
@@ -44,7 +48,7 @@ ROOT = Path(__file__).resolve().parents[1]
 SHARED = Path(os.environ.get("MERCATO_SHARED", ROOT.parent / "shared"))
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 SIZES = (1_000, 3_000, 10_000, 30_000, 100_000)
-PROBES = 60
+PROBES = 300
 READER = ReaderVersion("made", "1")
 CLUBS = ("Arsenal", "Chelsea", "Milan", "Juventus", "Roma", "Lyon", "Porto", "Ajax", "Celtic", "Valencia")
 WORDS = [
@@ -62,6 +66,13 @@ WORDS = [
     "pitch",
     "bid",
 ]
+
+
+class _Cost(NamedTuple):
+    """Milliseconds."""
+
+    clock: float
+    processor: float
 
 
 def column(register: Register) -> None:
@@ -104,38 +115,51 @@ def column(register: Register) -> None:
 
 
 def growth(register: Register, largest: int, plot: Path | None) -> None:
-    """What one more document costs at each size of the ledger."""
+    """What one more document costs at each size. The ledgers take turns, so that a busy moment hits them alike."""
     rng = random.Random(7)
+    with tempfile.TemporaryDirectory() as folder, ExitStack() as stack:
+        paths = _grown(Path(folder), register, rng, [size for size in SIZES if size <= largest])
+        ledgers = {size: stack.enter_context(Ledger.open(path)) for size, path in paths.items()}
+        stores = {size: RumourStore(ledger, register) for size, ledger in ledgers.items()}
+        costs: dict[int, list[_Cost]] = {size: [] for size in ledgers}
+        for probe in range(PROBES):
+            for size, ledger in ledgers.items():
+                costs[size].append(_one_more(ledger, stores[size], rng, size + probe))
     measured: list[tuple[int, float, float]] = []
-    with tempfile.TemporaryDirectory() as folder, Ledger.open(Path(folder) / "ledger.sqlite") as ledger:
-        store = RumourStore(ledger, register)
-        made = 0
-        for size in (size for size in SIZES if size <= largest):
-            _fill(ledger, store, rng, made, size)
-            times = [_one_more(ledger, store, rng, size + probe) for probe in range(PROBES)]
-            made = size + PROBES
-            middle, worst = statistics.median(times), sorted(times)[int(0.95 * len(times))]
-            measured.append((size, middle, worst))
-            print(f"{size:>8,} documents: one more takes {middle:.1f} ms (95th percentile {worst:.1f} ms)", flush=True)
+    first = statistics.median(cost.processor for cost in costs[SIZES[0]])
+    for size, some in costs.items():
+        times = sorted(cost.clock for cost in some)
+        middle, worst = statistics.median(times), times[int(0.95 * len(times))]
+        processor = statistics.median(cost.processor for cost in some)
+        measured.append((size, middle, worst))
+        print(f"{size:>8,} documents: one more takes {middle:.1f} ms (95th percentile {worst:.1f} ms), ", end="")
+        print(f"{processor:.1f} ms of the processor: {processor / first:.2f} times as much as at {SIZES[0]:,}")
     if plot is not None:
         plot.write_text(_svg(measured), "utf-8")
         print(f"plot: {plot}")
 
 
-def _fill(ledger: Ledger, store: RumourStore, rng: random.Random, made: int, size: int) -> None:
-    with ledger.writing():
-        for number in range(made, size):
-            document, claims = _made_up(rng, number)
-            ledger.append(document, claims, seen_at=_seen(document))
-    store.update()
+def _grown(folder: Path, register: Register, rng: random.Random, sizes: list[int]) -> dict[int, Path]:
+    """One ledger as it was at each size."""
+    growing, copies = folder / "growing.sqlite", {}
+    for made, size in pairwise([0, *sizes]):
+        with Ledger.open(growing) as ledger:
+            with ledger.writing():
+                for number in range(made, size):
+                    document, claims = _made_up(rng, number)
+                    ledger.append(document, claims, seen_at=_seen(document))
+            RumourStore(ledger, register).update()
+        copies[size] = Path(shutil.copy(growing, folder / f"{size}.sqlite"))
+    os.sync()  # else the first documents wait for the copies to reach the disk
+    return copies
 
 
-def _one_more(ledger: Ledger, store: RumourStore, rng: random.Random, number: int) -> float:
+def _one_more(ledger: Ledger, store: RumourStore, rng: random.Random, number: int) -> _Cost:
     document, claims = _made_up(rng, number)
-    start = time.perf_counter()
+    clock, processor = time.perf_counter(), time.process_time()
     ledger.append(document, claims, seen_at=_seen(document))
     store.update()
-    return (time.perf_counter() - start) * 1000
+    return _Cost((time.perf_counter() - clock) * 1000, (time.process_time() - processor) * 1000)
 
 
 def _made_up(rng: random.Random, number: int) -> tuple[Document, list[Claim]]:

@@ -79,8 +79,11 @@ def _is_inverted(nodes: list[Node], at: int) -> bool:
 def _clause_end(nodes: list[Node], at: int) -> int:
     """A clause that opens its sentence ends with the comma; one that closes it goes on to the end or to a contrast."""
     opens = all(n.kind is not NodeKind.EVENT for n in nodes[_clause_start(nodes, at) : at])
+    asides = list(_asides(nodes))
     for index in range(at + 1, len(nodes)):
         node = nodes[index]
+        if any(start <= node.start < end for start, end in asides):
+            continue
         if node.key in (";", ":", ".", "”", '"') or node.has("contrasts"):
             return _last_end(nodes, at, index)
         if node.has("background") and not opens:
@@ -90,6 +93,18 @@ def _clause_end(nodes: list[Node], at: int) -> int:
         if node.key == "," and (opens or _starts_main_clause(nodes, index + 1) or _is_citation(nodes, index + 1)):
             return _last_end(nodes, at, index)
     return _last_end(nodes, at, len(nodes) - (nodes[-1].key in (".", "!", "?")))
+
+
+def _asides(nodes: list[Node]) -> Iterator[Range]:
+    """ "if Harkin, who is wanted by Leeds, leaves": what is told of somebody between commas holds in any case."""
+    commas = [at for at, node in enumerate(nodes) if node.key == ","]
+    for at, node in enumerate(nodes[1:], 1):
+        parted = at - 1 in commas
+        who = nodes[at - 1 - parted]
+        if node.has("relatives") and who.kind is NodeKind.PERSON and (parted or who.people[-1].age is not None):
+            closing = next((nodes[comma] for comma in commas if comma > at), None)
+            if closing is not None:
+                yield who.end, closing.end
 
 
 def _last_end(nodes: list[Node], low: int, high: int) -> int:
@@ -125,7 +140,9 @@ def _is_citation(nodes: list[Node], at: int) -> bool:
 def _clause(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:
     start, end = span
     people = [m.being for node in nodes.people for m in node.people if m.being and start <= m.start < end]
-    return Clause(span, [e for e in events if start <= e.span[0] < end], sentence=sentence, people=people)
+    asides = [aside for aside in _asides(nodes) if start <= aside[0] and aside[1] < end]
+    inside = [e for e in events if start <= e.span[0] < end and not any(a <= e.span[0] < b for a, b in asides)]
+    return Clause(span, inside, sentence=sentence, people=people)
 
 
 class ConditionReader:
@@ -209,7 +226,8 @@ class ConditionReader:
                 continue
             same = [
                 d for d in drafts if d.sentence == clause.sentence and d.event is not None and not d.event.conditional
-            ]
+                and not clause.span[0] <= d.event.span[0] < clause.span[1]
+            ]  # fmt: skip
             main = [d for d in same if d.kind in (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)]
             if main:
                 nearest = min(main, key=lambda d: self._distance(d, clause))

@@ -10,7 +10,7 @@ from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ENDS, LADDER, ClaimKind, Stage
+from mercato.model import ENDS, LADDER, Claim, ClaimKind, Stage
 
 
 class Vetoes:
@@ -51,6 +51,11 @@ class Vetoes:
         drafts = self._of(candidate)
         refused = [draft for draft in drafts if draft.stage is Stage.REJECTED]
         return bool(refused) and any(all(map(draft.outbids, refused)) for draft in drafts)
+
+    def is_told_aside(self, being: Being, claim: Claim) -> bool:
+        """Whether the rules have a move as told of somebody in passing, though he is named in a condition."""
+        drafts = self._drafts[ClaimKind.MOVE, id(being), (claim.to.id or claim.to.name.casefold()) if claim.to else ""]
+        return any(not (draft.event and draft.event.conditional) for draft in drafts)
 
     def is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
