@@ -110,11 +110,10 @@ class FigureReader:
         symbols = one_of(w for w in self._currency if not w[-1].isalpha())
         codes = one_of(w for w in self._currency if w[-1].isalpha())
         magnitudes = one_of(self._magnitude)
-        between = rf"\s(?:{one_of(data['range_words'])})\s"
-        links = rf"\s?(?:-|–|/)\s?|{between}"
+        links = rf"\s?(?:-|–|/)\s?|\s(?:{one_of(data['range_words'])})\s"
         large = rf"[\s-](?:{magnitudes})(?!\w)"
         highs = rf"{_NUMBER}|(?:{self._in_words})(?={large})"
-        numbers = rf"{highs}|(?:{self._in_words})(?={between}(?:{highs})(?={large}))"  # "eight to ten million"
+        numbers = rf"{highs}|(?:{self._in_words})(?=(?:{links})(?:{highs})(?={large}))"  # "eight to ten million"
         return re.compile(
             rf"(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))?(?<![\w.])(?P<low>{numbers})"
             rf"(?:\s?\+\s?(?P<plus>{_NUMBER})(?=\s?(?:{magnitudes})(?!\w)))?"
