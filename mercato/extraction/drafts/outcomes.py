@@ -82,6 +82,8 @@ class Outcomes(FrameRules):
             elif before.frame == "deny" and before.at < event.at and before.entry.get("clause"):
                 event.stage = before.stage  # "has denied that Spurs are after X"
                 before.frame = "none"
+            elif event.frame == "settled" and before.frame in OPEN_STEPS and event.unreached:
+                before.stage, before.unreached = Stage.INTEREST, event.unreached  # "the move is not done"
             elif event.frame in ("collapse", "settled") and before.frame in OPEN_STEPS and not event.negated:
                 agreed = event.stage is Stage.DONE and any(e.frame == "agree" and e.at < before.at for e in events)
                 before.stage = Stage.AGREED if agreed else event.stage

@@ -91,7 +91,11 @@ class Decisions:
         found = [(being, claim) for being, numbered in people for claim in self._of_person(dict(numbered))]
         told = [(being, claim) for being, claim in found if (claim.confidence or 0) >= self.record.threshold]
         for being, claim in found:
-            if claim.kind in _FACTS or self._vetoes.is_told_aside(being, claim) or not self._only_in_conditions(being, told):
+            if (
+                claim.kind in _FACTS
+                or self._vetoes.is_told_aside(being, claim)
+                or not self._only_in_conditions(being, told)
+            ):
                 yield claim
         yield from self.candidates.beyond
 

@@ -36,6 +36,26 @@ class Vetoes:
         What has prevailed has not failed, and is no more than one step short of where the rules have it. Nobody is
         given up where every withdrawal from him is negated.
         """
+        return (*self._unreached(candidate), *self._left_behind(candidate))
+
+    def _unreached(self, candidate: Candidate) -> Collection[Stage]:
+        """A step that is negated and those beyond it, but for what other words affirm."""
+        drafts = self._of(candidate)
+        events = [draft.event for draft in drafts if draft.event]
+        denied = [LADDER.index(e.unreached) for e in events if e.unreached in LADDER[1:]]
+        if not denied:
+            return ()
+        affirmed = [LADDER.index(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
+        # A person who is spoken of in a single clause has come no further than that clause says.
+        least = min(*denied, LADDER.index(Stage.BID)) if self._is_in_one_clause(candidate.being) else min(denied)
+        return LADDER[max(least, max(affirmed, default=0) + 1) :]
+
+    def _is_in_one_clause(self, being: Being) -> bool:
+        first, *others = {mention.sentence for mention in self._candidates.mentions[being]}
+        nodes = self._candidates.trace.sentences[first].nodes
+        return not others and not nodes.has("contrasts") and not nodes.has("conjunctions")
+
+    def _left_behind(self, candidate: Candidate) -> Collection[Stage]:
         stage = candidate.proposed.stage if candidate.proposed else None
         if stage is None or stage in ENDS:
             return ()

@@ -15,17 +15,18 @@ from mercato.extraction.steps.event import (
     is_noun,
     pick,
 )
-from mercato.extraction.steps.step_tools import StepTools
+from mercato.extraction.steps.negation import Negation
 from mercato.model import ENDS, Stage
 
 # Steps that a conditional of hearsay reports as taken: "lui offrirait un contrat".
 _SAID = frozenset({"talks", "bid"})
+_TWO_SIDED = frozenset({"leave", "stay", "keep", "sell"})
 _PARTING = CLAUSE_WORDS | {"conjunctions"}
 # Forms of a verb that are nouns as well: "move", "plans".
 _LIKE_NOUNS = frozenset({"base", "third"})
 
 
-class Chains(StepTools):
+class Chains(Negation):
     """Finds the chains of a sentence and what each has reached."""
 
     def _chains(self, nodes: list[Node]) -> list[Chain]:
@@ -157,6 +158,8 @@ class Chains(StepTools):
         elif event.negated and not {"refuse", "drop", "deny"}.isdisjoint(governors):
             event.stage = Stage.INTEREST
         elif event.negated:
+            # Who doesn't leave stays, and before a noun the negation may be another verb's: "has not answered the bid".
+            event.unreached = None if frame in _TWO_SIDED or chain.entries[0].get("noun") else stage
             if core.get("negatable") is False:
                 event.frame = "none"
             elif frame == "renew" and core.form in ("past", "pp") and not governors:
@@ -312,32 +315,6 @@ class Chains(StepTools):
         while low >= 0 and nodes[low].kind is NodeKind.WORD and at - low < 3:
             low -= 1
         return nodes[low] if low >= 0 else None
-
-    def _negated(self, nodes: list[Node], chain: Chain) -> bool:
-        inside = nodes[chain.nodes[-1]].key.split()[1:-1]
-        if (
-            inside
-            and not chain.entries[-1].get("affirms")
-            and chain.entries[-1].attributes["frame"] in NEGATED
-            and not self.language.negations.isdisjoint(inside)
-        ):
-            return True  # "have no interest in"
-        low = chain.nodes[0] - 1
-        seen = 0
-        while low >= 0 and seen < 3:
-            node = nodes[low]
-            if node.key in self.language.negations:
-                return True
-            if node.kind in (NodeKind.PERSON, NodeKind.CLUB, NodeKind.EVENT) or node.key in (",", ".", ";"):
-                break
-            if node.has("background"):
-                break
-            seen += 1
-            low -= 1
-        for first, second in zip(chain.nodes, chain.nodes[1:], strict=False):
-            if any(n.key in self.language.negations for n in nodes[first + 1 : second]):
-                return True
-        return False
 
     def _passive(self, nodes: list[Node], chain: Chain, core: Entry) -> bool:
         if core.form not in ("pp", "past", "third", "base") or core.get("unaccusative"):

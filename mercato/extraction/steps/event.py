@@ -41,6 +41,8 @@ class Event(msgspec.Struct, eq=False):
     partner_clubs: list[Club] = []
     governors: tuple[str, ...] = ()
     negated: bool = False
+    # The stage that the words would tell if they were not negated.
+    unreached: Stage | None = None
     unnamed_suitors: bool = False
     unnamed_object: bool = False
     plural_object: bool = False

@@ -533,6 +533,10 @@
   noun: true
   implied: keeper
   patterns: ["new|latest|improved|fresh|extended contract offer|proposal", "new|latest|improved|fresh|extended contract offer|proposal from|by", "offer|proposal of .. new|improved|fresh contract|deal from|by"]
+- name: offered_renewal
+  frame: renew
+  core: bid
+  patterns: ["been|was|is offered a new|improved|fresh contract|deal by?", "been|was|is offered an improved? extension by?", "been|was|is offered new terms by?"]
 - name: reject
   frame: reject
   governs: refuse
@@ -580,7 +584,7 @@
   governs: deny
   core: denied
   clause: true
-  patterns: ["{deny} that", "{deny} having", "{reject}|{dismiss} .. suggestions|claims|reports|rumours|idea that", "{insist} .. no truth in .. reports|claims|suggestions|rumours that", "no truth in|to .. reports|claims|suggestions|rumours|talk that", "there is|was|'s no truth in|to .. reports|claims|suggestions|rumours|talk|speculation that|linking"]
+  patterns: ["{deny} that", "is|was not true that", "isn 't true that", "is|was untrue|false that", "{deny} having", "{reject}|{dismiss} .. suggestions|claims|reports|rumours|idea that", "{insist} .. no truth in .. reports|claims|suggestions|rumours that", "no truth in|to .. reports|claims|suggestions|rumours|talk that", "there is|was|'s no truth in|to .. reports|claims|suggestions|rumours|talk|speculation that|linking"]
 - name: denied_link
   frame: deny
   core: denied
@@ -1012,7 +1016,7 @@
 - name: settled
   frame: settled
   core: done
-  patterns: ["is|are|was|were|been done|complete|completed|official|confirmed|announced|sealed|finalised", "been|was|were made official", "is|was|are now? official", "is|was all done", "went|gone|go through", "{be} made official"]
+  patterns: ["is|are|was|were|been done|complete|completed|official|confirmed|announced|sealed|finalised", "been|was|were made official", "is|was|are now? official", "is|are|was not yet? done|complete|official|confirmed|finalised", "is|was all done", "went|gone|go through", "{be} made official"]
 - name: settled_nearly
   frame: settled
   core: advanced

@@ -44,7 +44,7 @@ pronouns:
   we: ["we", "us"]
   we_of: ["our"]
   both: ["both players", "the pair", "the duo", "the two players", "both men", "the trio", "the two"]
-negations: ["nothing", "not", "n't", "no", "never", "yet to", "without", "neither", "nor", "hardly", "don't", "doesn't", "won't", "isn't", "aren't", "wasn't", "didn't", "haven't", "hasn't", "cannot", "can't", "wouldn't", "couldn't"]
+negations: ["nothing", "nowhere", "not", "n't", "no", "never", "yet to", "without", "neither", "nor", "hardly", "don't", "doesn't", "won't", "isn't", "aren't", "wasn't", "didn't", "haven't", "hasn't", "cannot", "can't", "wouldn't", "couldn't"]
 be: ["they're", "we're", "you're", "is", "are", "was", "were", "be", "been", "being", "'s", "get", "gets", "got"]
 have: ["they've", "we've", "who've", "has", "have", "had", "having"]
 question_openers: ["will", "could", "should", "can", "would", "is", "are", "who", "what", "where", "why", "how"]

@@ -315,6 +315,7 @@
   preps: {of: buyer}
   patterns:
     - "n' a|ont jamais été|semblé|paru aussi|si proche|proches|près de|du|d'|des"
+    - "n' est|sont plus qu' à un pas de|du|d'|des"
 - name: next_coach
   frame: join
   core: advanced

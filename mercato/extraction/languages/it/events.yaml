@@ -675,12 +675,18 @@
   core: withdrawn
   preps: {of: "player|buyer"}
   patterns: ["{battere} .. concorrenza di|del|dello|della|dell'", "{superare} .. concorrenza di|del|dello|della|dell'", "{sbaragliare} .. concorrenza di|del|dello|della|dell'", "battuta|superata|bruciata .. concorrenza di|del|dello|della|dell'", "{beffare}|{bruciare}|{anticipare} sul tempo", "{vincere} la concorrenza di|del|dello|della|dell'", "beffato|beffata|beffati|beffate", "{superare}|{battere}|{bruciare}|{sbaragliare}|{vincere} .. concorrenza di|del|dello|della|dell'|dei", "superata|battuta|vinta|sbaragliata|bruciata la concorrenza di|del|dello|della|dell'|dei"]
+- name: deny_that
+  frame: deny
+  governs: deny
+  core: denied
+  clause: true
+  patterns: ["non è vero che", "è falso che"]
 - name: deny
   frame: deny
   governs: deny
   core: denied
   preps: {between: any, of: "player|any", for: player, about: player}
-  patterns: ["{smentire}", "{negare}", "nessuna offerta|proposta", "non c' è|esiste .. trattativa|interesse|accordo|contatto|nulla", "non ci sono .. trattative|contatti|offerte", "non {risultare} .. contatti|trattative|interesse", "non {interessare}", "non {seguire}", "non {cercare}", "prive|privo|priva di fondamento", "non è|sono nei piani|programmi di|del|della|dell'", "non {rientrare} tra gli obiettivi", "{spegnere} .. voci", "fake news", "bufala", "non è .. obiettivo", "non è mai stato .. obiettivo|vicino", "{smentire} .. esistenza|voci di|su", "{negare} .. esistenza di", "{smentire} di", "{smentire} categoricamente|seccamente|tutto|ogni", "non c'è|esiste nulla|niente di vero", "solo voci|chiacchiere", "nulla|niente di vero|concreto", "mai|non ha|hanno fatto passi|offerte|sondaggi", "non ha|hanno mai fatto passi", "non c'è|esiste nessun|alcun contatto|trattativa|interesse", "non {esistere} .. discorso|trattativa|contatto|nulla|possibilità", "non c' è mai stata|stato .. trattativa|contatto|offerta|discorso", "non c' è mai stata|stato", "nessun contatto|discorso|approccio|interesse|incontro", "nessuna trattativa|telefonata|conferma", "mai stata|stato .. trattativa|discorso|contatto", "non {trovare} .. conferme|riscontri", "{ridimensionare}", "destituita|destituito di ogni? fondamento", "{bollare} come"]
+  patterns: ["{smentire}", "{negare}", "non {ricevere} .. offerte|offerta|proposte|proposta", "non ha|hanno ricevuto .. offerte|offerta|proposte|proposta", "nessuna offerta|proposta", "non c' è|esiste .. trattativa|interesse|accordo|contatto|nulla", "non ci sono .. trattative|contatti|offerte", "non {risultare} .. contatti|trattative|interesse", "non {interessare}", "non {seguire}", "non {cercare}", "prive|privo|priva di fondamento", "non è|sono nei piani|programmi di|del|della|dell'", "non {rientrare} tra gli obiettivi", "{spegnere} .. voci", "fake news", "bufala", "non è .. obiettivo", "non è mai stato .. obiettivo|vicino", "{smentire} .. esistenza|voci di|su", "{negare} .. esistenza di", "{smentire} di", "{smentire} categoricamente|seccamente|tutto|ogni", "non c'è|esiste nulla|niente di vero", "solo voci|chiacchiere", "nulla|niente di vero|concreto", "mai|non ha|hanno fatto passi|offerte|sondaggi", "non ha|hanno mai fatto passi", "non c'è|esiste nessun|alcun contatto|trattativa|interesse", "non {esistere} .. discorso|trattativa|contatto|nulla|possibilità", "non c' è mai stata|stato .. trattativa|contatto|offerta|discorso", "non c' è mai stata|stato", "nessun contatto|discorso|approccio|interesse|incontro", "nessuna trattativa|telefonata|conferma", "mai stata|stato .. trattativa|discorso|contatto", "non {trovare} .. conferme|riscontri", "{ridimensionare}", "destituita|destituito di ogni? fondamento", "{bollare} come"]
 - name: join
   frame: join
   core: done

@@ -1,0 +1,66 @@
+"""Whether the words for a step are negated: inside, before, between, behind, or by their subject."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+
+from mercato.extraction.grammar.stages import NEGATED
+from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind
+from mercato.extraction.steps.event import Chain
+from mercato.extraction.steps.step_tools import StepTools
+
+_REACH = 3  # words between a negation and its step
+_STOPS = (",", ".", ";")
+# In other frames a negation inside the words is what they are made of: "not for sale".
+_NEGATED_INSIDE = frozenset({*NEGATED, "bid", "agree", "offer_contract", "settled"})
+_PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
+
+
+class Negation(StepTools):
+    """Finds what negates a chain."""
+
+    def _negated(self, nodes: list[Node], chain: Chain) -> bool:
+        negations, core = self.language.negations, chain.entries[-1]
+        inside = nodes[chain.nodes[-1]].key.split()[1:-1]
+        if not negations.isdisjoint(inside) and core.attributes["frame"] in _NEGATED_INSIDE and not core.get("affirms"):
+            return True  # "have no interest in"
+        between = (node for first, second in pairwise(chain.nodes) for node in nodes[first + 1 : second])
+        return (
+            any(node.key in negations for node in between)
+            or self._is_negated_before(nodes, chain)
+            or ("verb_brackets" in self.language.words["switches"] and self._is_negated_behind(nodes, chain))
+        )
+
+    def _is_negated_before(self, nodes: list[Node], chain: Chain) -> bool:
+        """A participle's auxiliaries don't count as distance: "no deal has been agreed"."""
+        words, participle = 0, chain.entries[0].form in ("pp", "past")
+        for low in range(chain.nodes[0] - 1, -1, -1):
+            node = nodes[low]
+            if node.key in self.language.negations:
+                return True
+            if node.kind in _PARTIES:
+                return low > 0 and self._is_neither(nodes[low - 1], node)
+            words += not (participle and (node.has("be") or node.has("have")))
+            if words == _REACH or node.kind is NodeKind.EVENT or node.key in _STOPS or node.has("background"):
+                return False
+        return False
+
+    def _is_neither(self, opener: Node, subject: Node) -> bool:
+        """ "Neither Arsenal nor Spurs have bid": a word that both negates and lists, before several."""
+        lists = opener.has("conjunctions") or opener.has("list_openers")
+        return lists and opener.key in self.language.negations and len(subject.clubs) + len(subject.people) > 1
+
+    def _is_negated_behind(self, nodes: list[Node], chain: Chain) -> bool:
+        """ "hat nicht in Dortmund unterschrieben", "ist noch nicht fix": such verbs are read before their negation.
+
+        One that stands before a noun or an adverb is that word's: "nicht nur", "nicht zuletzt".
+        """
+        if chain.entries[-1].get("noun"):
+            return False
+        for node, following in pairwise(nodes[chain.nodes[-1] + 1 :]):
+            if node.kind is NodeKind.WORD and node.key in self.language.negations:
+                return following.has("prep") or following.kind is NodeKind.MARK
+            joins = node.has("conjunctions") and following.key not in self.language.negations  # "noch nicht"
+            if joins or node.kind in (NodeKind.MARK, NodeKind.EVENT) or not node.categories.isdisjoint(CLAUSE_WORDS):
+                return False
+        return False
