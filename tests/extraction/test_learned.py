@@ -136,11 +136,16 @@ def test_annotations_become_answers() -> None:
     assert [found.at[token].value for token in asked] == ["2027"]  # the sources were left free
 
 
-def test_uneven_groups_are_scored_as_even_ones(monkeypatch: pytest.MonkeyPatch) -> None:
-    judge, given = chosen_judge(), candidates(TEXT).inputs()
-    padded = judge.network.scores(given)
-    monkeypatch.setattr(network, "_MOST_PADDED", 0)
-    assert np.allclose(judge.network.scores(given).claimed, padded.claimed, atol=1e-4)
+@pytest.mark.parametrize("piece", [1, 7, 2048])
+def test_uneven_groups_are_reduced_alike_in_pieces_of_any_size(piece: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(network, "_PIECE", piece)
+    dice = np.random.default_rng(1)
+    x, groups = dice.normal(size=(30, 4)).astype(np.float32), dice.permutation(np.repeat([0, 2, 3, 5], [2, 24, 1, 3]))
+    x[0] = 0  # the vector of features without weights
+    steps = network.Network({"vocabulary": np.arange(30), "vectors": x})
+    assert np.array_equal(steps.pool(x, groups, 7), [x[groups == group].max(0, initial=0) for group in range(7)])
+    features, owners = dice.permutation(30), np.repeat(range(4), [2, 24, 1, 3])
+    assert np.allclose(steps.bags(features, owners), [x[features[owners == at]].sum(0) for at in range(4)], atol=1e-5)
 
 
 def test_the_rules_decide_alone_about_a_table_of_names() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from zipfile import BadZipFile
 
@@ -15,7 +15,7 @@ from mercato.extraction.learned.layout import Inputs, Ints
 
 WEIGHTS = "weights.npz"
 _LATEST = "gist.bias"  # of the step that the network was given last
-_MOST_PADDED = 100_000  # rows
+_PIECE = 2048  # rows that are reduced at once: they stay in the processor's cache
 _HALF = np.array(0.5, np.float32)
 
 
@@ -62,7 +62,13 @@ class Network:
 
     def bags(self, features: Array, owners: Array) -> Array:
         """See `Steps`."""
-        return _by_group(np.add, self._vectors, feature_rows(self._vocabulary, features), owners, 0)
+        rows, sizes = feature_rows(self._vocabulary, features), np.bincount(owners)
+        sums = np.zeros((len(sizes), self._vectors.shape[1]), np.float32)
+        for some, places in _side_by_side(sizes):
+            padded = rows[places]
+            padded[1:] *= places[1:] > places[:-1]  # for a repeated row the first vector, which is all zeros
+            sums[some] = np.add.reduce(self._vectors.take(padded, 0))
+        return sums
 
     def table(self, name: str, rows: Array, _count: int, _width: int) -> Array:
         """See `Steps`."""
@@ -107,8 +113,10 @@ class Network:
     def pool(self, x: Array, groups: Array, count: int) -> Array:
         """See `Steps`."""
         order = groups.argsort(kind="stable")
-        padded = np.concatenate([np.zeros((1, x.shape[1]), np.float32), x])
-        return _by_group(np.maximum, padded, order + 1, groups[order], count)
+        greatest = np.zeros((count, x.shape[1]), np.float32)
+        for some, places in _side_by_side(np.bincount(groups)):
+            greatest[some] = np.maximum.reduce(x.take(order[places], 0), initial=0)
+        return greatest
 
     def attend(self, x: Array, logits: Array, groups: Array) -> Array:
         """See `Steps`."""
@@ -117,7 +125,7 @@ class Network:
 
     def relu(self, x: Array) -> Array:
         """See `Steps`."""
-        return np.maximum(x, np.zeros(x.shape, np.float32))  # several times as fast as against a lone zero
+        return x.clip(0, np.inf)  # several times as fast as the maximum with a lone zero
 
     def sigmoid(self, x: Array) -> Array:
         """See `Steps`."""
@@ -136,17 +144,18 @@ class Network:
         return x
 
 
-def _by_group(how: np.ufunc, x: Array, rows: Ints, groups: Ints, count: int) -> Array:
-    """Some rows of `x`, whose first is all zeros, reduced for each of at least `count` sorted groups, from zero."""
-    sizes = np.bincount(groups, minlength=count)
-    if sizes.max() * len(sizes) > _MOST_PADDED:
-        reduced = np.zeros((len(sizes), x.shape[1]), np.float32)
-        how.at(reduced, groups, x.take(rows, 0))
-        return reduced
-    # Several times as fast, and fit for all but very uneven groups: each is filled up to the size of the largest.
-    padded = np.zeros((sizes.max(), len(sizes)), np.int64)
-    padded[np.arange(len(groups)) - (sizes.cumsum() - sizes)[groups], groups] = rows
-    return how.reduce(x.take(padded, 0), axis=0, initial=0)
+def _side_by_side(sizes: Ints) -> Iterator[tuple[Ints, Ints]]:
+    """Groups of about one size, each with a column of its rows' places; a smaller one repeats its last row.
+
+    The rows stand group by group. To reduce such columns together is several times as fast as NumPy's `reduceat`.
+    """
+    ends, left = sizes.cumsum(), sizes.nonzero()[0]
+    left = left[sizes[left].argsort()]
+    while len(left):
+        largest = int(sizes[left[-1]])
+        count = max(1, _PIECE // largest)
+        left, some = left[:-count], left[-count:]
+        yield some, ends[some] - np.maximum(sizes[some] - np.arange(largest)[:, None], 1)
 
 
 def load_network(path: Path) -> Network:
