@@ -23,11 +23,13 @@ from mercato.extraction.learned.layout import (
     DATE,
     DEAL,
     SENTENCE,
+    SORTS,
     SOURCE,
     STEP,
     SUM,
     WORD,
     Inputs,
+    Ints,
     Layout,
 )
 from mercato.extraction.learned.trace import Mention, Trace
@@ -45,7 +47,7 @@ _CUES = {
     ClaimKind.CONTRACT: (SENTENCE, SOURCE, DATE),
     ClaimKind.PRICE: (SENTENCE, SOURCE, SUM),
 }
-_HEEDS = {kind: sum(1 << sort for sort in sorts) for kind, sorts in _CUES.items()}
+_HEEDS = np.array([[sort in _CUES[kind] for sort in SORTS] for kind in KINDS])
 _BEFORE, _AFTER = 1, 2  # sentences around one that speaks of a person in which his cues are looked for
 _LINGERS = 5  # and so many behind it while no other player is spoken of
 _MOST_CUES, _MOST_TIES = 10_000, 400_000  # bound time and memory; an article has some hundreds and some thousands
@@ -146,6 +148,7 @@ class Candidates:
         layout = Layout(trace, places, parties)
         person = np.array([numbers[candidate.being] for candidate in self.all])
         club = np.array([numbers[candidate.club.key] if candidate.club else 0 for candidate in self.all])
+        kind = np.array([KINDS.index(candidate.kind) for candidate in self.all])
 
         near = np.zeros((len(self.people) + 1, len(trace.ends) + _BEFORE + _AFTER), bool)
         for number, being in enumerate(self.people, 1):
@@ -153,26 +156,23 @@ class Candidates:
         sort = layout.sort  # a source may answer for the whole text
         cue_person, cue_token = np.nonzero((near[1:, layout.sentence] & (sort != WORD)) | (sort == SOURCE))
         cue_person += 1
-        candidate, cue = np.nonzero(person[:, None] == cue_person)
-        token, heeds = cue_token[cue], np.array([_HEEDS[c.kind] for c in self.all])
-        tied = (
-            np.where(sort[token] == CLUB, layout.party[token] == club[candidate], heeds[candidate] >> sort[token] & 1)
-            > 0
-        )
+        candidate, cue = _pairs(person, cue_person)
+        cue_sort, cue_club = sort[cue_token], np.where(sort == CLUB, layout.party, -1)[cue_token]
+        tied = _HEEDS[kind[candidate], cue_sort[cue]] | (cue_club[cue] == club[candidate])
         candidate, cue = candidate[tied], cue[tied]
+        token = cue_token[cue]
         return {
             **_bags("feature", "token", trace.tokens),
             **_bags("trait", "candidate", self._features),
             "text.number": np.zeros(1, np.int64), "token.text": 0 * layout.party, "candidate.text": 0 * person,
             "token.sentence": layout.sentence, "token.party": layout.party, "sentence.token": np.array(trace.ends),
             "mention.token": places, "mention.party": parties, "party.number": np.arange(len(numbers) + 1),
-            "candidate.person.party": person, "candidate.club.party": club,
-            "candidate.kind": np.array([KINDS.index(c.kind) for c in self.all]),
-            "cue.party": cue_person, "cue.token": cue_token, "cue.sort": sort[cue_token],
+            "candidate.person.party": person, "candidate.club.party": club, "candidate.kind": kind,
+            "cue.party": cue_person, "cue.token": cue_token, "cue.sort": cue_sort,
             **layout.around("cue", cue_person, cue_token, layout.people),
             "tie.candidate": candidate, "tie.cue": cue,
-            "tie.voice": self._voices()[candidate, cue_token[cue]].astype(np.int64),
-            **layout.around("tie", club[candidate], cue_token[cue], layout.clubs),
+            "tie.voice": self._voices()[candidate, token].astype(np.int64),
+            **layout.around("tie", club[candidate], token, layout.clubs),
             "tie.slot": layout.slots(cue_token)[cue], **layout.covers(),
         }  # fmt: skip
 
@@ -205,6 +205,14 @@ def _near(told: set[int], peopled: set[int], count: int) -> set[int]:
             if later in peopled:
                 break
     return near
+
+
+def _pairs(some: Ints, others: Ints) -> tuple[Ints, Ints]:
+    """The places in two arrays of all pairs that are equal; `others` are in order."""
+    first, last = others.searchsorted(some), others.searchsorted(some, side="right")
+    counts = last - first
+    ones = np.arange(len(some)).repeat(counts)
+    return ones, np.arange(len(ones)) + (last - counts.cumsum())[ones]
 
 
 def _bags(table: str, owner: str, bags: Sequence[Features]) -> Inputs:

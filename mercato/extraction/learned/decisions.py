@@ -52,6 +52,7 @@ _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
 # What the rules say counts once more: in a language that training has seen little of, they know better.
 _VOICE = 0.7
 _FACTS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
+_TERMS = (Money, str, Link, Clause)  # what a mention may give a claim: a sum, a date, a source, a condition
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +79,7 @@ class Decisions:
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._denied = denied_deals([sentence.marks for sentence in found.trace.sentences])
         self._clauses = [mention for mention in found.trace.mentions if isinstance(mention.value, Clause)]
+        self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_over(m)}
         self._home: list[float] = scores.home.tolist()
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
@@ -105,14 +107,7 @@ class Decisions:
         told = [at for at, candidate in his.items() if candidate.proposed or self._claimed[at] >= _WORTH_TELLING]
         if not told:
             return
-        homes = {
-            at: self._home[at] + _VOICE * c.being.is_at(c.club)
-            for at, c in his.items()
-            if c.club and not (c.club.is_national and self._role(at, c) is Role.PLAYER)
-            if c.being.is_at(c.club) or not self._is_anothers(c.being, c.club)
-        }
-        possible = (at for at, score in homes.items() if score >= max(_AT_HOME, self._claimed[at]))
-        home = max(possible, key=homes.__getitem__, default=None)
+        home = self._home_among(his)
         moving = False
         for at in told:
             if at == home or (moving and his[at].kind is ClaimKind.EXIT):
@@ -121,6 +116,20 @@ class Decisions:
             if claim is not None:
                 moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
                 yield claim
+
+    def _home_among(self, his: dict[int, Candidate]) -> int | None:
+        """The candidate whose club is the person's own, if any is."""
+        homes: dict[int, float] = {}
+        for at, candidate in his.items():
+            being, club, least = candidate.being, candidate.club, max(_AT_HOME, self._claimed[at])
+            if club is None or self._home[at] + _VOICE < least:
+                continue
+            if club.is_national and self._role(at, candidate) is Role.PLAYER:
+                continue
+            score = self._home[at] + _VOICE * being.is_at(club)
+            if score >= least and (being.is_at(club) or not self._is_anothers(being, club)):
+                homes[at] = score
+        return max(homes, key=homes.__getitem__, default=None)
 
     def _is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
@@ -139,8 +148,7 @@ class Decisions:
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
         ties = range(self._first_tie[at], self._first_tie[at + 1])
-        near = ((tie, self.candidates.at.get(self._tokens[tie])) for tie in ties)
-        terms = {tie: mention for tie, mention in near if mention and not self._is_over(mention)}
+        terms = {tie: self._terms[token] for tie in ties if (token := self._tokens[tie]) in self._terms}
         stage = None if kind in _FACTS else self._stage(at, candidate)
         deal = self._deal(at, candidate) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
@@ -282,6 +290,8 @@ class Decisions:
     def _sources(self, being: Being, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:
         """Whom the text names for a claim, origin first: as the rules have them where both agree."""
         named = {tie: mention.value for tie, mention in terms.items() if isinstance(mention.value, Link)}
+        if not named:
+            return Attribution()
         spans = {link.span for link in known}
         cited = {tie: self.scores.belongs[tie] + _VOICE * (link.span in spans) for tie, link in named.items()}
         citing = {terms[tie].sentence for tie in named if cited[tie] >= _CITED}
