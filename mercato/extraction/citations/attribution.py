@@ -87,7 +87,7 @@ class AttributionReader:
         items = without_picture_credits(self.text, items)
         known = [item for item in items if item.kind is ItemKind.OUTLET or self._may_be_source(item)]
         others = [run for run in source_names(self.text, items, cues, self.language) if run[0] not in known]
-        inside = {item for item in items for run in others if run[0].start <= item.start < run[-1].end}
+        inside = {item for run in others for item in items if run[0].start <= item.start < run[-1].end}
         known = [item for item in known if item not in inside]
         links = [link for item in (*known, *map(self._as_outlet, others)) if (link := self._link(item))]
         links += self._staff([item for item in items if item not in inside and item not in known], links)

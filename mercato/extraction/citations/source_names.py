@@ -22,6 +22,7 @@ _NAMELESS = frozenset({ItemKind.MARK, ItemKind.MONEY, ItemKind.DATE, ItemKind.AG
 _BEHIND_CUE = 22  # characters: room for "the Belgian daily"
 _BEFORE_CUE = 10  # for a closing quote and "also"
 _SITE = re.compile(r"(?<![\w./@-])\w[\w-]{3,40}(?:\.(?:com|net|org|info|[a-z]{2})){1,2}(?![\w/'’-])")
+_BRACKET = re.compile(r"[(\[]")
 _LONGEST = 6  # items of a name
 
 
@@ -30,18 +31,21 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
 
     But "Courier Sport" is not the paper called Sport.
     """
-    nouns = language.words["outlet_nouns"] | language.words["reporter_nouns"]
-    leads = [cue.end for cue in cues if cue.entry.name in _LEADING] + [item.end for item in items if item.key in nouns]
+    outlets, reporters = language.words["outlet_nouns"], language.words["reporter_nouns"]
+    leads = [cue.end for cue in cues if cue.entry.name in _LEADING]
+    leads += [item.end for item in items if item.key in outlets or item.key in reporters]
     follows = [cue.start for cue in cues if cue.entry.name == "after"]
     vocabulary = language.word_keys.vocabulary
     credited = any(item.key == ")" for item in items[-2:])
     yield from (
         [item]
         for item in items
-        if _is_small_outlet(text, item) and (item.start - 1 in leads or item.end + 1 in follows)
+        if (item.start - 1 in leads or item.end + 1 in follows) and _is_small_outlet(text, item)
     )
     sites = list(_sites(text, items)) if leads or follows or credited else []
-    plain = [item for item in items if not any(site.start <= item.start < site.end for (site,) in sites)]
+    plain = items
+    for (site,) in sites:
+        plain = [item for item in plain if not site.start <= item.start < site.end]
     for run in (*sites, *runs(text, plain, language)):
         if _is_epithet(text, run, items, language):
             continue
@@ -71,9 +75,12 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
 
 def without_picture_credits(text: str, items: list[Item]) -> list[Item]:
     """The items of a sentence but for "Foto: EFE" and "(photo AFP)": who took a picture has reported nothing."""
-    for found in _picture_credit().finditer(text, items[0].start, items[-1].end) if items else ():
-        opens = found.start() == items[0].start or text[found.start()] in "(["
-        if opens and sum(word.islower() for word in found["names"].split()) <= 1:
+    if not items:
+        return items
+    start, end = items[0].start, items[-1].end
+    for opening in (start, *(bracket.start() for bracket in _BRACKET.finditer(text, start + 1, end))):
+        found = _picture_credit().match(text, opening, end)
+        if found and sum(word.islower() for word in found["names"].split()) <= 1:
             return [item for item in items if not found.start() <= item.start < found.end()]
     return items
 
@@ -139,11 +146,14 @@ def beside_report(text: str, start: int, end: int, language: Language) -> bool:
 def runs(text: str, items: list[Item], language: Language) -> Iterator[list[Item]]:
     """Items with a capital side by side, with the particles between them and the figures that cling to them."""
     run: list[Item] = []
-    particles = name_words()["particles"] - language.words["conjunctions"]
+    particles, conjunctions = name_words()["particles"], language.words["conjunctions"]
     for item, following in zip_longest(items, items[1:]):
         capital = item.kind not in _NAMELESS and text[item.start].isupper()
+        if not (run or capital):
+            continue
         gap = item.start - run[-1].end if run else 2
-        joint = item.key in particles and following is not None and text[following.start].isupper()
+        particle = item.key in particles and item.key not in conjunctions
+        joint = particle and following is not None and text[following.start].isupper()
         if gap <= 1 and len(run) < _LONGEST and (capital or joint or (gap == 0 and item.kind is ItemKind.NUMBER)):
             run.append(item)
             continue

@@ -151,8 +151,12 @@ class Dating:
         return self._told[number]
 
     def _stretches(self, row: Sentence, marks: list[Mark]) -> Iterator[_Told]:
+        """The stretches of a sentence; none where no tense of theirs could date a claim."""
         assert self._document.published is not None
-        times = times_of(row.items, marks, self._document.published.day, behind=False)
+        day = self._document.published.day
+        times = times_of(row.items, marks, day, behind=False)
+        if not times and day.month not in _AFTERMATH:
+            return
         in_body = row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM)  # "wanted by Leeds" has lost its "is"
         for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
             inside = (time for time in times if stretch.start <= time.start < stretch.end)
