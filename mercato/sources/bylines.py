@@ -52,5 +52,8 @@ def _moment_of(line: str) -> Moment | None:
         return None
     first = _PARTS.split(cues().byline.sub("", line).strip(_BETWEEN))[0]
     label = cues().date_label.match(first)
-    moment = parse_moment(first[label.end() :] if label else first)
+    written = first[label.end() :] if label else first
+    if label and (second := cues().date_label.search(written)):  # "Published ... Updated ..."
+        written = written[: second.start()].rstrip(_BETWEEN)
+    moment = parse_moment(written)
     return moment if moment and moment.precision in (Precision.DAY, Precision.MINUTE, Precision.SECOND) else None

@@ -26,6 +26,7 @@ _CLOCK = re.compile(
     r"(?: ?(?P<half>[ap])\.?m\.?)?(?: ?(?P<zone>[^\W\d_]{1,4}))?(?: ?(?P<offset>[+-]\d{1,2}(?::?\d{2})?))?$",
     re.IGNORECASE,
 )
+_CLOCK_FIRST = re.compile(r"^(\d{1,2}:\d{2}(?: [A-Z]{3,4})?)(?:,| [-–])? (.*\d{4})$")
 # Hours ahead of UTC, for the zones that the outlets of our languages name.
 _ZONES = {
     "BST": 1, "WEST": 1, "CET": 1, "MEZ": 1, "CEST": 2, "MESZ": 2, "EET": 2, "EEST": 3, "BRT": -3, "ART": -3,
@@ -48,7 +49,7 @@ def parse_moment(value: str) -> Moment | None:
     in any of our languages, with a time and a zone or without. A time without a zone is taken as UTC. "03/04/2025" is
     None: nobody knows which is the month.
     """
-    value = " ".join(value.split())[:80]
+    value = _CLOCK_FIRST.sub(r"\2 \1", " ".join(value.split())[:80])
     try:
         if epoch := _EPOCH.fullmatch(value):
             return Moment(datetime.fromtimestamp(int(epoch[1]), UTC))

@@ -20,6 +20,7 @@ from mercato.sources.language import KNOWN, language_code, language_of
 from mercato.sources.live_blogs import join_posts
 from mercato.sources.mending import ungarbled
 from mercato.sources.normalise import normalise
+from mercato.sources.other_stories import drop_links, drop_next_articles, teasers
 from mercato.sources.page_head import PageHead, read_head
 from mercato.sources.pieces import MAX_CAPTION, Piece, cut
 from mercato.sources.plain import Declared
@@ -29,8 +30,7 @@ from mercato.sources.skips import Reason, skipped
 # extraction, which knows no captions.
 _CAPTION_MARK = "\ue0ca"
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
-# A link of so many words that fills its paragraph is the headline of another story.
-_LEAST_LINK_WORDS = 4
+_FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
 _LEVELS_TO_PICTURE = 3
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd")
 _WHITE = re.compile(r"\s+")
@@ -74,10 +74,12 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         tree = load_html(text)
         if tree is None:
             raise skipped(name, Reason.BROKEN_PAGE)
+        _drop_unmeant(tree)
         _part_spans(tree)
-        head = read_head(_without_pictures(tree), address)
+        drop_next_articles(tree)
+        head = read_head(_own_only(tree), address)
         join_posts(tree)
-        _drop_other_stories(tree)
+        drop_links(tree)
         _keep_captions(tree)
         return head, _main_parts(tree, address), tree.get("lang")
     except DocumentSkipped:
@@ -106,33 +108,26 @@ def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> lis
     return list(_parts(body)) if body is not None else []
 
 
+def _drop_unmeant(tree: Any) -> None:
+    """Take out what is struck through, and hints for screen readers: "Rice(opens in a new tab)" is no name."""
+    for element in list(tree.iter("del", "s", "span")):
+        if element.tag != "span" or _FOR_SCREEN_READERS.search(element.get("class") or ""):
+            element.text = None
+            del element[:]
+
+
 def _part_spans(tree: Any) -> None:
     """A space between a kicker and its headline, a caption and its credit: only their styles keep them apart."""
     for holder in tree.iter("h1", "figcaption"):
         for inner in holder.iter("span", "div", "small", "cite"):
-            if not inner.tail and inner.getnext() is not None:
-                inner.tail = " "
+            if inner.tail[0].isupper() if inner.tail else inner.getnext() is not None:
+                inner.tail = f" {inner.tail or ''}"
 
 
-def _drop_other_stories(tree: Any) -> None:
-    """Empty the paragraphs that are a link and no sentence, and WordPress's embedded articles."""
-    for element in list(tree.iter("p", "li", "blockquote")):
-        if "wp-embedded-content" in (element.get("class") or "") or _is_only_a_link(element):
-            element.clear(keep_tail=True)
-
-
-def _is_only_a_link(element: Any) -> bool:
-    link = element.find(".//a[@href]")
-    words = link.text_content().split() if link is not None else []
-    if len(words) < _LEAST_LINK_WORDS or words[-1].endswith("."):
-        return False
-    return not any(map(str.isalnum, element.text_content().replace(link.text_content(), "", 1)))
-
-
-def _without_pictures(tree: Any) -> Any:
-    """A copy of the page in which no date of a caption or of a quoted post can be taken for the page's own."""
+def _own_only(tree: Any) -> Any:
+    """A copy of the page in which no date of a caption, a quoted post or a teaser can be taken for the page's own."""
     bare = copy.deepcopy(tree)
-    for element in list(bare.iter("figure", "figcaption", "blockquote")):
+    for element in [*bare.iter("figure", "figcaption", "blockquote"), *teasers(bare)]:
         parent = element.getparent()
         if parent is not None:
             parent.remove(element)
@@ -196,11 +191,13 @@ def _parts(body: Any) -> Iterator[_Part]:
 
 
 def _texts(element: Any, without: str = "") -> Iterator[str]:
-    """The text in and under an element in order, a line end for each break and for nothing else."""
+    """The text in and under an element in order, a line end for each break and around each paragraph."""
     yield _flat(element.text)
     for child in element:
         if child.tag == "lb":
             yield "\n"
+        elif child.tag == "p":
+            yield from ("\n", *_texts(child, without), "\n")
         elif child.tag != without and isinstance(child.tag, str):
             yield from _texts(child, without)
         yield _flat(child.tail)

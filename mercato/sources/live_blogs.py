@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from mercato.sources.other_stories import leads_elsewhere
+
 _POSTS = ("article", "section", "div", "li")
 _FRAMES = (*_POSTS, "header")
 _HEADINGS = ("h2", "h3", "h4")
@@ -46,8 +48,7 @@ def _posts(tree: Any) -> list[Any]:
 
 def _is_post(frame: Any, heading: Any) -> bool:
     """A teaser's heading leads to another page, a whole article has a headline, and readers' comments say so."""
-    links = (*heading.iter("a"), *heading.iterancestors("a"))
-    if any("#" not in link.get("href", "#") for link in links) or frame.find(".//h1") is not None:
+    if leads_elsewhere(heading) or frame.find(".//h1") is not None:
         return False
     if _COMMENTS.search(f"{frame.get('class', '')} {frame.get('id', '')}") or not _prose(frame):
         return False

@@ -91,10 +91,10 @@ def _declared_dates(tree: Any, own: list[_Node]) -> list[str]:
 
 
 def _is_publication(time: Any) -> bool:
-    """Whether a time element is marked as that of publication, and not of another story in the margin."""
+    """Whether a time element is marked as that of publication."""
     marks = (time.get("itemprop"), *(time.get("class") or "").split())
     marked = time.get("pubdate") is not None or "datePublished" in marks or "published" in marks
-    return marked and bool(time.get("datetime")) and next(time.iterancestors("aside", "nav"), None) is None
+    return marked and bool(time.get("datetime"))
 
 
 def _linked_data(tree: Any) -> list[_Node]:

@@ -92,9 +92,10 @@ def test_the_same_page_read_twice_is_the_same_document() -> None:
     assert read("article_en.html").id == read("article_en.html").id
 
 
-def built(head: str = "", inside: str = "", headline: str = "Milan want Perin") -> Document:
+def built(head: str = "", inside: str = "", headline: str = "Milan want Perin", below: str = "") -> Document:
     article = f"<article><h1>{headline}</h1>{inside}<p>{PROSE} {MORE}</p><p>{MORE} {PROSE}</p></article>"
-    return document_from_html(f"<html><head>{head}</head><body>{article}</body></html>".encode(), key="/saved.html")
+    page = f"<html><head>{head}</head><body>{article}{below}</body></html>"
+    return document_from_html(page.encode(), key="/saved.html")
 
 
 def linked(*nodes: object) -> str:
@@ -124,6 +125,42 @@ def test_the_date_is_that_of_this_articles_publication(head: str, inside: str) -
     assert str(built(head, inside).published) == "2025-06-10T16:00:00Z"
 
 
+def test_a_date_line_with_the_time_first_and_a_change_behind_it() -> None:
+    document = built(inside="<p>Published 17:00 BST, 10 Jun 2025 Updated 09:00, 11 Jun 2025</p>")
+    assert str(document.published) == "2025-06-10T16:00Z"
+
+
+@pytest.mark.parametrize("box", ["<article>{}</article>", "<ul><li>{}</li></ul>", "<div>{}</div>", "<aside>{}</aside>"])
+def test_a_teasers_date_is_not_the_pages(box: str) -> None:
+    below = box.format('<h3><a href="/other">Genoa sign a keeper</a></h3><time datetime="2024-01-02">2 Jan</time>')
+    assert built(below=below).published is None
+    assert str(built(inside='<time datetime="2025-06-10">Today</time>', below=below).published) == "2025-06-10"
+
+
+def test_the_next_article_of_an_endless_page_is_left_out() -> None:
+    news = "".join(f"<p>{text}</p>" for text in NEWS.values())
+    below = f'<article><h1>Torino ask</h1><time datetime="2025-05-29">May</time>{news}</article>'
+    assert built("<title>Milan want Perin | Desk</title>", below=below).text == built().text
+
+
+@pytest.mark.parametrize(
+    ("marked", "meant"),
+    [
+        ('<p><a href="/p">Perin<span class="sr-only">(new tab)</span></a> may go.</p>', "Perin may go."),
+        ('<p>He may go. <a href="/m">(Mirror<span class="visually-hidden">, external</span>)</a></p>', "(Mirror)"),
+        ("<p>Juventus ask <del>€5m</del> €3m for him.</p>", "ask €3m for"),
+        ("<ul><li><p>Perin joins Milan</p><p>Fee is €3m</p></li></ul>", "Milan Fee"),
+    ],
+)
+def test_the_words_are_those_that_a_reader_of_the_page_takes(marked: str, meant: str) -> None:
+    assert meant in built(inside=f"<p>{PROSE}</p>{marked}").text
+
+
+def test_several_links_in_one_paragraph_are_other_stories() -> None:
+    links = '<a href="/a">Chelsea agree a deal for Maignan</a><br><a href="/b">Spurs want Maignan as well</a>'
+    assert "Maignan" not in built(inside=f"<p>{PROSE}</p><p>{links}</p>").text
+
+
 def test_authors_in_place_and_by_their_id() -> None:
     article = {**ARTICLE, "author": [{"name": "Léa Martin"}, {"@id": "#ugo"}]}
     assert built(linked(article, {"@id": "#ugo", "name": "Ugo Penna"})).author == "Léa Martin; Ugo Penna"
@@ -133,6 +170,7 @@ def test_a_title_is_without_the_sites_name_and_apart_from_its_kicker() -> None:
     head = '<meta property="og:title" content="Milan want Perin | Inter Desk">'
     assert built(head + '<meta property="og:site_name" content="Inter Desk">').title == "Milan want Perin"
     assert built(headline="<span>Keepers</span><span>Milan want Perin</span>").title == "Keepers Milan want Perin"
+    assert built(headline="<span>Keepers</span>Milan want Perin").title == "Keepers Milan want Perin"
 
 
 def test_a_saved_page_that_names_the_front_page_as_its_own_keeps_its_path() -> None:

@@ -1,0 +1,67 @@
+"""What a page shows of other stories: their words are not its news, and their dates not its date."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+# A link of so many words that fills its paragraph is the headline of another story.
+_LEAST_LINK_WORDS = 4
+# A headline, a sentence or two, a name and a date: in characters.
+_MAX_TEASER = 500
+
+
+def drop_next_articles(tree: Any) -> None:
+    """Empty the articles that an endless page has loaded beside the one whose headline is in its title."""
+    titles = _words(" ".join(tree.xpath("//head/title/text() | //meta[@property='og:title']/@content")))
+    headlines: dict[Any, str] = {}
+    for headline in tree.iter("h1"):
+        if (article := next(headline.iterancestors("article"), None)) is not None:
+            headlines.setdefault(article, _words(headline.text_content()))
+    own = [article for article, words in headlines.items() if words and words in titles]
+    if len(own) != 1:
+        return
+    kept = {*own[0].iterancestors("article"), *own[0].iter("article")}
+    for article in headlines.keys() - kept:
+        article.clear(keep_tail=True)
+
+
+def drop_links(tree: Any) -> None:
+    """Empty the paragraphs that are links and no sentence, and WordPress's embedded articles."""
+    for element in list(tree.iter("p", "li", "blockquote")):
+        if "wp-embedded-content" in (element.get("class") or "") or _is_only_links(element):
+            element.clear(keep_tail=True)
+
+
+def teasers(tree: Any) -> Iterator[Any]:
+    """The margins of a page, and the small boxes whose heading leads to another page."""
+    yield from (margin for margin in tree.iter("aside", "nav") if margin.find(".//h1") is None)
+    boxes = (_box_of(heading) for heading in tree.iter("h2", "h3", "h4") if leads_elsewhere(heading))
+    for box in dict.fromkeys(boxes):
+        if box is not None and box.find(".//h1") is None and len(_words(box.text_content())) <= _MAX_TEASER:
+            yield box
+
+
+def leads_elsewhere(heading: Any) -> bool:
+    """Whether a heading holds a link to another page, or stands in one."""
+    return any("#" not in link.get("href", "#") for link in (*heading.iter("a"), *heading.iterancestors("a")))
+
+
+def _box_of(heading: Any) -> Any:
+    box = next(heading.iterancestors("article", "li"), None)
+    return next(heading.iterancestors("div"), None) if box is None else box
+
+
+def _is_only_links(element: Any) -> bool:
+    links = [words for link in element.iterfind(".//a[@href]") if (words := link.text_content().split())]
+    if not links or any(len(words) < _LEAST_LINK_WORDS or words[-1].endswith(".") for words in links):
+        return False
+    return _letters(element.text_content()) <= sum(_letters("".join(words)) for words in links)
+
+
+def _letters(text: str) -> int:
+    return sum(map(str.isalnum, text))
+
+
+def _words(text: str) -> str:
+    return " ".join(text.split()).casefold()
