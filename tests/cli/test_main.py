@@ -204,3 +204,17 @@ def test_a_full_disk_below_the_output_is_told_in_one_line() -> None:
     assert run.returncode == 1
     (line,) = run.stderr.splitlines()
     assert line.startswith("mercato: what was to be printed is incomplete: No space left on device.")
+
+
+@pytest.mark.parametrize(
+    "asked",
+    ["outcomes", "alerts send", "alerts check --since 2025-01-01", "alerts add b --club Milan --to mail:a@example.org"],
+)
+def test_a_question_to_a_ledger_that_is_not_there_says_so_and_makes_no_file(
+    asked: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path / "home"))
+    assert main(["alerts", "add", "a", "--to", "mail:a@example.org"]) == 0
+    assert main([*asked.split(), "--ledger", str(tmp_path / "typo")]) == 1
+    assert "There is no ledger at" in capsys.readouterr().err
+    assert not list(tmp_path.glob("typo*"))

@@ -88,7 +88,7 @@ def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
     """What to say of a rule's names, which may be misspelt; a rule may well wait for somebody not yet heard of."""
     from mercato.rumours.filters import RumourFilter
 
-    with book_of(ledger_file, create=True) as book:
+    with book_of(ledger_file, create=ledger_file is None) as book:
         catch_up(book)
         found = book.rumours(RumourFilter(club=rule.club, limit=_SHOWN)) if rule.club else []
         doubts = list(doubts_about(book, rule.club, found)) if rule.club else []
@@ -146,8 +146,8 @@ def check(ledger_file: Path | str | None, as_json: bool, since: datetime, name: 
     rules = [rule for rule in load_rules(alerts_path()) if name in (None, rule.name)]
     if not rules:
         raise NotFound("There is no such rule; `mercato alerts list` has them." if name else "There are no rules yet.")
-    forecasts = kept_forecasts(ledger_place(ledger_file))
     with open_book(ledger_file) as book:
+        forecasts = kept_forecasts(ledger_place(ledger_file))
         found = [alert for rule in rules for alert in find(book, rule, since, forecasts)]
     if as_json:
         for alert in found:
@@ -206,8 +206,9 @@ def _round(
     from mercato.interfaces.alerts.rules import load_rules
     from mercato.interfaces.forecasting import kept_forecasts
 
-    rules, forecasts = load_rules(alerts_path()), kept_forecasts(ledger_place(ledger_file))
+    rules = load_rules(alerts_path())
     with open_book(ledger_file, register=register) as book:
+        forecasts = kept_forecasts(ledger_place(ledger_file))
         new = take_in(book, rules, outbox, since=since, forecasts=forecasts)
     done = send_due(outbox, datetime.now(UTC), watch=watch)
     counts = ", ".join(f"{count} {state}" for state, count in sorted(done.ended.items()))

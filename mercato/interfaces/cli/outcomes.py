@@ -9,7 +9,7 @@ import click
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.forecasting import open_store
-from mercato.interfaces.opening import ledger_place
+from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.model.counting import counted
 
 
@@ -19,13 +19,19 @@ from mercato.model.counting import counted
 @click.pass_context
 def outcomes(context: click.Context, ledger_file: Path | str | None, as_json: bool) -> None:
     """Import completed moves, and show how many are known by list and window."""
+    from mercato.forecasting.tables import store_place
+
     if context.invoked_subcommand is not None:
         if ledger_file or as_json:
             raise click.UsageError(
                 f"Write the options behind the command: mercato outcomes {context.invoked_subcommand} ..."
             )
         return
-    with open_store(ledger_place(ledger_file)) as store:
+    # Outcomes may be imported before the first article, but a ledger that is named must be there, or have some.
+    place = ledger_place(ledger_file)
+    if ledger_file and isinstance(place, Path) and not Path(store_place(place)).exists():
+        open_ledger(place).close()
+    with open_store(place) as store:
         counts = store.move_counts()
     if as_json:
         for name, window, count in counts:
