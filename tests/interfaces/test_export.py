@@ -84,11 +84,14 @@ def test_tables_join_and_tell_a_loan_fee_from_a_price_and_a_list_from_a_report(
     assert listed == ["elsewhere", "Chelsea", "2025-07-20", "moves.csv"]
 
 
-@pytest.mark.parametrize(
-    "text", ["=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "  =1", "＝1", "=cmd|' /C x'!A0"]
-)
+@pytest.mark.parametrize("text", ["=1+1", "+1", "-1", "@SUM(A1)", "  =1", "＝1", "=cmd|' /C x'!A0"])
 def test_a_formula_becomes_text(text: str) -> None:
-    assert harmless(text) in (f"'{text}", f"'{text[0]}'{text[1:]}")
+    assert harmless(text) == f"'{text}"
+
+
+@pytest.mark.parametrize("parting", ["\t", "\r", "\n"])
+def test_a_formula_behind_a_tab_or_a_line_end_is_text_as_one_cell_and_as_two(parting: str) -> None:
+    assert harmless(f"{parting}=1") == f"'{parting}'=1"
 
 
 @pytest.mark.parametrize("text", ["x;=1+1;", 'x; "@A1', "x\t=1", "x\n+1"])

@@ -350,7 +350,8 @@ def test_upgrading_brings_a_teams_old_file_to_the_server(
 
 
 def test_names_that_mean_nothing_or_too_much_are_said(run: Run) -> None:
-    assert "Did you mean Arsenal?" in run("rumours", "--to", "Arsenl").stderr
+    for slip in ("Arsenl", "Arsnal"):
+        assert "Did you mean Arsenal?" in run("rumours", "--to", slip).stderr
     assert "is no country" in str(run("rumours", "--country", "XYZ").exception)
     assert rows(run("rumours", "--json", "--country", "England")) == rows(run("rumours", "--json", "--country", "ENG"))
     assert "nor any rumour has 'Foo'" in run("merge", "Foo", "Mattia Perin").stderr
