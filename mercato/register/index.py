@@ -24,6 +24,8 @@ _LONE_LETTERS = {
     "ø": "o", "Ø": "o", "ł": "l", "Ł": "l", "đ": "d", "Đ": "d", "ß": "s", "æ": "a", "Æ": "a", "œ": "o", "Œ": "o",
     "ı": "i", "ð": "d", "Ð": "d", "þ": "t", "Þ": "t", "ə": "e", "Ə": "e", "ħ": "h", "Ħ": "h", "ŋ": "n",
 }  # fmt: skip
+_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "Ø": "Oe"})
+_DOUBLE_LETTERS = str.maketrans({"ß": "ss", "æ": "ae", "œ": "oe", "þ": "th", "Æ": "Ae", "Œ": "Oe", "Þ": "Th"})
 
 
 def _fold_character(character: str) -> str:
@@ -64,6 +66,14 @@ def fold_bytes(text: str) -> bytes:
 def fold_name(name: str) -> bytes:
     """A name folded as text is, with runs of spaces made one."""
     return b" ".join(fold_bytes(unicodedata.normalize("NFC", name)).split())
+
+
+def spellings(name: str) -> tuple[str, ...]:
+    """A name, and as it is typed in plain letters where that is not just dropping marks: Mueller, Gross, Gronbaek."""
+    if name.isascii():
+        return (name,)
+    doubled = name.translate(_DOUBLE_LETTERS)
+    return tuple(dict.fromkeys((name, doubled, doubled.translate(_UMLAUTS))))
 
 
 @contextmanager
@@ -145,6 +155,10 @@ class NameIndex:
         """Everything that exactly this name may stand for."""
         number = self._by_key.get(fold_name(name))
         return self._entries[number] if number is not None else ()
+
+    def ids(self, name: str, *kinds: NameKind) -> list[str]:
+        """The ids of all of these kinds that exactly this name may stand for, each once."""
+        return list(dict.fromkeys(entry.id for entry in self.lookup(name) if entry.kind in kinds))
 
     def find(self, text: str, folded: bytes | None = None) -> list[Hit]:
         """The longest-leftmost names in `text`, in order, without overlap.

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Protocol, TypeVar
 
-from mercato.register.index import fold_name
+from mercato.register.index import fold_name, spellings
 from mercato.register.records import Club, Name, Person
 
 R_contra = TypeVar("R_contra", Person, Club, contravariant=True)
@@ -82,7 +82,7 @@ class PeopleMatcher:
         self._ids.add(person.id)
         if person.tm_id:
             self._numbers.setdefault(person.tm_id, person.id)
-        for key in {name_key(name) for name in person_names(person)}:
+        for key in {name_key(spelt) for name in person_names(person) for spelt in spellings(name)}:
             self._named.setdefault(key, []).append(person)
 
     def find(self, person: Person) -> str | None:
@@ -94,7 +94,8 @@ class PeopleMatcher:
         return person.id if person.id in self._ids else self._numbers.get(person.tm_id)
 
     def _by_name(self, person: Person) -> str | None:
-        candidates = {c.id: c for n in (person.name, person.full_name) if n for c in self._named.get(name_key(n), ())}
+        names = (spelt for name in (person.name, person.full_name) if name for spelt in spellings(name))
+        candidates = {c.id: c for name in names for c in self._named.get(name_key(name), ())}
         found = [c.id for c in candidates.values() if _same_person(c, person)]
         return found[0] if len(found) == 1 else None
 

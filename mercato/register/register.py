@@ -7,11 +7,9 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from mercato.register import tables
-from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name
+from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name, spellings
 from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, Person, Window
 from mercato.register.seasons import Calendar
-
-_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "Ø": "Oe"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,8 +81,7 @@ class Register:
 
     def people_called(self, name: str) -> tuple[Person, ...]:
         """Everybody who has exactly this name."""
-        ids = dict.fromkeys(entry.id for entry in self.index.lookup(name) if entry.kind is NameKind.PERSON)
-        return tuple(self.people[id_] for id_ in ids)
+        return tuple(self.people[id_] for id_ in self.index.ids(name, NameKind.PERSON))
 
     @cached_property
     def surnames(self) -> frozenset[bytes]:
@@ -97,7 +94,7 @@ class Register:
         found: dict[bytes, tuple[Person, ...]] = {}
         for person in self.people.values():
             if person.shipped and " " in person.name:
-                for surname in {fold_name(name.rsplit(" ", 1)[-1]) for name in _spellings(person.name)}:
+                for surname in {fold_name(name.rsplit(" ", 1)[-1]) for name in spellings(person.name)}:
                     found[surname] = (*found.get(surname, ()), person)
         return found
 
@@ -135,7 +132,7 @@ class Register:
                 continue
             for name in (Name(club.name), Name(club.official), *club.names):
                 if name.text and (club.shipped or (len(name.text) > 2 and fold_name(name.text) not in taken)):
-                    yield from (NameEntry(NameKind.CLUB, club.id, s, name.language) for s in _spellings(name.text))
+                    yield from (NameEntry(NameKind.CLUB, club.id, s, name.language) for s in spellings(name.text))
             yield from (NameEntry(NameKind.CLUB, club.id, code) for code in club.codes if not code.startswith("@"))
             yield from _named(NameKind.CLUB_NICKNAME, club.id, club.nicknames)
             yield from _named(NameKind.GROUND, club.id, club.grounds)
@@ -146,13 +143,13 @@ class Register:
             # Names of one or two letters in other people's lists ("Xu", "J.") would be found everywhere.
             least = 1 if person.shipped else 3
             if len(person.name) >= least:
-                for spelling in _spellings(person.name):
+                for spelling in spellings(person.name):
                     yield NameEntry(NameKind.PERSON, person.id, spelling)
             if len(person.full_name) >= least and person.full_name != person.name:
-                yield NameEntry(NameKind.PERSON, person.id, person.full_name)
+                yield from (NameEntry(NameKind.PERSON, person.id, s) for s in spellings(person.full_name))
             for name in person.names:
                 if len(name.text) >= least:
-                    yield NameEntry(NameKind.PERSON, person.id, name.text, name.language)
+                    yield from (NameEntry(NameKind.PERSON, person.id, s, name.language) for s in spellings(name.text))
             if person.nicknames:
                 yield from _named(NameKind.PERSON_NICKNAME, person.id, person.nicknames)
 
@@ -217,9 +214,3 @@ def load_shipped() -> Register:
         windows=tuple(tables.read(tables.shipped("windows.csv"), tables.window_from)),
         shared_names=tuple(tables.read(tables.shipped("shared_names"), _shared_name)),
     )
-
-
-def _spellings(name: str) -> tuple[str, ...]:
-    """A name, and as it is typed without its umlauts where that is not just dropping them: Müller, Mueller."""
-    typed = name if name.isascii() else name.translate(_UMLAUTS)
-    return (name,) if typed == name else (name, typed)

@@ -169,9 +169,9 @@ class RumourBook:
             raise Misused(f"{text!r} names nobody. Write a name, an id, or NAME @ CLUB.")
         if name in self.register.people:
             return name
-        known = self.names.people_called(name)
+        known = self.register.people_called(name)
         if len(known) == 1 and not club:
-            return known[0]
+            return known[0].id
         key = PLAIN + fold(name)
         return f"{key}@{self.names.club_key(ClubRef(club))}" if club else key
 

@@ -80,7 +80,7 @@ class EntryMaker:
         plain = person_plain(claim.person)
         if claim.person.id and not self._judged.are_apart(plain, claim.person.id):
             return claim.person.id
-        known = self.names.people_called(claim.person.name)
+        known = [person.id for person in self.names.register.people_called(claim.person.name)]
         if len(known) == 1:
             return known[0]
         fitting = [id_ for id_ in known if self.names.person_clubs(id_) & clubs]

@@ -71,10 +71,6 @@ class Names:
         roles = {person.role for key in (person_key, leaver_key) if (person := self.register.people.get(key))}
         return len(roles) < 2
 
-    def people_called(self, name: str) -> tuple[str, ...]:
-        """Ids of all people whom the register knows by exactly this name, folded."""
-        return self._people.get(fold(name), ())
-
     def person_clubs(self, person_id: str) -> frozenset[str]:
         """The clubs that the register has for a person, now and before."""
         person = self.register.people.get(person_id)
@@ -138,14 +134,6 @@ class Names:
                 exact = fold(name) == fold(club.name)
                 found.setdefault(fold(name), {})[club.id] = exact and club.shipped
         return {name: tuple(id_ for id_, best in ids.items() if best) or tuple(ids) for name, ids in found.items()}
-
-    @cached_property
-    def _people(self) -> dict[str, tuple[str, ...]]:
-        found: dict[str, set[str]] = {}
-        for person in self.register.people.values():
-            for name in {person.name, person.full_name, *(n.text for n in person.names)} - {""}:
-                found.setdefault(fold(name), set()).add(person.id)
-        return {name: tuple(sorted(ids)) for name, ids in found.items()}
 
     @cached_property
     def _outlets(self) -> dict[str, str]:

@@ -328,3 +328,11 @@ def test_the_big_lists_go_in_whole(store, place) -> None:
     assert people.merged > 1_000
     register = load_register(path=place)
     assert len(register.people) > 50_000
+
+
+def test_a_name_typed_in_plain_letters_is_the_same_person(store, place, write) -> None:
+    rows = ("Antonio Ruediger,1993,Germany", "Zzyzx Grønbæß,2001,Denmark")
+    report, register = read(store, write("people.csv", "name,birth_year,nationality", *rows), place)
+    assert (report.merged, report.added) == (1, 1)
+    for typed in ("Zzyzx Gronbaess", "Zzyzx Groenbaess"):
+        assert [person.name for person in register.people_called(typed)] == ["Zzyzx Grønbæß"]

@@ -53,7 +53,7 @@ def test_a_chain_is_told_as_far_as_it_concerns_who_is_asked_about(ledger: Ledger
 
 def test_nothing_hangs_on_itself_and_no_player_succeeds_a_coach(ledger: Ledger, register: Register) -> None:
     held = book(ledger, register, "2024-07-15")
-    (coach,), (player,) = (held.names.people_called(name) for name in ("Pep Guardiola", "Harry Kane"))
+    coach, player = (held.register.people_called(name)[0].id for name in ("Pep Guardiola", "Harry Kane"))
     goes = Condition("if he goes", None, ClaimKind.EXIT, PersonRef("Pep Guardiola", coach), from_=ClubRef("Lyon"))
     fails = Condition("if they fail", None, ClaimKind.MOVE, PersonRef("Harry Kane", player), negated=True)
     for outlet, condition in (("Marca", goes), ("Bild", fails)):

@@ -239,7 +239,7 @@ def test_what_fell_through_is_of_the_window_just_closed(ledger: Ledger, register
 
 
 def test_a_split_overrules_the_id_that_the_reader_gave(ledger: Ledger, register: Register) -> None:
-    (raheem,) = book(ledger, register).names.people_called("Raheem Sterling")
+    (raheem,) = (person.id for person in register.people_called("Raheem Sterling"))
     say(ledger, "2024-07-01", "Marca", move("Raheem Sterling", "Arsenal", id=raheem))
     say(ledger, "2024-07-02", "Bild", move("Dujon Sterling", "Arsenal", id=raheem))
     held = book(ledger, register)

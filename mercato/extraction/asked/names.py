@@ -34,8 +34,8 @@ class Names:
 
     def person(self, name: str, span: Span) -> PersonRef | None:
         """Somebody of the text who bears the name, else the name as given, if its last word stands there."""
-        ids = self._ids(name, NameKind.PERSON)
-        people = tuple(self.register.people[id_] for id_ in ids)
+        people = self.register.people_called(name)
+        ids = [person.id for person in people]
         beings = [*found_in(self.trace, span, Being), self.trace.resolver.known(PersonName(name, people))]
         bearer = next((being for being in beings if being is not None and _bears(being, name, ids)), None)
         if bearer is not None and (bearer.person is not None or len(ids) != 1):
@@ -49,7 +49,7 @@ class Names:
 
         A name that the register does not have is what the rules take it for, and must else stand in the text.
         """
-        meant = self._ids(name, *_CLUB_KINDS)
+        meant = self.register.index.ids(name, *_CLUB_KINDS)
         if not meant:
             written = self.placer.place(name, span.start)
             read = {club.key: club for club in found_in(self.trace, written or span, ClubName)}
@@ -79,7 +79,7 @@ class Names:
 
     def place(self, name: str) -> Span | None:
         """Where the rules have found a name in another form: with an ending, or a letter spelt otherwise."""
-        ids = self._ids(name, NameKind.PERSON, *_CLUB_KINDS)
+        ids = self.register.index.ids(name, NameKind.PERSON, *_CLUB_KINDS)
         for mention in self.trace.mentions:
             value = mention.value
             if (isinstance(value, ClubName) and value.key in ids) or (
@@ -87,9 +87,6 @@ class Names:
             ):
                 return self.placer.document.span(mention.start, mention.end)
         return None
-
-    def _ids(self, name: str, *kinds: NameKind) -> list[str]:
-        return list(dict.fromkeys(entry.id for entry in self.register.index.lookup(name) if entry.kind in kinds))
 
     def _is_named(self, club_id: str) -> bool:
         club = self.register.clubs[club_id]

@@ -204,7 +204,7 @@ def kept_forecasts_of(
     people: list[str] = []
     if person is not None:
         with desk.book() as book:
-            people = [person, fold(person), *book.names.people_called(person)]
+            people = [person, fold(person), *(known.id for known in book.register.people_called(person))]
             people += list(person_rumours(book, person)[0])[:_NAMESAKES]
     return desk.kept.forecasts(people, checked_window(window), moment, count)
 
