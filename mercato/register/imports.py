@@ -18,6 +18,7 @@ from mercato.register.matching import (
     Matcher,
     PeopleMatcher,
     club_conflicts,
+    name_key,
     person_conflicts,
 )
 from mercato.register.records import Club, Person
@@ -188,13 +189,23 @@ class _Import(Generic[R]):
             if step and count % _STRIDE == 0:
                 step(_STRIDE)
             record = row if isinstance(row, Fault) else self.rows.record(line, row)
-            if not isinstance(record, Fault) and record.id in self.lines:
-                record = Fault(line, f"id {record.id!r} stands in line {self.lines[record.id]} already")
+            if not isinstance(record, Fault) and (clash := self._clash(record)):
+                record = Fault(line, clash)
             if isinstance(record, Fault):
                 self.faults.append(record)
                 continue
             self.lines[record.id] = line
             yield line, record
+
+    def _clash(self, record: R) -> str:
+        """Why a row's id can't be its own, if so. Lists that count their rows from 1 would make one of strangers."""
+        if record.id in self.lines:
+            return f"id {record.id!r} stands in line {self.lines[record.id]} already; a namesake needs an id of his own"
+        if record.id.isdigit() and record.id in self.known:
+            other = self.known[record.id].name
+            if not {*name_key(other).split()} & {*name_key(record.name).split()}:
+                return f"id {record.id!r} is {other} in another list; put a word before the ids (mine:{record.id})"
+        return ""
 
     def _placed(self, record: R, line: int) -> Row[R]:
         """The record beside the one that it was found to be; a new one is known from here on."""

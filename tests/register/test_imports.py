@@ -155,7 +155,7 @@ def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, writ
         6: "date of birth '2001-02-30' is no date of the form YYYY-MM-DD or YYYY",
         7: "date of birth '19999' is no date of the form YYYY-MM-DD or YYYY",
         8: "no CSV: unexpected end of data",
-        9: "id 'n:new' stands in line 2 already",
+        9: "id 'n:new' stands in line 2 already; a namesake needs an id of his own",
         10: "date of birth '2999-01-01' can't be",
     }
 
@@ -336,3 +336,11 @@ def test_a_name_typed_in_plain_letters_is_the_same_person(store, place, write) -
     assert (report.merged, report.added) == (1, 1)
     for typed in ("Zzyzx Gronbaess", "Zzyzx Groenbaess"):
         assert [person.name for person in register.people_called(typed)] == ["Zzyzx Grønbæß"]
+
+
+def test_two_lists_that_count_their_rows_make_no_one_of_two_strangers(store, place, write) -> None:
+    import_file(write("a.csv", "id,name,nationality", "1,Zzyzx Qwertz,Sweden", "2,Yxcv Asdf,Sweden"), store)
+    report, register = read(store, write("b.csv", "id,name,nationality", "1,Uiop Hjkl,Spain", "2,Y. Asdf,"), place)
+    assert report.merged == 1
+    assert "is Zzyzx Qwertz in another list" in report.unreadable[0].reason
+    assert not register.people["1"].names
