@@ -6,6 +6,9 @@ Names and text are made up from the shipped register's own words, so that nothin
 surnames are crossed, and the text mixes sentences of the samples with names, one in four words or so. Each measurement
 runs in a process of its own, because the peak of memory is that of a process. The naive ways get 1,000 names, as they
 stop being usable soon after: one regular expression of all names, and `str.find` for each name in turn.
+
+The last line is `mercato register import` of as many people: seconds to import and to load them, and each as a ratio to
+building the bare index of their names in the same process, which a busy machine changes little.
 """
 
 from __future__ import annotations
@@ -17,11 +20,14 @@ import re
 import resource
 import subprocess
 import sys
+import tempfile
 import time
 from pathlib import Path
 
-from mercato.register import NameEntry, NameIndex, NameKind, load_shipped
+from mercato.register import NameEntry, NameIndex, NameKind, load_register, load_shipped
+from mercato.register.imports import import_file
 from mercato.register.index import collecting_paused, fold_bytes
+from mercato.register.store import RegisterStore
 
 NAIVE_NAMES = 1_000
 NAIVE_MEGABYTES = 0.5  # str.find for 1,000 names reads every byte a thousand times
@@ -109,7 +115,29 @@ def measure_find(names: list[str], text: str) -> dict[str, float]:
     return {"build seconds": 0.0, "MB/s": len(text) / 1e6 / took, "hits per KB": found / len(text) * 1000}
 
 
-WAYS = {"index": measure_index, "regex": measure_regex, "find": measure_find}
+def measure_import(names: list[str], text: str) -> dict[str, float]:
+    """Import the names as a list of people into a new register, and load it."""
+    bare = measure_index(names, text)["build seconds"]
+    with tempfile.TemporaryDirectory() as folder:
+        people, place = Path(folder, "people.csv"), Path(folder, "register.sqlite")
+        rows = (f'made:{n},"{name}",{1960 + n % 45}-03-{1 + n % 28:02},Italy,striker\n' for n, name in enumerate(names))
+        people.write_text("id,name,date_of_birth,nationality,position\n" + "".join(rows), "utf-8")
+        started = time.perf_counter()
+        with RegisterStore(place) as store:
+            report = import_file(people, store)
+        imported = time.perf_counter() - started
+        load_register(path=place)
+        loaded = time.perf_counter() - started - imported
+    return {
+        "rows read": report.added + report.merged,
+        "import seconds": imported,
+        "times the index to import": imported / bare,
+        "load seconds": loaded,
+        "times the index to load": loaded / bare,
+    }
+
+
+WAYS = {"index": measure_index, "regex": measure_regex, "find": measure_find, "import": measure_import}
 
 
 def one_run(way: str, count: int, megabytes: float) -> dict[str, float | str]:
@@ -138,6 +166,7 @@ def main() -> None:
         ("index", NAIVE_NAMES, options.megabytes),
         ("regex", NAIVE_NAMES, NAIVE_MEGABYTES),
         ("find", NAIVE_NAMES, NAIVE_MEGABYTES),
+        ("import", options.names, NAIVE_MEGABYTES),
     ]
     for way, names, megabytes in runs:
         line = _in_own_process(way, names, megabytes)
