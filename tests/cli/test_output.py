@@ -138,3 +138,10 @@ def test_styles_are_for_roles_that_exist() -> None:
     from mercato.model import EvidenceRole
 
     assert set(output.STYLES) <= {role.value for role in EvidenceRole}
+
+
+@pytest.mark.parametrize("dates", [1, 4], ids=["as columns", "as lists"])
+def test_a_terminal_breaks_no_id_and_no_figure(dates: int) -> None:
+    row = ("5781b2b6", *["2025-06-09T14:05:00Z"] * dates, "GBP 50,000,000", *["Real Madrid and others too"] * 3)
+    seen = on_a_terminal(f"from mercato.interfaces.cli.output import *\nprint_table(['a'] * {len(row)}, [{row}])")
+    assert all(word in seen for cell in row for word in cell.split())

@@ -31,6 +31,8 @@ STYLES = {
     "hedge": "dim italic",
 }
 _OTHER_STYLE = "underline"
+_GAP = 3  # characters between two columns on a terminal
+_LONGEST_WORD = 20  # a moment with its seconds; what is longer is an address or a path, and may be broken
 
 
 class Step(Protocol):
@@ -62,7 +64,10 @@ def print_lines(lines: Iterable[str]) -> None:
 
 
 def print_table(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
-    """A table: rich on a terminal, else columns aligned with spaces and nothing cut. None prints as empty."""
+    """A table: rich on a terminal, else columns aligned with spaces and nothing cut. None prints as empty.
+
+    On a terminal too narrow for the columns, each row is a list of its cells under their names.
+    """
     cells = [[one_line("" if cell is None else str(cell)) for cell in row] for row in rows]
     if styled():
         _print_rich_table(columns, cells)
@@ -78,12 +83,37 @@ def _print_rich_table(columns: Sequence[str], cells: list[list[str]]) -> None:
     from rich.table import Table
     from rich.text import Text
 
-    table = Table(box=box.SIMPLE_HEAD, pad_edge=False)
-    for column in columns:
-        table.add_column(column, overflow="fold")
-    for row in cells:
-        table.add_row(*(Text(cell) for cell in row))
-    Console().print(table)
+    console = Console()
+    widths = _widths([columns, *cells], console.width - _GAP * len(columns))
+    if widths is None:
+        table = Table.grid(padding=(0, 2))
+        table.add_column(style="bold")
+        table.add_column(overflow="fold")
+        for row in cells:
+            for column, cell in zip(columns, row, strict=True):
+                if cell:
+                    table.add_row(column, Text(cell))
+            table.add_row()
+    else:
+        table = Table(box=box.SIMPLE_HEAD, pad_edge=False)
+        for column, width in zip(columns, widths, strict=True):
+            table.add_column(column, overflow="fold", width=width)
+        for row in cells:
+            table.add_row(*(Text(cell) for cell in row))
+    console.print(table)
+
+
+def _widths(rows: list[Sequence[str]], room: int) -> list[int] | None:
+    """Widths of columns in which no id, figure or name is broken; None where `room` is too small for that."""
+    columns = list(zip(*rows, strict=True))
+    longest = (max((len(word) for cell in column for word in cell.split()), default=1) for column in columns)
+    widths = [min(word, _LONGEST_WORD) for word in longest]
+    if sum(widths) > room:
+        return None
+    whole = [max(map(len, column)) for column in columns]
+    while sum(widths) < room and (short := [at for at, width in enumerate(widths) if width < whole[at]]):
+        widths[min(short, key=widths.__getitem__)] += 1
+    return widths
 
 
 def bracketed(text: str, marks: Iterable[Mark]) -> str:
