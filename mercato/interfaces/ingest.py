@@ -57,6 +57,7 @@ class Report:
     documents_new: int = 0
     claims: int = 0
     claims_new: int = 0
+    further_versions: int = 0
     undated: int = 0
     not_corrected: int = 0
     seen_later: int = 0
@@ -75,6 +76,7 @@ class Report:
             case Ingested():
                 self.documents += 1
                 self.documents_new += event.appended.document_new
+                self.further_versions += event.appended.document_new and event.appended.version > 1
                 self.undated += event.document.published is None
                 self.not_corrected += bool(event.not_kept)
                 self.seen_later += event.seen_later

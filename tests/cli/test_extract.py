@@ -291,3 +291,12 @@ def test_workers_leave_html_to_the_guarded_parser_of_their_parent() -> None:
     readings = list(read_lines(lines, NameReader(), LineOptions(parse=parse), workers=2))
     assert [(reading.number, reading.trouble) for reading in readings] == [(n + 1, None) for n in range(len(texts))]
     assert parsed == [str(FIRST_LINES + 2)]
+
+
+def test_a_file_of_any_name_as_lines(tmp_path: Path) -> None:
+    path = Path(lines_file(tmp_path, text(7, "A to B."))).rename(tmp_path / "texts.json")
+    assert [row["id"] for row in rows(run(str(path), "--jsonl"))] == [7]
+
+
+def test_a_language_that_is_not_read_is_not_told_as_no_news() -> None:
+    assert "its language is not read" in run("-", "--language", "ru", stdin="Nothing here").stdout

@@ -171,6 +171,7 @@ def test_options_that_make_no_sense_are_a_misuse(
     assert main(["read", article, "--date", "soon"]) == 2
     assert "2025-06-09" in capsys.readouterr().err
     assert main(["read", article, "--date", "2099-06-09"]) == 2
+    assert main(["read", article, "--language", "Italian"]) == 2
     assert not (tmp_path / "home").exists()
 
 
@@ -224,3 +225,12 @@ def test_a_text_dated_ahead_is_not_kept_and_can_be_corrected(
         rows.write_text(json.dumps({"id": 1, "text": ARTICLE, "date": date}))
         assert main(["read", str(rows)]) == code
         assert said in capsys.readouterr().err
+
+
+def test_rows_that_take_the_place_of_another_files_are_counted(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    for month, words in (("june", ARTICLE), ("july", "Rain in Turin.")):
+        (tmp_path / f"{month}.jsonl").write_text(json.dumps({"id": 1, "text": words}))
+        main(["read", str(tmp_path / f"{month}.jsonl"), "--json"])
+        assert ("1 with the id, path or address of an earlier text" in capsys.readouterr().err) == (month == "july")

@@ -11,7 +11,7 @@ from typing import IO, TYPE_CHECKING
 import click
 
 from mercato.errors import DocumentSkipped, SourceUnusable
-from mercato.interfaces.cli.options import json_option, parse_apart, reader_option
+from mercato.interfaces.cli.options import any_language, json_option, parse_apart, reader_option
 from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.wording.harmless import one_line
 
@@ -38,9 +38,14 @@ class Options:
 @click.argument("inputs", metavar="FILE|URL|-...", nargs=-1, required=True)
 @json_option
 @click.option(
-    "--jsonl", is_flag=True, help="Take standard input as JSON Lines (files: by their name, .jsonl or .ndjson)."
+    "--jsonl", is_flag=True, help="Take standard input and all files as JSON Lines, not only .jsonl and .ndjson."
 )
-@click.option("--language", metavar="CODE", help="Language of texts that state none, such as en; else it is found out.")
+@click.option(
+    "--language",
+    metavar="CODE",
+    type=any_language,
+    help="Language of texts that state none, such as en; else it is found out.",
+)
 @click.option("--date", metavar="DATE", help="Publication date of texts that state none, such as 2025-06-09.")
 @click.option(
     "--threshold",
@@ -94,8 +99,7 @@ def extract(
 
 def _extract_one(name: str, reader: Reader, options: Options) -> bool:
     """Print the claims of one input; whether anything in it failed."""
-    is_file = name != "-" and "://" not in name
-    if (is_file and Path(name).suffix.lower() in LINES_SUFFIXES) or (name == "-" and options.jsonl):
+    if "://" not in name and (options.jsonl or Path(name).suffix.lower() in LINES_SUFFIXES):
         return _extract_lines(name, reader, options)
     return _extract_documents(name, reader, options)
 
@@ -206,6 +210,7 @@ def _print_row(id_: str, claims: list[Claim]) -> None:
 
 def _show(document: Document, claims: list[Claim]) -> None:
     from mercato.interfaces.wording.claims import document_head, headline
+    from mercato.model.languages import is_foreign
 
     print(one_line(document_head(document)))
     for claim in claims:
@@ -214,4 +219,4 @@ def _show(document: Document, claims: list[Claim]) -> None:
         if words:
             print("    words: " + one_line(" … ".join(words)))
     if not claims:
-        print("  no claim about a transfer")
+        print("  its language is not read" if is_foreign(document.language) else "  no claim about a transfer")

@@ -77,6 +77,16 @@ def language(value: str) -> str:
     return code
 
 
+def any_language(value: str) -> str:
+    """A language given as its code, whether it is read or not."""
+    from mercato.sources.language import language_code
+
+    code = language_code(value)
+    if code is None:
+        raise click.BadParameter(f"{value!r} is no code of a language. Write its two letters, such as en or it.")
+    return code
+
+
 def day(value: str) -> date:
     """A day given as YYYY-MM-DD."""
     try:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart, reader_option
+from mercato.interfaces.cli.options import any_language, json_option, ledger_option, parse_apart, reader_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_marked, progress, say
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
@@ -25,7 +25,9 @@ if TYPE_CHECKING:
 @click.argument("inputs", metavar="FILE|URL|-...", nargs=-1, required=True)
 @ledger_option
 @json_option
-@click.option("--language", metavar="CODE", help="The texts' language, such as en; otherwise it is found out.")
+@click.option(
+    "--language", metavar="CODE", type=any_language, help="The texts' language, such as en; otherwise it is found out."
+)
 @click.option("--date", metavar="DATE", help="The texts' date of publication, such as 2025-06-09.")
 @click.option("--outlet", metavar="NAME", help="Who published the texts, such as juvefc.com.")
 @click.option(
@@ -102,6 +104,11 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
         f"{counted(report.claims, 'claim')} ({report.claims_new:,} new), "
         f"{report.skipped.total():,} skipped; ledger {place}"
     )
+    if report.further_versions:
+        yield (
+            f"  {report.further_versions:,} with the id, path or address of an earlier text, whose claims no longer "
+            "count: another article needs an id of its own, across all files"
+        )
     if report.undated:
         yield f"  {report.undated:,} without a date, taken as today's news; --date gives one"
     if report.not_corrected:
