@@ -202,7 +202,7 @@ class _Import(Generic[R]):
         if record.id in self.lines:
             return f"id {record.id!r} stands in line {self.lines[record.id]} already; a namesake needs an id of his own"
         if record.id.isdigit() and record.id in self.known:
-            other = self.known[record.id].name
+            other: str = self.known[record.id].name
             if not {*name_key(other).split()} & {*name_key(record.name).split()}:
                 return f"id {record.id!r} is {other} in another list; put a word before the ids (mine:{record.id})"
         return ""
