@@ -99,7 +99,7 @@ class Report:
 def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, known_by: KnownBy) -> ReportBook:
     """The claims on players as reports, their people, clubs and sources keyed as in the rumours."""
     maker = EntryMaker(names, judged)
-    entries = [(_known_at(s, known_by), maker.entry(n, s.claim, s.source)) for n, s in enumerate(claims)]
+    entries = [(_known_at(s.source, known_by), maker.entry(n, s.claim, s.source)) for n, s in enumerate(claims)]
     people = people_by_day(((known.date(), entry) for known, entry in entries), judged)
     named: dict[tuple[str, str], set[str]] = defaultdict(set)
     found = []
@@ -111,13 +111,30 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
     return ReportBook((_report(entry, known, len(clubs), names) for entry, known, clubs in found), people)
 
 
-def _known_at(stored: StoredClaim, known_by: KnownBy) -> datetime:
-    """From when on a claim counts as known; an undated one from first sight."""
-    source = stored.source
-    moments = [source.published.latest] if source.published else []
-    if known_by is KnownBy.SEEN or not moments:
-        moments += [source.seen_at, stored.seen_at]
-    return max(moments).astimezone(UTC)
+def first_told(claims: Iterable[StoredClaim]) -> list[StoredClaim]:
+    """The claims of all versions of articles, without those that an earlier version of the same article had."""
+    claims = list(claims)
+    first: dict[tuple[object, ...], int] = {}
+    for stored in sorted(claims, key=lambda stored: stored.source.version):
+        first.setdefault(_gist(stored), stored.source.version)
+    return [stored for stored in claims if first[_gist(stored)] == stored.source.version]
+
+
+def _gist(stored: StoredClaim) -> tuple[object, ...]:
+    claim = stored.claim
+    who = claim.person.id or claim.person.name
+    return stored.source.key, who, claim.kind, claim.to, claim.club, claim.stage, claim.fee and claim.fee.high
+
+
+def told_at(source: DocumentHead) -> datetime:
+    """By when a text was out. A changed article often keeps its date: its new words are no older than their sight."""
+    latest = published(source).latest
+    return (latest if source.version == 1 else max(latest, source.seen_at)).astimezone(UTC)
+
+
+def _known_at(source: DocumentHead, known_by: KnownBy) -> datetime:
+    """From when on a text counts as known, however much later a newer reader has read it again."""
+    return max(told_at(source), source.seen_at).astimezone(UTC) if known_by is KnownBy.SEEN else told_at(source)
 
 
 def _report(entry: Entry, known: datetime, clubs_named: int, names: Names) -> Report:
@@ -128,7 +145,7 @@ def _report(entry: Entry, known: datetime, clubs_named: int, names: Names) -> Re
         document_id=entry.source.id,
         person=PersonRef(claim.person.name, None if entry.node.startswith(PLAIN) else entry.node),
         node=filed(entry.node),
-        published_at=published(entry.source).latest.astimezone(UTC),
+        published_at=told_at(entry.source),
         known=known,
         kind=claim.kind,
         stage=claim.stage,

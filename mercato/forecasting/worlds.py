@@ -8,7 +8,7 @@ from dataclasses import replace
 from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import OutcomeBook
-from mercato.forecasting.reports import KnownBy, publisher, reports_from
+from mercato.forecasting.reports import KnownBy, first_told, publisher, reports_from, told_at
 from mercato.ledger import StoredClaim
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.folding import fold
@@ -35,9 +35,9 @@ def build_world(
 ) -> World:
     """Everything that forecasts look things up in; clubs' own announcements among the outcomes.
 
-    `judged` are the verdicts on who is who.
+    `claims` are those of all versions of the articles; `judged` are the verdicts on who is who.
     """
-    claims, names = list(claims), Names(register)
+    claims, names = first_told(claims), Names(register)
     calendar = register.calendar
     outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
     listed = [*moves, *announcements(claims, names, calendar)]
@@ -65,7 +65,7 @@ def _announced(stored: StoredClaim, names: Names, calendar: Calendar) -> Iterato
         return
     if not is_own_site(club, publisher(source, names).key, register):
         return
-    day = source.published.latest.date()
+    day = told_at(source).date()
     known = register.clubs.get(club.id or "")
     window = calendar.current(day, known.country if known and known.country else "ENG").name
     year = int(window[:4]) - window.endswith("winter")

@@ -64,12 +64,13 @@ def open_world(ledger: Ledger, store: ForecastStore, *, by_date: bool) -> World:
     from mercato.rumours.verdicts import judged, verdicts
 
     known_by = KnownBy.PUBLISHED if by_date else KnownBy.SEEN
-    return build_world(ledger.claims(), store.moves(), load_register(), known_by, judged(verdicts(ledger.database)))
+    claims = ledger.claims(versions="all")
+    return build_world(claims, store.moves(), load_register(), known_by, judged(verdicts(ledger.database)))
 
 
 def texts_of(view: LedgerView) -> dict[str, str]:
     """The texts of all documents, by id."""
-    return {stored.document.id: stored.document.text for stored in view.documents(versions="latest")}
+    return {stored.document.id: stored.document.text for stored in view.documents()}
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,8 @@
 """The commands on outcomes and forecasts, as a user runs them."""
 
 import json
-from datetime import date
+from dataclasses import replace
+from datetime import UTC, date, datetime
 
 import pytest
 
@@ -12,7 +13,7 @@ from mercato.forecasting.periods import cases_between, items_of
 from mercato.interfaces.backtest_page import page
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
-from mercato.model import Block, BlockKind, Document, Stage
+from mercato.model import Block, BlockKind, Document, ReaderVersion, Stage
 from mercato.rumours.verdicts import VerdictKind, record
 from tests.forecasting.made import said, season, world
 
@@ -210,3 +211,31 @@ def test_sources_bare_shows_how_each_does_and_what_came_of_what_it_told(capsys, 
     assert "came true" in good["record"]["says"]
     assert silent["record"] is None
     assert run(capsys, "sources", "--json", "health")[0] == 2
+
+
+def seen(path, day, text, *claims, reader="1"):
+    """One article of 1 July with that text and those claims, as a version of the reader saw it on a day."""
+    source, by = claims[0].source, ReaderVersion("made", reader)
+    blocks = (Block(BlockKind.PARAGRAPH, 0, len(text)),)
+    document = Document(text, "article", text, blocks, outlet=source.outlet, published=source.published)
+    read = [replace(one.claim, id=f"{one.claim.id}{text}{reader}", document_id=text, reader=by) for one in claims]
+    with Ledger.open(path, create=True) as opened, opened.writing():
+        opened.append(document, read, datetime(day.year, day.month, day.day, tzinfo=UTC))
+
+
+@pytest.mark.parametrize("how", [(), ("--by-date",)])
+def test_neither_a_changed_article_nor_a_newer_reader_changes_the_past(capsys, tmp_path, moves, how):
+    path, day = tmp_path / "l.sqlite", date(2021, 7, 1)
+    links = [said("Player N1", name, day) for name in ("Ashford", "Bexley")]
+
+    def chances(when):
+        return json.loads(run(capsys, "forecast", "--ledger", path, "--json", "--as-of", when, *how)[1])["chances"]
+
+    seen(path, day, "first", *links)
+    before = chances("2021-07-05")
+    seen(path, date(2021, 7, 20), "first", *links, reader="2")
+    seen(path, date(2021, 8, 1), "changed", links[0], said("Player N1", "Ashford", day, Stage.DONE))
+    assert chances("2021-07-05") == before
+    assert chances("2021-08-01")[0]["probability"] > 0.5
+    run(capsys, "outcomes", "import", "--ledger", path, moves)
+    assert json.loads(run(capsys, "records", "--ledger", path, "--json", *how)[1])["all"]["n"] == 2

@@ -120,3 +120,9 @@ def test_a_deal_done_shortly_before_a_winter_window_counts_as_one_done_in_it(mod
     assert chance(DECEMBER, JANUARY) == chance(DECEMBER, DECEMBER) > 0.6
     assert chance(date(2021, 11, 10), DECEMBER) < 0.2
     assert chance(JANUARY, JANUARY, window="2022-summer") < 0.3
+
+
+def test_what_a_changed_article_says_again_is_no_second_report():
+    first = said("Ann Other", "Bexley", date(2021, 7, 1))
+    again = replace(first, source=replace(first.source, id="d:2", version=2))
+    assert [report.document_id for report in world([again, first], []).reports.reports] == [first.source.id]
