@@ -98,10 +98,14 @@ class Case:
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
-        """The person's earlier moves, as far as they were known on the day; oldest first."""
+        """The person's earlier moves, as far as they were known on the day; oldest first.
+
+        One that is announced for a later window is not among them.
+        """
         book = self.world.outcomes
         known = [m for m in book.candidates(self.seeker) if book.known_at(m) <= self.day and why_theirs(self.seeker, m)]
-        return tuple(sorted(known, key=book.known_at))
+        made = [m for m in known if m.window is None or order(m.window) <= order(self.window)]
+        return tuple(sorted(made, key=book.known_at))
 
     @cached_property
     def seeker(self) -> Seeker:

@@ -13,7 +13,7 @@ from mercato.ledger import StoredClaim
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.folding import fold
 from mercato.register import OutletKind, Register
-from mercato.register.seasons import Calendar
+from mercato.rumours.entries import EntryMaker
 from mercato.rumours.names import Names
 from mercato.rumours.outcomes import listed_club
 from mercato.rumours.verdicts import Judged
@@ -40,34 +40,34 @@ def build_world(
     claims, names = first_told(claims), Names(register)
     calendar = register.calendar
     outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
-    listed = [*moves, *announcements(claims, names, calendar)]
+    listed = [*moves, *announcements(claims, names)]
     outcomes.add(replace(m, from_=listed_club(m.from_, names), to=listed_club(m.to, names)) for m in listed)
     return World(register, calendar, reports_from(claims, names, judged or Judged(), known_by), outcomes)
 
 
-def announcements(claims: Iterable[StoredClaim], names: Names, calendar: Calendar) -> list[Move]:
+def announcements(claims: Iterable[StoredClaim], names: Names) -> list[Move]:
     """The arrivals and new contracts that a club announced on its own site, each once, on the day it did.
 
-    The publisher must be the club itself: a paper's "done" is a rumour like any other.
+    The publisher must be the club itself: a paper's "done" is a rumour like any other. The window is that of the
+    rumour: the one that is named, or the one that has only just closed.
     """
     found: dict[tuple[str, str, str], Move] = {}
     for stored in sorted(claims, key=lambda s: s.source.seen_at):
-        for move in _announced(stored, names, calendar):
+        for move in _announced(stored, names):
             key = (move.person.id or fold(move.person.name), fold(move.to.name) if move.to else "", move.window or "")
             found.setdefault(key, move)
     return list(found.values())
 
 
-def _announced(stored: StoredClaim, names: Names, calendar: Calendar) -> Iterator[Move]:
+def _announced(stored: StoredClaim, names: Names) -> Iterator[Move]:
     claim, source, register = stored.claim, stored.source, names.register
     club = claim.to if claim.kind is ClaimKind.MOVE else claim.club if claim.kind is ClaimKind.STAY else None
     if club is None or claim.stage is not Stage.DONE or claim.role is not Role.PLAYER or source.published is None:
         return
-    if not is_own_site(club, publisher(source, names).key, register):
+    site = publisher(source, names)
+    if not is_own_site(club, site.key, register):
         return
-    day = told_at(source).date()
-    known = register.clubs.get(club.id or "")
-    window = calendar.current(day, known.country if known and known.country else "ENG").name
+    window = EntryMaker(names).window(claim, source.published.day)
     year = int(window[:4]) - window.endswith("winter")
     yield Move(
         person=claim.person,
@@ -76,8 +76,8 @@ def _announced(stored: StoredClaim, names: Names, calendar: Calendar) -> Iterato
         kind=_kind(claim),
         season=f"{year}/{(year + 1) % 100:02}",
         window=window,
-        day=day,
-        said_by=source.id,
+        day=told_at(source).date(),
+        said_by=site.name,
     )
 
 

@@ -135,3 +135,17 @@ def test_an_age_told_long_after_a_move_is_that_of_its_own_year():
     claim = replace(claim, claim=replace(claim.claim, person_facts=PersonFacts(age=27)))
     maker = CaseMaker(world([said("Ann Other", "Bexley", DAY), claim], [moved("Ann Other", "Bexley", age=25)]))
     assert maker.label(maker.case("p:Ann Other", "2021-summer", DAY)) == "c:bexley"
+
+
+def test_an_announcement_is_for_the_window_it_names():
+    day = date(2021, 1, 15)
+    signed = said("Ann Other", "Ashford", day, Stage.DONE, outlet="ashford.example", window="2021-summer")
+    maker = CaseMaker(world([said("Ann Other", "Bexley", day), signed], []))
+    winter, summer = (maker.case("p:Ann Other", window, day) for window in ("2021-winter", "2021-summer"))
+    assert (winter.settled, winter.moves) == (None, ())
+    assert (summer.settled.to.name, summer.settled.said_by) == ("Ashford", "Ashford FC")
+
+
+def test_an_announcement_on_the_morning_after_the_deadline_is_of_the_window_that_has_closed():
+    signed = said("Ann Other", "Ashford", date(2021, 9, 1), Stage.DONE, outlet="ashford.example")
+    assert label([said("Ann Other", "Ashford", DAY), signed], [moved("Somebody Else", "Ashford")]) == "c:ashford"
