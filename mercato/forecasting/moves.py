@@ -68,6 +68,11 @@ class Move:
         return int((self.window or self.season)[:4])
 
     @property
+    def last_window(self) -> str:
+        """Its window; the season's winter where the list gives none."""
+        return self.window or season_windows(self.season)[1]
+
+    @property
     def listed(self) -> ListedMove:
         """The move as rumours take it."""
         from_, to = (self.to or self.from_,) * 2 if self.kind is MoveKind.RENEWAL else (self.from_, self.to)
@@ -122,10 +127,18 @@ def read_moves(path: Path, covers: Iterable[str] = (), note: Callable[[str], Non
     """The moves of a CSV file. `covers` names the leagues whose moves the list holds completely.
 
     Where the list has a column `seen` (in, out or both: whose side reported the move), it tells the coverage by itself.
-    `note` is told where the encoding is a guess. Raises DataFileError, naming file, line and what is allowed.
+    No list holds all moves of a window that is not over. `note` is told of that, of rows without a window, and where
+    the encoding is a guess. Raises DataFileError, naming file, line and what is allowed.
     """
-    leagues = frozenset(covers)
-    return [_move(path, line, cells, leagues) for line, cells in _rows(path, note)]
+    leagues, today = frozenset(covers), datetime.now(UTC).date()
+    moves = [_move(path, line, cells, leagues) for line, cells in _rows(path, note)]
+    covering = {move.last_window for move in moves if move.buyer_covered or move.seller_covered}
+    running = sorted(name for name in covering if _calendar().window(name).closes >= today)
+    if note and running:
+        note(f"{path} can't hold all moves of {', '.join(running)} yet. Import it anew when that is over.")
+    if note and any(move.window is None for move in moves):
+        note(f"{path} has rows with a season alone: each counts for its summer and its winter. Add `window` or `date`.")
+    return [replace(m, buyer_covered=False, seller_covered=False) if m.last_window in running else m for m in moves]
 
 
 def check_covers(paths: Sequence[Path], covers: Iterable[str]) -> None:
@@ -199,7 +212,10 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
     seen = cells.get("seen", "").casefold()
     if seen not in ("", "in", "out", "both"):
         raise DataFileError(f"{where}: seen {seen!r} is unknown; known: in, out, both.")
-    to_league = cells.get("to_league") or cells.get("league", "")
+    # `league` is that of the side which has reported the move.
+    to_league = cells.get("to_league") or (cells.get("league", "") if seen != "out" else "")
+    # A season's list has loans that end on 30 June, and nothing else of that summer.
+    is_of_list = not (kind is MoveKind.LOAN_END and day)
     return Move(
         person=PersonRef(cells["player"], cells.get("player_id") or None),
         from_=_club(cells, "from"),
@@ -211,8 +227,8 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
         position=cells.get("position", ""),
         fee_eur=_fee(where, cells.get("fee_eur", "")),
         day=day,
-        buyer_covered=seen in ("in", "both") or to_league in covers,
-        seller_covered=seen in ("out", "both") or cells.get("from_league", "") in covers,
+        buyer_covered=is_of_list and (seen in ("in", "both") or to_league in covers),
+        seller_covered=is_of_list and (seen in ("out", "both") or cells.get("from_league", "") in covers),
         said_by=path.name,
     )
 

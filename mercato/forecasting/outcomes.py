@@ -6,7 +6,7 @@ itself. Where neither club's moves are covered by a list, nothing is known, and 
 
 from __future__ import annotations
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
@@ -63,29 +63,38 @@ class OutcomeBook:
     calendar: Calendar
     countries: Mapping[str, str] = field(default_factory=dict)
     _by_name: dict[str, list[Move]] = field(default_factory=lambda: defaultdict(list))
-    _covered: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
+    _covered: dict[tuple[str, str], set[str]] = field(default_factory=lambda: defaultdict(set))
+    """By window and club: the last window that each of the rows which cover it may lie in."""
     _nations: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
-    _traffic: Counter[str] = field(default_factory=Counter)
+    _business: dict[str, list[Move]] = field(default_factory=lambda: defaultdict(list))
+    _traffic: dict[tuple[str, str], float | None] = field(default_factory=dict)
 
     def add(self, moves: Iterable[Move]) -> None:
         """Take in moves. Coverage counts for every row, ends of loans among them."""
         moves = list(moves)
+        self._traffic.clear()
         for move in moves:
             windows = (move.window,) if move.window else season_windows(move.season)
             for club, covered in ((move.to, move.buyer_covered), (move.from_, move.seller_covered)):
                 if club is not None and covered:
                     for window in windows:
-                        self._covered[window] |= {club_key(club), fold(club.name)}
+                        for key in (club_key(club), fold(club.name)):
+                            self._covered[window, key].add(move.last_window)
                         self._nations[window].add(self.countries.get(club.id or "", ""))
         for move in [*changes_club(moves), *(m for m in moves if m.kind is MoveKind.RENEWAL)]:
-            if move.window and move.to and move.kind is not MoveKind.RENEWAL:
-                self._traffic[move.window] += move.kind in (MoveKind.PERMANENT, MoveKind.LOAN)
+            if move.window and move.kind in (MoveKind.PERMANENT, MoveKind.LOAN):
+                self._business[move.window].append(move)
             for name in {fold(move.person.name), move.person.id or ""} - {""}:
                 self._by_name[name].append(move)
 
-    def covers(self, club: ClubRef | None, window: str) -> bool:
-        """Whether every move of that club in that window is in a list."""
-        return club is not None and bool({club_key(club), fold(club.name)} & self._covered.get(window, set()))
+    def covers(self, club: ClubRef | None, window: str, as_of: date | None = None) -> bool:
+        """Whether every move of that club in that window is in a list that was known on `as_of`.
+
+        A list by seasons tells who has stayed in the summer no sooner than who has moved: after the winter.
+        """
+        keys = (club_key(club), fold(club.name)) if club else ()
+        ends = {end for key in keys for end in self._covered.get((window, key), ())}
+        return any(as_of is None or self.window_known_at(end) <= as_of for end in ends)
 
     def last_window(self, day: date) -> str:
         """The name of the latest window whose moves were known on `day`."""
@@ -99,15 +108,31 @@ class OutcomeBook:
         return last, f"{year}-winter" if kind == "summer" else f"{year - 1}-summer"
 
     def traffic(self, day: date) -> float | None:
-        """Moves of a winter window for one of the summer's, by the last season known on `day`; None without one."""
-        counts = {window[5:]: self._traffic[window] for window in self.last_windows(day)}
-        return counts["winter"] / counts["summer"] if all(counts.values()) else None
+        """Moves of a winter window for one of the summer's, by the last season known on `day`; None without one.
+
+        Only clubs that are covered in both count: a whole summer against a few moves of a winter tells nothing.
+        """
+        windows = self.last_windows(day)
+        if windows not in self._traffic:
+            counts = {window[5:]: self._count(window, windows) for window in windows}
+            self._traffic[windows] = counts["winter"] / counts["summer"] if all(counts.values()) else None
+        return self._traffic[windows]
+
+    def _count(self, window: str, covered_in: Sequence[str]) -> int:
+        """Sales and loans in a window of the clubs covered in some windows; once, however many lists have one."""
+        return len(
+            {
+                (fold(move.person.name), move.to and club_key(move.to))
+                for move in self._business.get(window, ())
+                if any(all(self.covers(club, name) for name in covered_in) for club in (move.to, move.from_))
+            }
+        )
 
     def known_at(self, move: Move) -> date:
         """When a move became known: its day, else the day after its window closed everywhere."""
         if move.day is not None:
             return move.day
-        return self.window_known_at(move.window or season_windows(move.season)[1])
+        return self.window_known_at(move.last_window)
 
     def window_known_at(self, window: str) -> date:
         """When it is known who has not moved in a window: the day after the last country whose clubs a list covers.
@@ -137,16 +162,17 @@ class OutcomeBook:
         if found:
             moves, reasons = zip(*found, strict=True)
             return Outcome(Fate.RENEWED, window, moves, reasons, min(map(self.known_at, moves)))
-        known = self.window_known_at(window)
-        reason = self._absence_counts(seeker, window, destination)
-        if reason is None or (as_of is not None and known > as_of):
-            return Outcome(Fate.UNKNOWN, window, reasons=(reason or "neither club's moves are covered by a list",))
-        return Outcome(Fate.STAYED, window, reasons=(reason,), known_at=known)
+        reason = self._absence_counts(seeker, window, destination, as_of)
+        if reason is None:
+            return Outcome(Fate.UNKNOWN, window, reasons=("neither club's moves are covered by a list",))
+        return Outcome(Fate.STAYED, window, reasons=(reason,), known_at=self.window_known_at(window))
 
-    def _absence_counts(self, seeker: Seeker, window: str, destination: ClubRef | None) -> str | None:
-        if self.covers(seeker.current, window) and seeker.current is not None:
+    def _absence_counts(
+        self, seeker: Seeker, window: str, destination: ClubRef | None, as_of: date | None
+    ) -> str | None:
+        if self.covers(seeker.current, window, as_of) and seeker.current is not None:
             return f"no move in a list that holds every move of {seeker.current.name}"
-        if destination is not None and self.covers(destination, window):
+        if destination is not None and self.covers(destination, window, as_of):
             return f"not among the arrivals of {destination.name}, which a list holds completely"
         return None
 

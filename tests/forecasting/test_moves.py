@@ -1,11 +1,13 @@
 """Lists of completed moves: columns by header, errors that say what to do, what counts as changing club."""
 
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from mercato.errors import DataFileError
 from mercato.forecasting.moves import MoveKind, as_json, changes_club, from_json, read_moves
+from mercato.register import load_shipped
 from tests.shared_data import SHARED, needs_shared
 
 
@@ -114,3 +116,26 @@ def test_real_lists_are_read_whole():
     assert len(later) == 1_979
     assert {move.window for move in later} == {None}
     assert all(move.may_lie_in("2024-summer") and move.may_lie_in("2025-winter") for move in later)
+
+
+def test_no_list_holds_all_moves_of_a_window_that_is_not_over(tmp_path):
+    notes, today = [], datetime.now(UTC).date()
+    year, kind = load_shipped().calendar.current(today).name.split("-")
+    row = f"Ann,Corby,{int(year) - (kind == 'winter')},{kind},in"
+    running, over = read_moves(
+        written(tmp_path, f"player,to,season,window,seen\n{row}\nBo,Corby,2021,summer,in\n"), note=notes.append
+    )
+    assert (running.buyer_covered, over.buyer_covered) == (False, True)
+    assert f"can't hold all moves of {year}-{kind} yet" in notes[0]
+
+
+def test_neither_the_sellers_league_nor_the_dated_end_of_a_loan_covers_the_buyer(tmp_path):
+    rows = ["Ann,Bexley,Abroad,2021-07-01,First,out,loan", "Bo,Bexley,Corby,2022-06-30,First,in,loan_end"]
+    moves = read_moves(written(tmp_path, "\n".join(["player,from,to,date,league,seen,kind", *rows])), ["First"])
+    assert [move.buyer_covered for move in moves] == [False, False]
+
+
+def test_rows_with_a_season_alone_are_remarked_on(tmp_path):
+    notes = []
+    read_moves(written(tmp_path, "player,to,season\nAnn,Corby,2021/22\n"), note=notes.append)
+    assert "season alone" in notes[0]

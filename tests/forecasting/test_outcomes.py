@@ -149,3 +149,19 @@ def test_an_announcement_is_for_the_window_it_names():
 def test_an_announcement_on_the_morning_after_the_deadline_is_of_the_window_that_has_closed():
     signed = said("Ann Other", "Ashford", date(2021, 9, 1), Stage.DONE, outlet="ashford.example")
     assert label([said("Ann Other", "Ashford", DAY), signed], [moved("Somebody Else", "Ashford")]) == "c:ashford"
+
+
+def test_a_list_by_seasons_does_not_make_the_summers_movers_stayers_until_the_winter():
+    moves = book(replace(moved("Ann Other", "Bexley"), window=None))
+    fates = [moves.outcome(seeker(), "2021-summer", None, day).fate for day in (date(2021, 10, 1), date(2022, 2, 1))]
+    assert fates == [Fate.UNKNOWN, Fate.MOVED]
+
+
+def test_a_winters_traffic_is_that_of_clubs_covered_in_both_windows_each_move_once():
+    day, summer = date(2022, 1, 5), [moved(f"S{n}", "Corby") for n in range(40)]
+    announced = moved("W", "Corby", "2021-winter", buyer_covered=False, seller_covered=False)
+    assert book(*summer, announced).traffic(day) is None
+    winter = [moved(f"W{n}", "Corby", "2021-winter") for n in range(10)]
+    again = [replace(move, said_by="copy.csv") for move in summer]
+    others = [moved(f"O{n}", "Dover", from_="Epsom") for n in range(30)]
+    assert book(*summer, *winter, *again, *others).traffic(day) == 0.25
