@@ -39,7 +39,7 @@ class Outcome:
     known_at: date | None = None
 
     def joined(self, club: ClubRef) -> Move | None:
-        """The move to that club, if there was one."""
+        """The move to that club, if there was one; as it was known first, where several have told it."""
         return next((move for move in self.moves if move.to and same_club(move.to, club)), None)
 
 
@@ -150,7 +150,7 @@ class OutcomeBook:
         """
         found = [
             (move, reason)
-            for move in self.candidates(seeker)
+            for move in sorted(self.candidates(seeker), key=self.known_at)
             if move.may_lie_in(window)
             and (as_of is None or self.known_at(move) <= as_of)
             and (reason := why_theirs(seeker, move))

@@ -87,7 +87,8 @@ class Record:
 def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`.
 
-    It is judged in the window that it is for. Who looks back on a closed window foretells nothing.
+    It is judged in the window that it is for. Who looks back on a closed window, or on a move of an earlier day,
+    foretells nothing.
     """
     maker = CaseMaker(world)
     seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
@@ -110,11 +111,17 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
         earliest = min(report.published_at for report in sources.values())
         for source, report in sources.items():
-            if since <= report.day <= until:
+            if since <= report.day <= until and not (move and move.day and move.day < report.published):
                 lead = (known - report.published).days
-                first = report.published_at == earliest
+                first = report.published_at == earliest and _one_house(world.register, source, report.source)
                 found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
     return found
+
+
+def _one_house(register: Register, one: Source, other: Source) -> bool:
+    """Whether two are one source, or a journalist and an outlet of theirs: else one has it from the other."""
+    pairs = ((register.journalists.get(one.key), other.key), (register.journalists.get(other.key), one.key))
+    return one.key == other.key or any(writer and outlet in writer.outlets for writer, outlet in pairs)
 
 
 def records(told: Iterable[Told], register: Register, fewest: int = FEWEST) -> list[Record]:

@@ -198,7 +198,7 @@ def record_row(record: Record) -> tuple[str, ...]:
 
 
 def records_of(world: World, since: date | None, until: date | None) -> Sequence[Record]:
-    """The records of all sources over a period, by what is known at its end (today, where none is given)."""
+    """The records of all sources for the rumours of a period, by what is known of them today."""
     from mercato.forecasting.records import records, told_by
 
     today = datetime.now(UTC).date()

@@ -1,11 +1,15 @@
 """The record of sources: stayers count, copies stand apart, few cases give no rate, many give nearly their own."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
 
 from mercato.forecasting.records import Count, fit_beta, records, told_by
-from mercato.model import Stage
+from mercato.forecasting.reports import KnownBy
+from mercato.forecasting.worlds import build_world
+from mercato.model import Attribution, Link, LinkKind, Stage
+from mercato.register import load_shipped
 from tests.forecasting.made import moved, read_late, said, world
 
 DAY = date(2021, 7, 1)
@@ -89,3 +93,18 @@ def test_who_published_first_is_first_whichever_was_read_first():
     here = read_late(claims, LATER, [moved("P0 Q", "Bexley", day=date(2021, 7, 21))])
     told = {one.source.key: (one.first, one.lead_days, one.came_true) for one in told_by(here, DAY, LATER, LATER)}
     assert told == {"good": (True, 20, True), "fair.example": (False, 12, True)}
+
+
+def test_who_tells_a_move_after_it_was_made_has_foretold_nothing():
+    claims = [said("P0 Q", "Bexley", DAY), said("P0 Q", "Bexley", date(2021, 7, 22), Stage.DONE, "fair.example")]
+    here = world(claims, [moved("P0 Q", "Bexley"), moved("P0 Q", "Bexley", day=date(2021, 7, 21))])
+    assert [(one.source.key, one.lead_days) for one in told_by(here, DAY, LATER, LATER)] == [("good", 20)]
+
+
+@pytest.mark.parametrize(("outlet", "is_first"), [("mirror.co.uk", False), ("theathletic.com", True)])
+def test_who_credits_another_is_not_first_unless_that_is_its_own_journalist(outlet, is_first):
+    told = said("P0 Q", "Bexley", DAY, outlet=outlet)
+    cited = Attribution((Link(LinkKind.JOURNALIST, "David Ornstein"),))
+    claims = [replace(told, claim=replace(told.claim, attribution=cited))]
+    here = build_world(claims, [], load_shipped(), KnownBy.PUBLISHED)
+    assert [one.first for one in told_by(here, DAY, LATER, LATER)] == [True, is_first]
