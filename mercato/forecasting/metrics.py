@@ -54,9 +54,13 @@ class Bin:
 
 
 def bins(said: Floats, happened: Floats, count: int = BINS) -> list[Bin]:
-    """Bins of equal mass, from the lowest to the highest chance said."""
+    """Bins of equal mass, from the lowest to the highest chance said; fewer where many chances are the same.
+
+    Equal chances share a bin: parted, they would be judged by the order in which they happen to stand.
+    """
     order = np.argsort(said, kind="stable")
-    parts = [part for part in np.array_split(order, count) if len(part)]
+    lowest = [said[part[0]] for part in np.array_split(order, count) if len(part)]
+    parts = [part for part in np.split(order, np.searchsorted(said[order], lowest)) if len(part)]
     return [Bin(len(part), float(said[part].mean()), float(happened[part].mean())) for part in parts]
 
 

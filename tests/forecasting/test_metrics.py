@@ -37,3 +37,8 @@ def test_resampling_whole_sagas_widens_the_interval():
     together = measured(said, happened, [str(n // 10) for n in range(400)])["brier"]
     apart = measured(said, happened, [str(n) for n in range(400)])["brier"]
     assert together.high - together.low > 2 * (apart.high - apart.low)
+
+
+def test_equal_chances_are_one_bin_in_whatever_order_they_came_true():
+    happened = np.repeat([1.0, 0.0], [20, 80])
+    assert calibration_error(np.full(100, 0.2), happened) == pytest.approx(0.0)
