@@ -17,6 +17,7 @@ from typing import Any
 
 from mercato.errors import DataFileError, Misused
 from mercato.model import ClubRef, PersonRef, years
+from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove
 from mercato.register import WindowKind
 from mercato.register.delimited import WESTERN, Delimited, Fault, refuse_workbook
@@ -335,8 +336,14 @@ _SECOND_TEAM = re.compile(
 def _same_house(first: str, second: str) -> bool:
     """Whether one is the other's youth or second team ("Chelsea U23", "Jong Ajax", "Man Utd U23").
 
-    Lists shorten clubs' names there, so that three letters must do once one of the two is marked as such a team.
+    Lists shorten clubs' names there. Once one of the two is marked as such a team, it is enough that they begin alike
+    and the letters of one stand in the other in their order: "Man City U23" is no side of Manchester United.
     """
     one, other = (" ".join(_SECOND_TEAM.sub(" ", name).split()).casefold() for name in (first, second))
     marked = one != first.casefold() or other != second.casefold()
-    return one == other or (marked and one[:3] == other[:3])
+    return one == other or (marked and one[:3] == other[:3] and (_shortens(one, other) or _shortens(other, one)))
+
+
+def _shortens(short: str, long: str) -> bool:
+    letters = iter(fold(long))
+    return all(letter in letters for letter in fold(short) if letter.isalpha())

@@ -139,3 +139,12 @@ def test_rows_with_a_season_alone_are_remarked_on(tmp_path):
     notes = []
     read_moves(written(tmp_path, "player,to,season\nAnn,Corby,2021/22\n"), note=notes.append)
     assert "season alone" in notes[0]
+
+
+def test_a_move_from_a_youth_side_to_a_club_that_begins_alike_is_a_move(tmp_path):
+    rows = [
+        "A A,Man Utd U23,Manchester United", "B B,Man City U23,Manchester United", "C C,Barça U19,Barcelona",
+        "D D,West Ham U21,West Bromwich Albion", "E E,Real Betis B,Real Sociedad", "F F,Paris Saint-Germain,Paris SG B",
+    ]  # fmt: skip
+    text = "\n".join(["player,from,to,date", *(f"{row},2021-07-01" for row in rows)])
+    assert [m.person.name for m in changes_club(read_moves(written(tmp_path, text)))] == ["B B", "D D", "E E"]
