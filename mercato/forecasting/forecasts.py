@@ -122,16 +122,30 @@ def _reasons(model: Model, case: Case, rows: Rows) -> dict[str, tuple[Reason, ..
     usual = _usual(model)
     for number, key in enumerate(rows.keys[0]):
         if key == ELSEWHERE:
-            signals, prefix = person_signals(case, model.learned), "else: "
+            signals, prefix, window = person_signals(case, model.learned), "else: ", reference_window(case)
         else:
-            signals, prefix = pair_signals(case, case.destinations[number], model.learned), "to: "
-        found[key] = _strongest(model, signals, prefix, usual, _season(case, float(rows.offsets[number])))
+            destination = case.destinations[number]
+            signals, prefix, window = pair_signals(case, destination, model.learned), "to: ", destination.window
+        if (left := window.days_left(case.day)) < 0:
+            found[key] = (Reason("closed", 0.0, f"the window closed on {window.closes}"),)
+            continue
+        times = (*_season(case, float(rows.offsets[number])), *_time(model, float(rows.values[number, -1]), left))
+        found[key] = _strongest(model, signals, prefix, usual, times)
     return found
+
+
+def _time(model: Model, value: float, left: int) -> tuple[Reason, ...]:
+    """What the days left do to a hazard; `value` is 0 before the window opens, and for what is agreed."""
+    effect = float(model.weights.values[-1] * model.weights.sharpness * (value - model.weights.means[-1]))
+    if not value or abs(effect) < _LEAST_REASON:
+        return ()
+    sentence = f"the window closes in {counted(left, 'day')}" if left else "the window's last day"
+    return (Reason("time_left", round(math.exp(effect), 3), sentence),)
 
 
 def _season(case: Case, offset: float) -> tuple[Reason, ...]:
     """What the season does to a hazard: talk for a winter window is worth less than for a summer's."""
-    if not math.isfinite(offset) or abs(offset) < _LEAST_REASON:
+    if abs(offset) < _LEAST_REASON:
         return ()
     ahead = (reference_window(case).opens - case.day).days
     sentence = f"a winter window, {counted(ahead, 'day')} before it opens" if ahead > 0 else "a winter window"
@@ -146,7 +160,7 @@ def _usual(model: Model) -> Mapping[str, float]:
 
 
 def _strongest(
-    model: Model, signals: Mapping[str, Signal], prefix: str, usual: Mapping[str, float], season: tuple[Reason, ...]
+    model: Model, signals: Mapping[str, Signal], prefix: str, usual: Mapping[str, float], times: tuple[Reason, ...]
 ) -> tuple[Reason, ...]:
     weights = dict(zip(model.columns, model.weights.values, strict=True))
     effects: dict[str, tuple[str, float]] = {}  # signals that tell one fact (age, and its square) are one reason
@@ -156,7 +170,7 @@ def _strongest(
         if signal.sentence and signal.value:
             first, before = effects.get(signal.sentence, (name, 0.0))
             effects[signal.sentence] = (first, before + effect)
-    moves = [(abs(math.log(reason.factor)), reason) for reason in season]
+    moves = [(abs(math.log(reason.factor)), reason) for reason in times]
     for sentence, (name, effect) in effects.items():
         if abs(effect) >= _LEAST_REASON:
             moves.append((abs(effect), Reason(name, round(math.exp(effect), 3), sentence)))

@@ -126,3 +126,16 @@ def test_what_a_changed_article_says_again_is_no_second_report():
     first = said("Ann Other", "Bexley", date(2021, 7, 1))
     again = replace(first, source=replace(first.source, id="d:2", version=2))
     assert [report.document_id for report in world([again, first], []).reports.reports] == [first.source.id]
+
+
+def test_the_deadline_is_a_reason_and_the_only_one_for_a_club_whose_window_has_closed(model):
+    def reasons(day):
+        here = world([said("Ann Other", name, date(2021, 8, 20)) for name in ("Bexley", "Corby")], [])
+        case = CaseMaker(here).case("p:Ann Other", "2021-summer", day)
+        first, second = case.destinations
+        late = replace(second, window=replace(second.window, closes=date(2021, 9, 7)))
+        chances = forecast(model, replace(case, destinations=(first, late))).chances
+        return {reason.sentence: reason.factor for c in chances if c.outcome == first.key for reason in c.reasons}
+
+    assert reasons(date(2021, 8, 31))["the window's last day"] < 0.8
+    assert reasons(date(2021, 9, 1)) == {"the window closed on 2021-08-31": 0.0}
