@@ -13,6 +13,7 @@ from mercato.errors import MercatoError, NotFound
 if TYPE_CHECKING:
     from mercato.forecasting.cases import CaseMaker, World
     from mercato.forecasting.forecasts import Forecast
+    from mercato.forecasting.model import Model
     from mercato.forecasting.records import Record
     from mercato.forecasting.reports import Report
     from mercato.forecasting.store import ForecastStore
@@ -82,14 +83,13 @@ class Asked:
     day: date | None = None
 
 
-def forecasts_for(world: World, asked: Asked, model_file: Path | None) -> list[Forecast]:
+def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
     """A forecast for everybody who is asked for and was reported on; the surest news first."""
     from mercato.forecasting.cases import CaseMaker
     from mercato.forecasting.forecasts import STALE_DAYS, forecast
-    from mercato.forecasting.model import load
     from mercato.register.seasons import check_name
 
-    model, maker = load(model_file), CaseMaker(world)
+    maker = CaseMaker(world)
     day = asked.day or datetime.now(UTC).date()
     window = check_name(asked.window) if asked.window else None
     found: list[Forecast] = []

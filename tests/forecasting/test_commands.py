@@ -1,6 +1,7 @@
 """The commands on outcomes and forecasts, as a user runs them."""
 
 import json
+from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, date, datetime
 
@@ -8,8 +9,10 @@ import pytest
 
 from mercato.forecasting.backtest import Backtest, Plan
 from mercato.forecasting.cases import CaseMaker
+from mercato.forecasting.kept import SCORES, Kept
 from mercato.forecasting.parts import parts
 from mercato.forecasting.periods import cases_between, items_of
+from mercato.forecasting.tables import store_place
 from mercato.interfaces.backtest_page import page
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
@@ -239,3 +242,13 @@ def test_neither_a_changed_article_nor_a_newer_reader_changes_the_past(capsys, t
     assert chances("2021-08-01")[0]["probability"] > 0.5
     run(capsys, "outcomes", "import", "--ledger", path, moves)
     assert json.loads(run(capsys, "records", "--ledger", path, "--json", *how)[1])["all"]["n"] == 2
+
+
+def test_a_cut_list_and_hindsight_are_said_and_scores_of_a_past_day_are_not_kept(capsys, ledger, moves):
+    _, _, talk = run(capsys, "forecast", "--ledger", ledger, "--by-date", "--as-of", "2021-07-01", "--limit", "2")
+    assert "the others are not kept" in talk
+    assert "for 2021-07-01 that is hindsight" in talk
+    run(capsys, "outcomes", "import", "--ledger", ledger, moves)
+    assert "2 of those had --as-of" in run(capsys, "score", "--ledger", ledger, "--by-date", "--as-of", "2021-12-01")[2]
+    with closing(Kept(store_place(ledger))) as kept:
+        assert kept.whole(SCORES) is None

@@ -68,13 +68,16 @@ def forecast(
     limit: int,
 ) -> None:
     """How likely each destination, elsewhere and staying are for NAME (or for all in the news); kept for `score`."""
+    needs_numbers()
     from mercato.forecasting.forecasts import as_json as as_plain
+    from mercato.forecasting.model import load
 
     place, asked = ledger_place(ledger_file), Asked(name, window, at)
     with open_ledger(ledger_file) as ledger, open_store(place) as store:
         world = open_world(ledger, store, by_date=by_date)
-        said = forecasts_for(world, asked, model_file)[:limit]
-        new = 0
+        model = load(model_file)
+        found = forecasts_for(world, asked, model)
+        said, new = found[:limit], 0
         with keeping():
             new = store.add_forecasts(said)
     if as_json:
@@ -86,6 +89,13 @@ def forecast(
         say(why_none(world, asked))
     else:
         say(f"{counted(len(said), 'forecast')} by model {said[0].model}, {new} of them new and kept.")
+    if len(found) > limit:
+        say(f"These are the first of {len(found):,}; the others are not kept. --limit {len(found)} takes all.")
+    if said and at and at.isoformat() < model.data.known_until:
+        say(
+            f"The model has learned from what was known on {model.data.known_until}: for {at} that is hindsight. "
+            "`mercato backtest` fits on the past alone."
+        )
 
 
 @click.command()
@@ -143,7 +153,7 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
         world = open_world(ledger, store, by_date=by_date)
         kept = store.forecasts()
         judged = judge(kept, CaseMaker(world), at or datetime.now(UTC).date())
-        if judged:
+        if judged and at is None:
             with keeping():
                 store.keep(SCORES, summary(judged))
     for one in judged:
@@ -161,5 +171,7 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
             totals(judged),
         )
     say(f"{counted(len(kept), 'forecast')} kept, {len(judged)} of them with their window over.")
+    if late := sum(one.said_at.date() > one.forecast.moment.date() for one in judged):
+        say(f"{late:,} of those had --as-of an earlier day than they were made on: they were not said beforehand.")
     if judged and not by_date and all(one.happened is None for one in judged):
         say("No outcome is known. Import moves; and forecasts that were made with --by-date are judged with it.")
