@@ -81,11 +81,12 @@ class Kept:
         return [move.listed for move in moves if not move.is_no_news]
 
     def _read_movers(self, window: str, last: int) -> dict[str, list[int]]:
-        """The rows of a window's moves up to the `last`, by folded name."""
+        """The rows of a window's moves up to the `last`, by the person's folded name and id."""
         found: dict[str, list[int]] = {}
-        sql = 'SELECT person, rowid FROM move WHERE "window" = ? AND rowid <= ?'
-        for person, number in self._rows(sql, (window, last)):
-            found.setdefault(fold(str(person)), []).append(int(str(number)))
+        sql = 'SELECT body, rowid FROM move WHERE "window" = ? AND rowid <= ?'
+        for body, number in self._rows(sql, (window, last)):
+            for name in filter(None, msgspec.json.decode(str(body))["person"].values()):
+                found.setdefault(fold(name), []).append(int(str(number)))
         return found
 
     def history(self, person: str, window: str, until: datetime | None = None) -> list[KeptForecast]:

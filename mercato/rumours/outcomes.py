@@ -26,7 +26,7 @@ class Listed(Protocol):
         """A number that grows with every move that is added; 0 without any."""
 
     def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
-        """The moves in a window of people with one of these names, as far as they were known by a moment.
+        """The moves in a window of people with one of these names or ids, as far as they were known by a moment.
 
         `last` is what `moves_listed` gave: asked once, it serves a whole list of rumours.
         """
@@ -64,9 +64,9 @@ class Seeker:
 
 
 def registered_names(person: str, register: Register) -> set[str]:
-    """Every name that the register has for a person's key."""
+    """What a list may have a person of the register under: the id, and every name."""
     known = register.people.get(person)
-    return {known.name, known.full_name, *(name.text for name in known.names)} - {""} if known else set()
+    return {person, known.name, known.full_name, *(name.text for name in known.names)} - {""} if known else set()
 
 
 def listed_club(club: ClubRef | None, names: Names) -> ClubRef | None:
@@ -87,7 +87,7 @@ def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> R
         if not seeker.why_theirs(move, int(rumour.window[:4]), names.club_key):
             continue
         left, joined = (names.club_key(club) if club else None for club in (move.from_, move.to))
-        came_true = left == rumour.club != joined if rumour.kind is ClaimKind.EXIT else joined == rumour.club
+        came_true = joined not in (rumour.club, left) if rumour.kind is ClaimKind.EXIT else joined == rumour.club
         # Who renews his contract, or has just arrived, may still be sold or lent in the same window.
         stays_put = left == joined or joined in rumour.from_keys
         if came_true or not stays_put:

@@ -1,0 +1,50 @@
+"""What a list of completed moves, or its silence, makes of a rumour."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import closing
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from mercato.forecasting.kept import Kept
+from mercato.forecasting.moves import one_move
+from mercato.forecasting.store import ForecastStore
+from mercato.ledger import Ledger
+from mercato.model import ClaimKind
+from mercato.register import Register
+from mercato.rumours.book import RumourBook
+from mercato.rumours.rates import load_rates
+from mercato.rumours.status import status_of
+from tests.rumours.made import move, say
+
+Status = Callable[..., str]
+LEAVES = move("Mattia Perin", None, "Juventus", kind=ClaimKind.EXIT)
+
+
+@pytest.fixture
+def status(ledger: Ledger, register: Register, tmp_path: Path) -> Status:
+    """Where the rumour of one claim of June stands on a day, with one listed move of July or none."""
+
+    def found(claim: dict[str, Any], row: dict[str, str] | None = None, day: date = date(2025, 10, 1)) -> str:
+        say(ledger, "2025-06-10", "Tuttosport", claim)
+        with ForecastStore(tmp_path / "moves.sqlite") as store:
+            store.add_moves([one_move("list", {"player": "Mattia Perin", "day": "2025-07-15", **row})] if row else [])
+        with closing(Kept(tmp_path / "moves.sqlite")) as kept:
+            (rumour,) = RumourBook(ledger, register, load_rates(), listed=kept).rumours()
+        return status_of(rumour, day).value
+
+    return found
+
+
+@pytest.mark.parametrize("left", ["Juventus", "Genoa", ""])
+def test_an_exit_is_done_whichever_club_the_list_has_the_person_leave(status: Status, left: str) -> None:
+    assert status(LEAVES, {"from": left, "to": "Como", "age": "32"}) == "done"
+
+
+def test_a_row_under_another_spelling_is_found_by_the_persons_id(status: Status, register: Register) -> None:
+    (id_,) = (person.id for person in register.people.values() if person.name == "Mattia Perin")
+    assert status(move("Mattia Perin", "Como"), {"player": "PERIN M.", "player_id": id_, "to": "Como"}) == "done"
