@@ -79,6 +79,7 @@ class RumourStatus(StrEnum):
     DONE = "done"
     ELSEWHERE = "elsewhere"
     WINDOW_CLOSED = "window closed"
+    NO_MOVE_KNOWN = "no move known"
 
     @property
     def meaning(self) -> str:
@@ -92,6 +93,7 @@ _STATUS_MEANINGS = {
     RumourStatus.DONE: "It is reported or listed as completed.",
     RumourStatus.ELSEWHERE: "The person is reported or listed to have moved to another club, or gone, in that window.",
     RumourStatus.WINDOW_CLOSED: "Its window closed without a report that it was completed.",
+    RumourStatus.NO_MOVE_KNOWN: "A stay's window has closed, and neither a move nor a new contract is known.",
 }
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from mercato.model import ENDS
+from mercato.model import ENDS, ClaimKind
 from mercato.model.rumours import FusedFee, Momentum, Rumour, RumourStatus
 from mercato.rumours.rates import Rates, fuse
 
@@ -51,7 +51,9 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
     if rumour.outcome is not None or rumour.elsewhere is not None:
         return RumourStatus.ELSEWHERE
     if day > rumour.closes:
-        return RumourStatus.WINDOW_CLOSED
+        # The deadline ends a move, but bears a stay out. It is not done: talk of a stay may be of a contract, and
+        # a move may have gone unreported.
+        return RumourStatus.NO_MOVE_KNOWN if rumour.kind is ClaimKind.STAY else RumourStatus.WINDOW_CLOSED
     return RumourStatus.OFF if rumour.stage in ENDS else RumourStatus.OPEN
 
 

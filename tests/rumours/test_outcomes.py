@@ -48,3 +48,18 @@ def test_an_exit_is_done_whichever_club_the_list_has_the_person_leave(status: St
 def test_a_row_under_another_spelling_is_found_by_the_persons_id(status: Status, register: Register) -> None:
     (id_,) = (person.id for person in register.people.values() if person.name == "Mattia Perin")
     assert status(move("Mattia Perin", "Como"), {"player": "PERIN M.", "player_id": id_, "to": "Como"}) == "done"
+
+
+@pytest.mark.parametrize(
+    ("row", "day", "expected"),
+    [
+        (None, date(2025, 7, 1), "open"),
+        (None, date(2025, 10, 1), "no move known"),
+        ({"from": "Juventus", "to": "Como"}, date(2025, 10, 1), "elsewhere"),
+        ({"to": "Juventus", "kind": "renewal"}, date(2025, 10, 1), "done"),
+    ],
+)
+def test_a_stay_that_outlasts_its_window_does_not_read_like_a_failed_move(
+    status: Status, row: dict[str, str] | None, day: date, expected: str
+) -> None:
+    assert status(move("Mattia Perin", None, kind=ClaimKind.STAY, club="Juventus"), row, day) == expected
