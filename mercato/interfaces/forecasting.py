@@ -13,6 +13,7 @@ from mercato.errors import MercatoError, NotFound
 if TYPE_CHECKING:
     from mercato.forecasting.cases import CaseMaker, World
     from mercato.forecasting.forecasts import Forecast
+    from mercato.forecasting.model import Model
     from mercato.forecasting.records import Record
     from mercato.forecasting.reports import Report
     from mercato.forecasting.store import ForecastStore
@@ -64,12 +65,13 @@ def open_world(ledger: Ledger, store: ForecastStore, *, by_date: bool) -> World:
     from mercato.rumours.verdicts import judged, verdicts
 
     known_by = KnownBy.PUBLISHED if by_date else KnownBy.SEEN
-    return build_world(ledger.claims(), store.moves(), load_register(), known_by, judged(verdicts(ledger.database)))
+    claims = ledger.claims(versions="all")
+    return build_world(claims, store.moves(), load_register(), known_by, judged(verdicts(ledger.database)))
 
 
 def texts_of(view: LedgerView) -> dict[str, str]:
     """The texts of all documents, by id."""
-    return {stored.document.id: stored.document.text for stored in view.documents(versions="latest")}
+    return {stored.document.id: stored.document.text for stored in view.documents()}
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,14 +83,13 @@ class Asked:
     day: date | None = None
 
 
-def forecasts_for(world: World, asked: Asked, model_file: Path | None) -> list[Forecast]:
+def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
     """A forecast for everybody who is asked for and was reported on; the surest news first."""
     from mercato.forecasting.cases import CaseMaker
     from mercato.forecasting.forecasts import STALE_DAYS, forecast
-    from mercato.forecasting.model import load
     from mercato.register.seasons import check_name
 
-    model, maker = load(model_file), CaseMaker(world)
+    maker = CaseMaker(world)
     day = asked.day or datetime.now(UTC).date()
     window = check_name(asked.window) if asked.window else None
     found: list[Forecast] = []
@@ -197,7 +198,7 @@ def record_row(record: Record) -> tuple[str, ...]:
 
 
 def records_of(world: World, since: date | None, until: date | None) -> Sequence[Record]:
-    """The records of all sources over a period, by what is known at its end (today, where none is given)."""
+    """The records of all sources for the rumours of a period, by what is known of them today."""
     from mercato.forecasting.records import records, told_by
 
     today = datetime.now(UTC).date()
