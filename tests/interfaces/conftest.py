@@ -160,3 +160,9 @@ def own_client(tmp_path: Path) -> Iterator[TestClient]:
     made = make_app(tmp_path / "own.sqlite", TOKEN)
     yield TestClient(made, raise_server_exceptions=False)
     made.state.desk.close()
+
+
+def sent_today(client: TestClient, text: str, dated: str = "%Y-%m-%d") -> None:
+    """Add a text that is published now; `dated` is how finely it says so."""
+    sent = {"text": text, "outlet": "Desk", "language": "en", "published": datetime.now(UTC).strftime(dated)}
+    assert client.post("/api/v1/documents", json=sent, headers={"Authorization": f"Bearer {TOKEN}"}).status_code == 201

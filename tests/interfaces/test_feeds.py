@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
 from urllib.parse import quote
 
 import feedparser
@@ -9,7 +10,7 @@ import pytest
 from lxml import etree
 from starlette.testclient import TestClient
 
-from tests.interfaces.conftest import HOSTILE_CLUB
+from tests.interfaces.conftest import HOSTILE_CLUB, sent_today
 
 
 @pytest.mark.parametrize("path", ["/feed", "/feed/club/Juventus", "/feed/person/Perin", "/feed/person/Hand"])
@@ -66,3 +67,33 @@ def test_a_feed_that_has_not_changed_is_not_sent_again(client: TestClient) -> No
 
 def test_another_form_is_refused(client: TestClient) -> None:
     assert client.get("/feed?format=rss").status_code == 422
+
+
+def test_entries_are_dated_and_chosen_by_when_they_came(
+    own_client: TestClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("mercato.interfaces.web.feeds._ENTRIES", 2)
+    sent_today(own_client, "Roma want Mattia Perin.")
+    sent_today(own_client, "Everton want Ollie Watkins.")
+    sent_today(own_client, "Napoli want Federico Chiesa.", "%Y-%m-%dT%H:%M:%S")
+    feed = feedparser.parse(own_client.get("/feed").content)
+    assert [entry.title.partition(":")[0] for entry in feed.entries] == ["Federico Chiesa", "Ollie Watkins"]
+    assert datetime.fromisoformat(feed.feed.updated) <= datetime.now(UTC)
+
+
+@pytest.mark.parametrize("page", ["/club/AC%20Milan", "/person/Mattia%20Perin", "/source/Tuttosport"])
+def test_a_page_and_its_feed_lead_to_each_other(client: TestClient, page: str) -> None:
+    assert etree.HTML(client.get(page).text).xpath("//link[@rel='alternate']/@href")[0] == f"/feed{page}"
+    feed = feedparser.parse(client.get(f"/feed{page}").content).feed
+    links = {link.rel: link.href.removeprefix("http://testserver") for link in feed.links}
+    assert links == {"alternate": page, "self": f"/feed{page}"}
+    assert feed.id.endswith(f":/feed{page}"), "an id has no spaces"
+
+
+def test_each_entry_leads_to_its_own_words(client: TestClient) -> None:
+    for entry in feedparser.parse(client.get("/feed/person/Perin").content).entries:
+        assert f'id="{entry.link.partition("#")[2]}"' in client.get(entry.link).text
+
+
+def test_a_feed_is_as_of_a_day_as_every_page(client: TestClient) -> None:
+    assert client.get("/feed?format=json&as_of=2001-01-01").json()["data"] == []

@@ -15,6 +15,7 @@ from typing import Any
 import httpx2
 import pytest
 import uvicorn
+from starlette.testclient import TestClient
 
 from mercato.extraction import RuleReader
 from mercato.interfaces.api import live
@@ -25,7 +26,7 @@ from mercato.register import load_register
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.rates import load_rates
 from mercato.sources import document_from_text
-from tests.interfaces.conftest import make_app
+from tests.interfaces.conftest import make_app, sent_today
 from tests.rumours.made import at, move, say
 
 
@@ -150,3 +151,14 @@ def test_what_comes_while_another_request_joins_is_told_afterwards(tmp_path: Pat
         with desk._joining:
             assert listener.news() == []
         assert len(listener.news()) == 1
+
+
+def test_what_is_dated_by_its_day_alone_is_heard_once_and_hides_nothing_after_a_break(own_client: TestClient) -> None:
+    desk = own_client.app.state.desk  # type: ignore[attr-defined]
+    early = Listener(desk, RumourFilter(), datetime.now(UTC))
+    sent_today(own_client, "Roma want Mattia Perin.")
+    ((last, _),) = early.news()
+    assert Listener(desk, RumourFilter(), datetime.now(UTC)).news() == []
+    sent_today(own_client, "Napoli want Federico Chiesa.", "%Y-%m-%dT%H:%M:%S")
+    heard = Listener(desk, RumourFilter(), live._since(last)).news()
+    assert [change.rumour.person_name for _, change in heard] == ["Mattia Perin", "Federico Chiesa"]

@@ -18,7 +18,7 @@ from mercato.interfaces.web import show, stories
 from mercato.interfaces.web.visit import last_visit
 from mercato.ledger import Ledger
 from mercato.model import Stage
-from tests.interfaces.conftest import HOSTILE_CLUB, HOSTILE_OUTLET, TOKEN, hostile_document, make_app
+from tests.interfaces.conftest import HOSTILE_CLUB, HOSTILE_OUTLET, TOKEN, hostile_document, make_app, sent_today
 from tests.rumours.made import move, say
 
 _ELEMENTS = {"iframe", "object", "embed", "style", "base", "img", "foreignobject", "use"}
@@ -372,3 +372,10 @@ def test_claims_are_paged_with_their_filters(client: TestClient) -> None:
     assert '<span class="code">it</span>' in second
     assert '<span class="code">en</span>' not in second
     assert set(re.findall(r"/document/\w+", second)) != set(re.findall(r"/document/\w+", html))
+
+
+def test_what_is_dated_by_its_day_alone_is_not_new_all_day(own_client: TestClient) -> None:
+    before = int(time.time()) - 1
+    sent_today(own_client, "Roma want Mattia Perin.")
+    after = int(time.time()) + 1
+    assert [visited(own_client, f"{ended}.{before}")[0] for ended in (before, after)] == [1, 0]

@@ -2,25 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Annotated, Literal
+from urllib.parse import quote
 from xml.sax.saxutils import escape, quoteattr
 
 from fastapi import APIRouter, Query, Request
 from starlette.responses import Response
 
-from mercato.interfaces.api.answers import change_record, claim_record, source_claims
+from mercato.interfaces.api.answers import came_at, change_record, claim_record, source_claims
 from mercato.interfaces.api.envelope import answer
-from mercato.interfaces.api.reading import AtDesk, Part
+from mercato.interfaces.api.reading import AsOf, AtDesk, Part
 from mercato.interfaces.desk import Desk
-from mercato.interfaces.web.show import address
+from mercato.interfaces.web.show import address, at_report
 from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.news import claim_words, news_line, report_words
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
-from mercato.rumours.book import Change
+from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
 
 _ENTRIES = 50
@@ -34,35 +35,35 @@ Form = Annotated[Literal["atom", "json"], Query(alias="format")]
 
 
 @router.get("/feed")
-def everything(request: Request, desk: AtDesk, form: Form = "atom") -> Response:
+def everything(request: Request, desk: AtDesk, as_of: AsOf, form: Form = "atom") -> Response:
     """The newest reports with news."""
-    return _feed(request, desk, form, RumourFilter(limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter(limit=_RUMOURS))
 
 
 @router.get("/feed/club/{name:path}")
-def club(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> Response:
+def club(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
     """Those on a club; a club of which nothing is said has an empty feed, as something may be said tomorrow."""
-    return _feed(request, desk, form, RumourFilter(club=name, limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter(club=name, limit=_RUMOURS))
 
 
 @router.get("/feed/person/{name:path}")
-def person(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> Response:
+def person(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
     """Those on a person."""
-    return _feed(request, desk, form, RumourFilter(person=name, limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter(person=name, limit=_RUMOURS))
 
 
 @router.get("/feed/source/{name:path}")
-def source(request: Request, desk: AtDesk, name: Part, form: Form = "atom") -> Response:
+def source(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
     """The newest claims that a source published or is credited with. Raises NotFound for one that nobody knows."""
-    with desk.book() as book:
+    with desk.book(as_of) as book:
         _, claims = source_claims(book, desk.publishers, name, ClaimFilter(), _ENTRIES)
         if form == "json":
             return answer([claim_record(stored) for stored in claims])
         return _atom(request, f"mercato: {name}", [_of_claim(book.view, stored) for stored in claims])
 
 
-def _feed(request: Request, desk: Desk, form: str, asked: RumourFilter) -> Response:
-    with desk.book() as book:
+def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked: RumourFilter) -> Response:
+    with desk.book(as_of) as book:
         name = asked.club or asked.person
         title = f"mercato: {book.called(name)}" if name else "mercato"
         changes = [
@@ -71,10 +72,18 @@ def _feed(request: Request, desk: Desk, form: str, asked: RumourFilter) -> Respo
             for report in rumour.reports
             if any(item.is_news for item in report.new)
         ]
-        newest = sorted(changes, key=lambda c: c.report.known_at, reverse=True)[:_ENTRIES]
+        newest = _newest(book, changes)
         if form == "json":
-            return answer([change_record(change) for change in newest])
-        return _atom(request, title, [_of_change(book.view, change) for change in newest])
+            return answer([change_record(change) for _, change in newest])
+        return _atom(request, title, [_of_change(book.view, change, came) for came, change in newest])
+
+
+def _newest(book: RumourBook, changes: Iterable[Change]) -> list[tuple[datetime, Change]]:
+    """The changes that came in last, each with that moment. Those known at today's end take nobody's place."""
+    known, now = sorted(changes, key=lambda change: change.report.known_at, reverse=True), book.now
+    ahead = sum(change.report.known_at > now for change in known)
+    came = [(came_at(book, change.report), change) for change in known[: ahead + _ENTRIES]]
+    return sorted(came, key=lambda one: one[0], reverse=True)[:_ENTRIES]
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,10 +97,10 @@ class Entry:
     summary: str
 
 
-def _of_change(view: LedgerView, change: Change) -> Entry:
+def _of_change(view: LedgerView, change: Change, came: datetime) -> Entry:
     rumour, report = change.rumour, change.report
     title, said = news_line(rumour, report), report_words(view, report)
-    return Entry(f"{rumour.id}/{report.document_id}", title, report.known_at, address("rumour", rumour.id), said)
+    return Entry(f"{rumour.id}/{report.document_id}", title, came, at_report(rumour, report.document_id, {}), said)
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:
@@ -105,12 +114,15 @@ def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:
 def _atom(request: Request, title: str, entries: Sequence[Entry]) -> Response:
     """An Atom feed."""
     base = str(request.base_url).rstrip("/")
+    own = quote(request.scope["path"].encode("utf-8", "replace"))
+    page = own.removeprefix("/feed") or "/"
     updated = max((entry.at for entry in entries), default=_NEVER)
     body = (
         '<?xml version="1.0" encoding="utf-8"?>\n<feed xmlns="http://www.w3.org/2005/Atom">\n'
-        f"<title>{_text(title)}</title>\n<id>tag:mercato,2026:{_text(request.url.path)}</id>\n"
+        f"<title>{_text(title)}</title>\n<id>tag:mercato,2026:{own}</id>\n"
         f"<updated>{_moment(updated)}</updated>\n<author><name>mercato</name></author>\n"
-        f"<link href={quoteattr(base + '/')}/>\n{''.join(_entry(base, entry) for entry in entries)}</feed>\n"
+        f'<link href={quoteattr(base + page)}/>\n<link rel="self" href={quoteattr(base + own)}/>\n'
+        f"{''.join(_entry(base, entry) for entry in entries)}</feed>\n"
     )
     return Response(body.encode("utf-8", "replace"), media_type="application/atom+xml")
 

@@ -15,6 +15,7 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 
 from mercato.errors import Misused
+from mercato.interfaces.api.answers import came_at
 from mercato.interfaces.api.reading import AtDesk
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import plot, show
@@ -22,7 +23,7 @@ from mercato.interfaces.wording.claims import AS_SAID
 from mercato.interfaces.wording.rumours import lead_words, what, when
 from mercato.model import LADDER
 from mercato.model.languages import language_codes
-from mercato.model.rumours import Rumour
+from mercato.model.rumours import Report, Rumour
 from mercato.rumours.book import RumourBook
 
 _HERE = Path(__file__).parent
@@ -95,14 +96,17 @@ class Visit:
 
     def cards(self, book: RumourBook, rumours: Sequence[Rumour]) -> list[dict[str, Any]]:
         """Rumours with where they stand, who was first, the chance last said of them, and whether they are news."""
-        before = self.before
         return [
             {
                 "rumour": r, "standing": book.standing(r), "lead": lead_words(r.lead), "chance": self._chance(r),
-                "fresh": before is not None and r.last_news.known_at > before,
+                "fresh": self._is_fresh(book, r.last_news),
             }
             for r in rumours
         ]  # fmt: skip
+
+    def _is_fresh(self, book: RumourBook, report: Report) -> bool:
+        before = self.before
+        return before is not None and report.known_at > before and came_at(book, report) > before
 
     def _chance(self, rumour: Rumour) -> Any:
         said = self.desk.kept.latest(rumour.person, rumour.window, self.moment)
