@@ -162,3 +162,12 @@ def test_a_mail_server_that_hangs_up_before_the_message_is_tried_again(monkeypat
         monkeypatch.setenv("MERCATO_MAIL_FROM", "mercato@example.org")
         with pytest.raises(NotDelivered):
             send(delivery("mail:fan@example.org"))
+
+
+def test_nothing_is_told_again_when_two_names_turn_out_to_be_one_person(fan: Fan) -> None:
+    fan.wants()
+    fan.reads("Everton are interested in Leeds United winger Tobias Quarrington.")
+    fan.reads("Everton have made a bid for Leeds United winger Toby Quarrington.", "theguardian.com")
+    assert len(fan.told()) == 2
+    assert main(["merge", "Tobias Quarrington", "Toby Quarrington"]) == 0
+    assert fan.told() == []

@@ -52,7 +52,18 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
         stored = book.view.document(report.document_id)
         # What is dated today is known at the end of the day, though it may have been read before the rule was there.
         if stored.seen_at >= since:
-            yield _alert(rule, event, rumour, report, stored.document.key, report_words(book.view, report))
+            key = _key(rule.name, stored.document.key, *_said(book, rumour, report))
+            yield _alert(key, rule, event, rumour, report, report_words(book.view, report))
+
+
+def _said(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
+    """What an article says, the same after an edit that changes neither stage nor facts.
+
+    The person is as the text has him: a rumour gets another id when two names turn out to be one person.
+    """
+    person = book.view.claim(report.claims[0])[0].claim.person
+    who = person.id or fold(person.name)
+    return who, str(rumour.kind), rumour.club, rumour.window, str(report.stage), *report.facts
 
 
 def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
@@ -73,9 +84,7 @@ def _is_from(book: RumourBook, outlet: str | None, report: Report) -> bool:
     return known in names if known else any(_has_words(name, outlet) for name in names)
 
 
-def _alert(rule: Rule, event: Event, rumour: Rumour, report: Report, article: str, words: str) -> Alert:
-    """The alert on a report. An article that was edited is the same alert while its stage and facts are the same."""
-    key = _key(rule.name, rumour.id, article, str(report.stage), *report.facts)
+def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, words: str) -> Alert:
     body = {
         "event": str(event),
         "rumour": rumour.id,
