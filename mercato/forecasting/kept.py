@@ -26,7 +26,7 @@ RECORDS, SCORES, BACKTEST = "records", "scores", "backtest"
 """What is kept whole, as it was said at a moment: records of sources, scores of closed forecasts, a backtest."""
 
 _PLAIN = "n:"  # how rumours mark a key that is a folded name; forecasts file the name alone
-_STAY = "stay"
+STAY = "stay"
 _WINDOWS = 64  # of which it is remembered who has moved
 _REMEMBERED = 12
 """Bodies of what is kept whole that stay decoded: the three of today, and those of a few days that were asked for."""
@@ -45,7 +45,7 @@ class KeptForecast(msgspec.Struct, frozen=True):
 
     def of(self, rumour: Rumour) -> Chance | None:
         """The chance that a rumour comes true; None for a club the forecast did not name."""
-        stay = next((chance for chance in self.chances if chance.outcome == _STAY), None)
+        stay = next((chance for chance in self.chances if chance.outcome == STAY), None)
         match rumour.kind:
             case ClaimKind.STAY:
                 return stay

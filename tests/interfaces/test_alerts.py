@@ -142,15 +142,15 @@ def forecast(probability: float, day: int, club: str = "Q1") -> tuple[datetime, 
     return at, Forecast("Mattia Perin", "p1", "2025-summer", at, "m", "d", chances)
 
 
-def test_a_figure_that_crosses_is_found_in_both_directions() -> None:
-    said = [forecast(p, day) for day, p in enumerate((0.2, 0.4, 0.6, 0.7, 0.3))]
+def test_a_figure_that_crosses_is_found_in_both_directions(book: RumourBook) -> None:
+    said = [forecast(p, day, book.club_key("AC Milan")) for day, p in enumerate((0.2, 0.4, 0.6, 0.7, 0.3))]
     rule = Rule("r", (Event.PROBABILITY,), club="AC Milan", probability=0.5, to=("command:x",))
-    alerts = list(from_forecasts(said, rule, LONG_AGO, "Q1"))
+    alerts = list(from_forecasts(book, said, rule, LONG_AGO))
     assert [one.title for one in alerts] == [
         "Mattia Perin, AC Milan (2025-summer): rose above 50% (60%)",
         "Mattia Perin, AC Milan (2025-summer): fell below 50% (30%)",
     ]
-    assert list(from_forecasts(said, rule, NOW + timedelta(days=9), "Q1")) == []
+    assert list(from_forecasts(book, said, rule, NOW + timedelta(days=9))) == []
 
 
 def test_a_rule_on_a_figure_knows_the_club_by_any_of_its_names(book: RumourBook) -> None:

@@ -11,6 +11,9 @@ from typing import Any
 
 import pytest
 
+from mercato.forecasting.chances import Chance
+from mercato.forecasting.forecasts import Forecast
+from mercato.forecasting.kept import filed
 from mercato.interfaces.alerts.outbox import Delivery, Outbox
 from mercato.interfaces.alerts.round import send_due
 from mercato.interfaces.alerts.rules import load_rules
@@ -171,3 +174,37 @@ def test_nothing_is_told_again_when_two_names_turn_out_to_be_one_person(fan: Fan
     assert len(fan.told()) == 2
     assert main(["merge", "Tobias Quarrington", "Toby Quarrington"]) == 0
     assert fan.told() == []
+
+
+def crossings(fan: Fan, monkeypatch: pytest.MonkeyPatch, *said: tuple[float, int]) -> list[str]:
+    """What is told of forecasts that are kept now: each a chance of the move, and for so many days ago."""
+    fan.reads(BID)
+    fan.capsys.readouterr()
+    assert main(["rumours", "--json"]) == 0
+    rumour, now = json.loads(fan.capsys.readouterr().out), datetime.now(UTC)
+    person, kept = filed(rumour["person"]), []
+    for chance, days in said:
+        chances = (Chance(rumour["club"], "Arsenal", chance), Chance("stay", "stay", 1 - chance))
+        moment = now - timedelta(days=days)
+        kept.append((now, Forecast("Ollie Watkins", person, rumour["window"], moment, "m", "d", chances)))
+    monkeypatch.setattr("mercato.interfaces.forecasting.kept_forecasts", lambda _: kept)
+    return [f"{one['name']} {one['now']:.1f}" for one in fan.told()]
+
+
+@pytest.mark.parametrize(
+    ("club", "said", "told"),
+    [
+        ("Arsenal", [(0.8, 0)], ["Arsenal 0.8"]),
+        ("Aston Villa", [(0.2, 1), (0.8, 0)], ["Arsenal 0.8", "stay 0.2"]),
+        ("Aston Villa", [(0.2, 0)], []),
+        ("Chelsea", [(0.2, 1), (0.8, 0)], []),
+        ("Arsenal", [(0.8, 1), (0.2, 3), (0.9, 0)], ["Arsenal 0.8"]),
+        ("Arsenal", [(0.2, 400), (0.8, 399)], []),
+    ],
+    ids=["first forecast", "selling club", "stays as before", "another club", "a past day afterwards", "an archive"],
+)
+def test_which_forecasts_cross_a_figure(
+    fan: Fan, monkeypatch: pytest.MonkeyPatch, club: str, said: list[tuple[float, int]], told: list[str]
+) -> None:
+    fan.wants("--club", club, "--probability", "0.5")
+    assert sorted(crossings(fan, monkeypatch, *said)) == told

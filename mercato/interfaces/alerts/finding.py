@@ -8,11 +8,13 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from mercato.forecasting.chances import Chance
+from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
 from mercato.interfaces.wording.news import news_line, report_words
 from mercato.interfaces.wording.rumours import what
-from mercato.model import ENDS, LADDER
+from mercato.model import ENDS, LADDER, ClaimKind
 from mercato.model.folding import fold
 from mercato.model.rumours import Newness, Report, ReportRole, Rumour
 from mercato.rumours.book import RumourBook
@@ -124,45 +126,67 @@ def _reaches(rumour: Rumour, report: Report, rule: Rule) -> bool:
 
 
 def from_forecasts(
-    forecasts: Sequence[tuple[datetime, Forecast]], rule: Rule, since: datetime, club: str | None
+    book: RumourBook, forecasts: Sequence[tuple[datetime, Forecast]], rule: Rule, since: datetime
 ) -> Iterator[Alert]:
     """The alerts on figures that crossed a rule's: each kept forecast since a moment against the one before it.
 
-    `club` is the rule's, as forecasts file it; None means every outcome.
+    Of a club's own people every outcome counts, of others the move to it. Before a first forecast everybody stays.
     """
     if Event.PROBABILITY not in rule.events or rule.probability is None:
         return
-    before: dict[tuple[str, str], Forecast] = {}
-    for said_at, said in forecasts:
-        pair = (said.person_key, said.window)
-        last = before.get(pair)
-        before[pair] = said
-        if last is None or said_at < since or not _is_on(rule, said):
+    club = filed(book.club_key(rule.club)) if rule.club else None
+    own = _own_people(book, rule.club) if rule.club else set()
+    named = {filed(rumour.person) for rumour in book.rumours(RumourFilter(person=rule.person))} if rule.person else ()
+    for last, said in _newer(forecasts, since):
+        if rule.person and said.person_key not in named and not _has_words(said.person, rule.person):
             continue
         for chance in said.chances:
-            old, new = last.of(chance.outcome), chance.probability
-            if (old < rule.probability) == (new < rule.probability) or club not in (None, chance.outcome):
-                continue
-            crossed = "rose above" if new >= rule.probability else "fell below"
-            title = f"{said.person}, {chance.name} ({said.window}): {crossed} {rule.probability:.0%} ({new:.0%})"
-            body = {
-                "event": str(Event.PROBABILITY),
-                "person": said.person,
-                "outcome": chance.outcome,
-                "name": chance.name,
-                "window": said.window,
-                "before": old,
-                "now": new,
-                "low": chance.low,
-                "high": chance.high,
-                "reasons": [reason.sentence for reason in chance.reasons],
-                "moment": said.moment.isoformat(),
-            }
-            yield Alert(_key(rule.name, said.id, chance.outcome), rule.name, Event.PROBABILITY, title, body)
+            old = last.of(chance.outcome) if last else float(chance.outcome == STAY)
+            crossed = (old < rule.probability) != (chance.probability < rule.probability)
+            if crossed and (club in (None, chance.outcome) or (said.person_key, said.window) in own):
+                yield _crossing(rule.name, rule.probability, said, chance, old)
 
 
-def _is_on(rule: Rule, said: Forecast) -> bool:
-    return rule.person is None or rule.person == said.person_key or _has_words(said.person, rule.person)
+def _own_people(book: RumourBook, club: str) -> set[tuple[str, str]]:
+    """Whom a club would lose or keep, and in which window, as forecasts file them."""
+    leaving, staying = RumourFilter(from_=club), RumourFilter(club=club, kinds=(ClaimKind.STAY,))
+    return {(filed(rumour.person), rumour.window) for asked in (leaving, staying) for rumour in book.rumours(asked)}
+
+
+def _newer(
+    forecasts: Sequence[tuple[datetime, Forecast]], since: datetime
+) -> Iterator[tuple[Forecast | None, Forecast]]:
+    """The forecasts with chances that were kept since a moment, each after the one before it.
+
+    One that is made afterwards for a past day is no news, and nothing to hold the next against.
+    """
+    before: dict[tuple[str, str], Forecast] = {}
+    for said_at, said in forecasts:
+        last = before.get((said.person_key, said.window))
+        if not said.chances or (last is not None and said.moment < last.moment):
+            continue
+        before[said.person_key, said.window] = said
+        if said_at >= since and since - said.moment <= OLD_NEWS:
+            yield last, said
+
+
+def _crossing(rule: str, figure: float, said: Forecast, chance: Chance, old: float) -> Alert:
+    crossed = "rose above" if chance.probability >= figure else "fell below"
+    title = f"{said.person}, {chance.name} ({said.window}): {crossed} {figure:.0%} ({chance.probability:.0%})"
+    body = {
+        "event": str(Event.PROBABILITY),
+        "person": said.person,
+        "outcome": chance.outcome,
+        "name": chance.name,
+        "window": said.window,
+        "before": old,
+        "now": chance.probability,
+        "low": chance.low,
+        "high": chance.high,
+        "reasons": [reason.sentence for reason in chance.reasons],
+        "moment": said.moment.isoformat(),
+    }
+    return Alert(_key(rule, said.id, chance.outcome), rule, Event.PROBABILITY, title, body)
 
 
 def _has_words(name: str, words: str) -> bool:

@@ -8,7 +8,6 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from mercato.forecasting.kept import filed
 from mercato.interfaces.alerts.finding import Alert, from_forecasts, from_rumours
 from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
 from mercato.interfaces.alerts.rules import Rule
@@ -34,8 +33,7 @@ def find(
     book: RumourBook, rule: Rule, since: datetime, forecasts: Sequence[tuple[datetime, Forecast]] = ()
 ) -> list[Alert]:
     """What a rule finds since a moment."""
-    club = filed(book.club_key(rule.club)) if rule.club else None
-    return [*from_rumours(book, rule, since), *from_forecasts(forecasts, rule, since, club)]
+    return [*from_rumours(book, rule, since), *from_forecasts(book, forecasts, rule, since)]
 
 
 def take_in(
