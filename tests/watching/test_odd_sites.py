@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
-from mercato.engines.watch import EventKind
+from mercato.engines.watch import EventKind, WatchState
 from mercato.errors import SourceUnusable
+from mercato.interfaces.cli.main import main
 from mercato.sources.canonical import leads_away
 from mercato.sources.entries import SourceKind
 from mercato.sources.watchlist import Source
@@ -140,3 +143,18 @@ def test_the_sitemaps_of_an_index_are_watched_after_a_new_start_and_while_it_nam
     world.sites[source.address] = index(july)
     world.run(source, seconds=24 * HOUR)
     assert max(world.times_asked(june)) < min(world.times_asked(july))
+
+
+def test_health_tells_of_articles_and_sitemaps_that_fail(
+    world: World, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    sitemap, june = "https://paper.example/sitemap.xml", "https://paper.example/june.xml"
+    world.sites |= {A: Site(status=403), B: Site(status=403), sitemap: index(june), june: Site(status=500)}
+    listed, state = tmp_path / "list.yaml", tmp_path / "watch.sqlite"
+    listed.write_text(f"sources: [{{address: '{FEED}'}}, {{address: '{sitemap}', kind: sitemap}}]")
+    with WatchState(state) as world.state:
+        world.run(Source(FEED), Source(sitemap, kind=SourceKind.SITEMAP), once=True)
+    assert main(["sources", "health", "--failing", "--list", str(listed), "--state", str(state)]) == 0
+    _, feed, indexed = capsys.readouterr().out.splitlines()
+    assert feed.endswith("articles: 2x answered with status 403")
+    assert indexed.endswith("1 in a row: 1x answered with status 500")

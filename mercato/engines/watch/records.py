@@ -35,7 +35,10 @@ class DueItem:
 
 @dataclass(frozen=True, slots=True)
 class Health:
-    """How a source does. Moments are seconds since 1970; `reasons` counts the failures of all time by their reason."""
+    """How a source does. Moments are seconds since 1970; `reasons` counts the failures of all time by their reason.
+
+    Those of the sitemaps that an index names count as its own. `unread` counts the articles that could not be read.
+    """
 
     address: str
     asked: str
@@ -51,6 +54,7 @@ class Health:
     waiting: int
     claims: int
     reasons: dict[str, int]
+    unread: dict[str, int]
 
     @property
     def share_read(self) -> float | None:

@@ -21,12 +21,19 @@ from mercato.sources.fetch import Known
 
 _BUSY_MS = 10_000
 _HEALTH = """
-SELECT s.address, s.asked, s.succeeded_at, s.tried_at, s.next_at, s.interval, s.polls, s.failures, s.ended,
+SELECT s.address, s.asked, s.succeeded_at, s.tried_at, s.next_at, s.interval, s.polls,
+    (SELECT max(failures) FROM source WHERE owner = s.address), s.ended,
     (SELECT count(*) FROM item WHERE source = s.address),
     (SELECT count(*) FROM item WHERE source = s.address AND readings > 0),
     (SELECT count(*) FROM item WHERE source = s.address AND state = 'due'),
     (SELECT coalesce(sum(claims), 0) FROM item WHERE source = s.address)
 FROM source s WHERE s.owner = s.address AND s.active ORDER BY s.address"""
+_FAILURES = """
+SELECT s.owner, f.reason, sum(f.count) AS times FROM failure f JOIN source s ON s.address = f.source
+GROUP BY s.owner, f.reason ORDER BY times DESC"""
+_UNREAD = """
+SELECT source, reason, count(*) AS times FROM item WHERE readings = 0 AND reason IS NOT NULL
+GROUP BY source, reason ORDER BY times DESC"""
 
 # What stands in the list that a source had last stays, however long ago that list was new.
 _FORGET = """
@@ -306,10 +313,14 @@ class WatchState:
 
     def health(self) -> list[Health]:
         """How each source does, by address."""
+        failed, unread = self._reasons(_FAILURES), self._reasons(_UNREAD)
+        return [Health(*[*row, failed.get(row[0], {}), unread.get(row[0], {})]) for row in self._rows(_HEALTH)]
+
+    def _reasons(self, sql: str) -> dict[str, dict[str, int]]:
         reasons: dict[str, dict[str, int]] = {}
-        for source, reason, count in self._rows("SELECT source, reason, count FROM failure ORDER BY count DESC"):
+        for source, reason, count in self._rows(sql):
             reasons.setdefault(source, {})[reason] = count
-        return [Health(*[*row, reasons.get(row[0], {})]) for row in self._rows(_HEALTH)]
+        return reasons
 
     # The file
 

@@ -111,7 +111,7 @@ def remove(source: str, list_file: Path | None, state_file: Path | None) -> None
 @list_option
 @state_option
 @json_option
-@click.option("--failing", is_flag=True, help="Only sources whose last look failed, or that have ended.")
+@click.option("--failing", is_flag=True, help="Only sources that fail, have ended, or whose articles all fail.")
 def health(list_file: Path | None, state_file: Path | None, as_json: bool, failing: bool) -> None:
     """How each source does: last success, failures with their reasons, articles listed, and the share of them read."""
     _show(list_file, state_file, as_json, failing)
@@ -183,7 +183,7 @@ def _show(
             known = {one.address: one for one in state.health()}
     rows = [health_row(source, known.get(source.address)) for source in watch_list.sources.values()]
     if failing:
-        rows = [row for row in rows if row["failures"] or row["ended"]]
+        rows = [row for row in rows if row["failures"] or row["ended"] or (row["unread"] and not row["read"])]
     if records is not None:
         rows = [row | {"record": _record_of(row, records)} for row in rows]
     if as_json:
@@ -265,7 +265,8 @@ def health_row(source: Source, known: Health | None) -> dict[str, Any]:
     if known is None:
         unknown = ("asked_at", "last_success", "last_try", "next", "every", "ended", "share_read")
         none: dict[str, Any] = dict.fromkeys(unknown)
-        return _row(source) | none | {"failures": 0, "reasons": {}, "items": 0, "read": 0, "waiting": 0, "claims": 0}
+        counts = dict.fromkeys(("failures", "items", "read", "waiting", "claims"), 0)
+        return _row(source) | none | counts | {"reasons": {}, "unread": {}}
     return _row(source) | {
         "asked_at": known.asked,
         "last_success": _moment(known.succeeded_at),
@@ -276,6 +277,7 @@ def health_row(source: Source, known: Health | None) -> dict[str, Any]:
         "share_read": None if known.share_read is None else round(known.share_read, 3),
         "failures": known.failures,
         "reasons": known.reasons,
+        "unread": known.unread,
         "items": known.items,
         "read": known.read,
         "waiting": known.waiting,
@@ -290,8 +292,9 @@ def _moment(at: float | None) -> str | None:
 def _cells(row: dict[str, Any]) -> tuple[object, ...]:
     every = "" if row["every"] is None else f"{row['every'] / 60:.0f} min"
     share = "" if row["share_read"] is None else f"{row['share_read']:.0%}"
-    reasons = ", ".join(f"{count}x {reason}" for reason, count in row["reasons"].items())
-    trouble = f"{row['failures']} in a row: {reasons}" if row["failures"] else reasons
+    reasons, unread = (", ".join(f"{n}x {why}" for why, n in row[part].items()) for part in ("reasons", "unread"))
+    looks = f"{row['failures']} in a row: {reasons}" if row["failures"] else reasons
+    trouble = "; ".join(filter(None, (looks, unread and f"articles: {unread}")))
     last = (row["last_success"] or "never").replace("+00:00", "Z")
     cells = (row["name"], row["kind"], last, every, row["items"], share, row["claims"], row["ended"] or trouble)
     if "record" not in row:
