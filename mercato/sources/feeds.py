@@ -18,8 +18,11 @@ _MINUTE = 60.0
 _LONGEST_PAUSE = 24 * 3600.0
 
 
-def read_feed(data: bytes, address: str) -> Listing:
-    """The entries of an RSS or Atom feed; `address` is where it was found. DocumentSkipped where it is no feed."""
+def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
+    """The entries of an RSS or Atom feed; `address` is where it was found. DocumentSkipped where it is no feed.
+
+    `whole` says that it gives its articles whole: plain RSS has no other place for them than the description.
+    """
     import feedparser
 
     try:
@@ -36,7 +39,7 @@ def read_feed(data: bytes, address: str) -> Listing:
         raise skipped(address, Reason.BROKEN_FEED)
     head = parsed.feed
     language = _text(head.get("language"))
-    entries = (_entry(one, address, language) for one in parsed.entries)
+    entries = (_entry(one, address, language, whole) for one in parsed.entries)
     return Listing(
         entries=once(entry for entry in entries if entry),
         title=plain(head.get("title")),
@@ -44,7 +47,7 @@ def read_feed(data: bytes, address: str) -> Listing:
     )
 
 
-def _entry(one: Any, base: str, language: str | None) -> Entry | None:
+def _entry(one: Any, base: str, language: str | None, whole: bool) -> Entry | None:
     address = entry_address(_link(one), base)
     if address is None:
         return None
@@ -57,7 +60,7 @@ def _entry(one: Any, base: str, language: str | None) -> Entry | None:
         author=plain(one.get("author"), _MAX_TITLE),
         language=language,
         summary=plain(one.get("summary"), _MAX_SUMMARY),
-        body=max(contents, key=len, default="") or None,
+        body=max(contents, key=len, default="") or (_text(one.get("summary")) if whole else None),
     )
 
 

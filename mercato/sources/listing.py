@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+from urllib.parse import urlsplit
 
 from mercato.model import Document, document_id
 from mercato.sources.canonical import canonical_address
@@ -15,6 +16,12 @@ from mercato.sources.watchlist import Source
 
 def read_listing(source: Source, address: str, data: bytes, limit: int) -> Listing:
     """What a source lists; `address` is where it was found in the end, `limit` the most bytes it may unfold to."""
+    listing = _listing(source, address, data, limit)
+    wanted = tuple(entry for entry in listing.entries if urlsplit(entry.address).path.startswith(source.under))
+    return dataclasses.replace(listing, entries=wanted)
+
+
+def _listing(source: Source, address: str, data: bytes, limit: int) -> Listing:
     match source.kind:
         case SourceKind.SITEMAP:
             from mercato.sources.sitemaps import read_sitemap
@@ -34,7 +41,7 @@ def read_listing(source: Source, address: str, data: bytes, limit: int) -> Listi
         return read_json(data, address)
     from mercato.sources.feeds import read_feed
 
-    return read_feed(data, address)
+    return read_feed(data, address, whole=source.full_text)
 
 
 def read_article(address: str, data: bytes, charset: str | None, is_page: bool, declared: Declared) -> Document:

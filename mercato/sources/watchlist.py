@@ -21,7 +21,7 @@ _SHORTEST, _LONGEST = 60, 7 * 24 * 3600
 class Source:
     """One thing to watch. `outlet` is an id of the register, or a name.
 
-    `under` narrows a section page to addresses whose path begins so; `fields` says where things stand in a news
+    `under` narrows it to addresses whose path begins so; `fields` says where things stand in a news
     interface's JSON; `every` is a fixed interval in seconds; with `full_text` the articles are read from the source
     itself, as it gives them whole.
     """

@@ -158,3 +158,18 @@ def test_health_tells_of_articles_and_sitemaps_that_fail(
     _, feed, indexed = capsys.readouterr().out.splitlines()
     assert feed.endswith("articles: 2x answered with status 403")
     assert indexed.endswith("1 in a row: 1x answered with status 500")
+
+
+def test_a_feed_is_narrowed_to_a_section_too(world: World) -> None:
+    cricket = "https://desk.example/cricket/c-1"
+    world.sites[FEED] = Site(rss((A, "Perin to Milan"), (cricket, "Rain stops play")))
+    world.run(Source(FEED, under="/football"), once=True)
+    assert (keys(world), world.times_asked(cricket)) == ([A], [])
+
+
+def test_plain_rss_gives_its_articles_whole_in_the_description(world: World) -> None:
+    told = b"<description>&lt;p&gt;Roma have made a bid for Mattia Perin.&lt;/p&gt;</description></item>"
+    world.sites[FEED] = Site(rss((A, "Perin to Roma")).replace(b"</item>", told))
+    world.run(Source(FEED, full_text=True), once=True)
+    assert "Roma have made a bid" in world.documents[0].text
+    assert not world.times_asked(A)

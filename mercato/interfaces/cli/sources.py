@@ -58,7 +58,7 @@ def sources(
 @click.option("--name", help="What to call it; otherwise it is asked for its title.")
 @click.option("--outlet", default="", help="Who publishes it: an id or name of the register.")
 @click.option("--language", default="", metavar="CODE", help="The language of its articles, such as it.")
-@click.option("--under", default="", metavar="PATH", help="For a page: only articles whose path begins so.")
+@click.option("--under", default="", metavar="PATH", help="Only articles whose path begins so.")
 def add(
     address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, language: str, under: str
 ) -> None:
