@@ -193,6 +193,8 @@ def test_a_look_fails_where_no_source_answers_or_another_watch_runs(
 
 def test_misuse_is_said(user: Path) -> None:
     assert main(["sources", "opml"]) == 2
+    assert main(["sources", "add", "http://10.0.0.1/", "--language", "Italian"]) == 2
+    assert main(["sources", "opml", str(STARTER_FILE), "--list", str(user / "nowhere" / "list.opml")]) == 1
     assert main(["watch", "--for", "soon"]) == 2
     assert main(["watch", "--list", str(user / "none.yaml")]) == 1
     assert main(["sources", "add", "http://10.0.0.1/"]) == 1

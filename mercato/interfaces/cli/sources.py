@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import DataFileError, Misused, NotFound
-from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart
+from mercato.errors import Misused, NotFound
+from mercato.interfaces.cli.options import json_option, language, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.cli.watch import list_option, state_option
+from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.settings import sources_path, watch_path
 
@@ -57,10 +58,10 @@ def sources(
 @json_option
 @click.option("--name", help="What to call it; otherwise it is asked for its title.")
 @click.option("--outlet", default="", help="Who publishes it: an id or name of the register.")
-@click.option("--language", default="", metavar="CODE", help="The language of its articles, such as it.")
+@click.option("--language", "code", metavar="CODE", type=language, help="The language of its articles, such as it.")
 @click.option("--under", default="", metavar="PATH", help="Only articles whose path begins so.")
 def add(
-    address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, language: str, under: str
+    address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, code: str | None, under: str
 ) -> None:
     """Add a source: URL is a feed, a sitemap, or a page of a site whose feed is then looked for."""
     from mercato.interfaces.watching import asker
@@ -74,7 +75,7 @@ def add(
     finally:
         close()
     source = dataclasses.replace(
-        found.source, name=name or found.source.name, outlet=outlet, language=language, under=under
+        found.source, name=name or found.source.name, outlet=outlet, language=code or "", under=under
     )
     watch_list, place = _own_list(list_file)
     if not watch_list.add(source):
@@ -140,10 +141,8 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
         sys.stdout.write(data.decode())
         return
     assert out is not None
-    try:
-        out.write_bytes(data)
-    except OSError as error:
-        raise DataFileError(f"{out}: can't be written ({error.strerror}). Give another path.") from None
+    with written_whole(out) as beside:
+        beside.write_bytes(data)
     say(f"mercato: {out} written.")
 
 
@@ -245,7 +244,8 @@ def _write(watch_list: WatchList, place: Path) -> None:
     from mercato.sources.watchlist import write_list
 
     if place.suffix.lower() == ".opml":
-        place.write_bytes(opml_of(watch_list.sources.values()))
+        with written_whole(place) as beside:
+            beside.write_bytes(opml_of(watch_list.sources.values()))
     else:
         write_list(watch_list, place)
 
