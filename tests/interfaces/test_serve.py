@@ -85,3 +85,10 @@ def test_the_demo_needs_nothing_of_it() -> None:
         "sys.exit(bool({'fastapi', 'starlette', 'jinja2', 'uvicorn', 'pydantic'} & set(sys.modules)))"
     )
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, check=False).returncode == 0
+
+
+def test_a_port_that_is_taken_fails_and_says_what_to_do(ledger_file: Path) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        asked = ["serve", "--ledger", str(ledger_file), "--port", str(taken.getsockname()[1])]
+        ran = subprocess.run([sys.executable, "-m", "mercato", *asked], cwd=ROOT, capture_output=True, check=False)
+    assert (ran.returncode, b"another --port" in ran.stderr) == (1, True)

@@ -35,7 +35,10 @@ def serve(host: str, port: int, ledger_file: Path | str | None) -> None:
     """
     app = make_app(ledger_file, host)
     say(f"mercato: http://{f'[{host}]' if ':' in host else host}:{port}/ (stop with Ctrl-C)")
-    _run(app, host, port)
+    try:
+        _run(app, host, port)
+    except SystemExit as stopped:  # uvicorn's way to end where it can't listen; it has logged why
+        raise MercatoError(f"Can't listen at {host}, port {port}. Give another --port or --host.") from stopped
 
 
 def make_app(ledger_file: Path | str | None, host: str = "127.0.0.1") -> FastAPI:
