@@ -10,6 +10,7 @@ from starlette.testclient import TestClient
 from mercato.interfaces.api.app import create_app
 from mercato.interfaces.cli.serve import hosts_for
 from mercato.interfaces.desk import Desk
+from mercato.interfaces.web.judging import _parts
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
 
@@ -75,3 +76,8 @@ def test_all_chains_are_listed_page_by_page(client: TestClient) -> None:
     among = client.get(f"/api/v1/chains?window={window}").json()["data"]
     assert among == [chain for chain in whole if chain["window"] == window]
     assert client.get("/api/v1/chains?window=soon").status_code == 400
+
+
+def test_months_without_an_outcome_leave_room_for_those_that_tell() -> None:
+    months = {f"2025-{month:02}": {"n": 0, "true": 0} for month in range(1, 13)} | {"2024-08": {"n": 3, "true": 1}}
+    assert _parts({"by_club": {}, "by_stage": {}, "by_month": months}) == [("month", [("2024-08", months["2024-08"])])]

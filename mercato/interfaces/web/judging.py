@@ -94,12 +94,18 @@ def source(
 
 
 def _parts(record: Mapping[str, Any]) -> list[tuple[str, list[tuple[str, Any]]]]:
-    """A record by club, those told of most first; by stage, as on the ladder; by month, the latest first."""
+    """A record by club, those told of most first; by stage, as on the ladder; by month, the latest first.
+
+    Parts without a known outcome are left out: the months of an open window would take the place of those that tell.
+    """
     stages = [stage.value for stage in (*LADDER, *ENDS)]
+    clubs, steps, months = (
+        [row for row in record[part].items() if row[1]["n"]] for part in ("by_club", "by_stage", "by_month")
+    )
     found = (
-        ("club", list(record["by_club"].items())[:_PARTS]),
-        ("stage", sorted(record["by_stage"].items(), key=lambda row: stages.index(row[0]) if row[0] in stages else 99)),
-        ("month", sorted(record["by_month"].items(), reverse=True)[:_PARTS]),
+        ("club", clubs[:_PARTS]),
+        ("stage", sorted(steps, key=lambda row: stages.index(row[0]) if row[0] in stages else 99)),
+        ("month", sorted(months, reverse=True)[:_PARTS]),
     )
     return [(title, rows) for title, rows in found if rows]
 

@@ -169,10 +169,11 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     yield "certainty", claim.certainty.value, (role.HEDGE,)
     yield "source", cited(claim), (role.SOURCE,)
     yield "condition", event(claim.condition) or AS_SAID if claim.condition else "", (role.CONDITION,)
+    # Where one run of words stands for money and there is a fee, it is the fee's, and no other amount's.
+    taken = claim.fee is not None and sum(item.role is role.FEE for item in claim.evidence) == 1
     for amount in terms.amounts:
-        if amount == claim.fee:
-            continue
-        yield amount.kind.value.replace("_", " "), money(amount), (role.FEE,)
+        if amount != claim.fee:
+            yield amount.kind.value.replace("_", " "), money(amount), () if taken else (role.FEE,)
     yield "cost", _cost(claim) if terms.cost else "", (role.COST,)
     yield "wage", _wage(terms.wage) if terms.wage else "", (role.WAGE,)
     yield "length", f"{terms.length_years:g} years" if terms.length_years is not None else "", (role.LENGTH,)
