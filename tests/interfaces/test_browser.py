@@ -218,7 +218,7 @@ def test_news_is_announced_and_its_time_is_the_readers(browser: Any, tmp_path: P
         Watched(browser, timezone_id="Asia/Tokyo", locale="en-GB") as seen,
     ):
         page = seen.page
-        with page.expect_response("**/events"):
+        with page.expect_response("**/events*"):
             page.goto(url)
         at = datetime.now(UTC).replace(hour=10, minute=30) - timedelta(days=1)
         text = "Arsenal want Roma winger Ada Novello."
@@ -228,6 +228,23 @@ def test_news_is_announced_and_its_time_is_the_readers(browser: Any, tmp_path: P
         page.get_by_text("1 new report: show").click()
         page.locator(".card h3 a").click()
         assert "10:30" in page.locator(".report time", has_text="19:30").inner_text()
+
+
+def test_a_hidden_tab_gives_its_connection_back_and_catches_up_on_its_club(browser: Any, tmp_path: Path) -> None:
+    app = make_app(tmp_path / "ledger.sqlite")
+    hide = "value => { Object.defineProperty(document, 'hidden', {value, configurable: true}); "
+    hide += "document.dispatchEvent(new Event('visibilitychange')) }"
+    with closing(app.state.desk), serving(app) as url, Watched(browser) as seen:
+        with seen.page.expect_response("**/events*"):
+            seen.page.goto(f"{url}/?club=Arsenal")
+        with seen.page.expect_event("requestfailed"):
+            seen.page.evaluate(hide, True)
+        with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+            for club in ("Chelsea", "Arsenal"):
+                document = document_from_text(f"{club} want Roma winger Ada Novello.", key=club, language="en")
+                ledger.append(document, reader().read(document))
+        seen.page.evaluate(hide, False)
+        seen.page.get_by_text("1 new report: show").wait_for()
 
 
 def test_contracts_that_end_soon_are_marked(browser: Any, saga_site: Site) -> None:

@@ -9,6 +9,7 @@ import sys
 import time
 import urllib.request
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -31,22 +32,26 @@ def processor_seconds(process: int) -> float:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
+def first_answer(served: subprocess.Popen[bytes], address: str) -> Any:
+    """The answer of a server that is starting."""
+    deadline = time.monotonic() + PATIENCE
+    while True:
+        try:
+            return urllib.request.urlopen(address)
+        except OSError:
+            assert served.poll() is None, "it ended by itself"
+            assert time.monotonic() < deadline, "it never came up"
+            time.sleep(0.02)
+
+
 @pytest.mark.skipif(not Path("/proc/self/stat").exists(), reason="no /proc here to measure by")
 def test_it_is_up_within_two_seconds(ledger_file: Path) -> None:
     port = free_port()
     command = [sys.executable, "-m", "mercato.interfaces.cli.main", "serve", "--port", str(port)]
     served = subprocess.Popen([*command, "--ledger", str(ledger_file)], cwd=ROOT, stderr=subprocess.DEVNULL)
     try:
-        deadline = time.monotonic() + PATIENCE
-        while True:
-            try:
-                with urllib.request.urlopen(f"http://127.0.0.1:{port}/static/style.css") as response:
-                    assert response.status == 200
-                break
-            except OSError:
-                assert served.poll() is None, "it ended by itself"
-                assert time.monotonic() < deadline, "it never came up"
-                time.sleep(0.02)
+        with first_answer(served, f"http://127.0.0.1:{port}/static/style.css") as response:
+            assert response.status == 200
         assert processor_seconds(served.pid) < LONGEST_START
     finally:
         served.terminate()
@@ -92,3 +97,15 @@ def test_a_port_that_is_taken_fails_and_says_what_to_do(ledger_file: Path) -> No
         asked = ["serve", "--ledger", str(ledger_file), "--port", str(taken.getsockname()[1])]
         ran = subprocess.run([sys.executable, "-m", "mercato", *asked], cwd=ROOT, capture_output=True, check=False)
     assert (ran.returncode, b"another --port" in ran.stderr) == (1, True)
+
+
+def test_it_stops_though_a_page_listens_for_news(ledger_file: Path) -> None:
+    port = free_port()
+    command = [sys.executable, "-m", "mercato", "serve", "--port", str(port), "--ledger", str(ledger_file)]
+    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.DEVNULL) as served:
+        try:
+            with first_answer(served, f"http://127.0.0.1:{port}/api/v1/events"):
+                served.terminate()
+                served.wait(PATIENCE)
+        finally:
+            served.kill()

@@ -51,6 +51,7 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
         docs_url=None, redoc_url=None, redirect_slashes=False,
     )  # fmt: skip
     app.state.desk, app.state.token = desk, token
+    app.state.is_ending = lambda: False
     for room in (reading, judging, said, live):
         app.include_router(room.router, prefix=PREFIX, responses=_FAILS, dependencies=[Depends(_nothing_unknown)])
     app.include_router(writing.router, prefix=PREFIX, responses=_FAILS | _WRITE_FAILS)

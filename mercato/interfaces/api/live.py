@@ -13,7 +13,7 @@ from typing import Annotated
 
 import anyio
 import msgspec
-from fastapi import APIRouter, Header, Request, Response
+from fastapi import APIRouter, Header, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from mercato.errors import MercatoError, Misused
@@ -21,6 +21,7 @@ from mercato.interfaces.api.answers import came_at, change_record
 from mercato.interfaces.api.envelope import failure
 from mercato.interfaces.api.reading import AtDesk, Name
 from mercato.interfaces.desk import Desk, State, state_of
+from mercato.interfaces.moments import as_moment
 from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 
@@ -44,6 +45,7 @@ async def events(
     desk: AtDesk,
     club: Name | None = None,
     person: Name | None = None,
+    since: Annotated[str | None, Query(max_length=40, description="A moment to begin at; else now.")] = None,
     last_event_id: Annotated[str | None, Header(max_length=200)] = None,
 ) -> Response:
     """Reports with news as they come, as server-sent events: `event: change`, `id`, and `data` as of `/changes`.
@@ -56,10 +58,10 @@ async def events(
         refused = failure(503, [f"There are {LISTENERS} listeners already; come back later."])
         refused.headers["Retry-After"] = "30"
         return refused
-    since = _since(last_event_id)
+    start = as_moment(since, start=True) if since and not last_event_id else _since(last_event_id)
     held["now"] += 1
     return StreamingResponse(
-        _stream(request, Listener(desk, RumourFilter(club=club, person=person), since), held),
+        _stream(request, Listener(desk, RumourFilter(club=club, person=person), start), held),
         media_type="text/event-stream",
         headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"},
     )
@@ -112,6 +114,8 @@ async def _stream(request: Request, listener: Listener, held: dict[str, int]) ->
     try:
         yield b"retry: 5000\n\n"
         while time.monotonic() - begun < _LONGEST and not await request.is_disconnected():
+            if request.app.state.is_ending():
+                return
             try:
                 found = await anyio.to_thread.run_sync(listener.news)
             except MercatoError:

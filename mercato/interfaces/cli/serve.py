@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -89,4 +90,8 @@ def _run(app: Any, host: str, port: int) -> None:
 
     gc.freeze()  # the register stays for good; a collection that went over it would hold up every request
     # Requests are not logged: what is searched for is the reader's business.
-    uvicorn.run(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
+    config = uvicorn.Config(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
+    server = uvicorn.Server(config)
+    app.state.is_ending = lambda: server.should_exit  # it waits for all answers, and that of events would not end
+    with suppress(KeyboardInterrupt):
+        server.run()

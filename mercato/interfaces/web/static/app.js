@@ -20,17 +20,31 @@
   // News as it comes: a line to press, never a page that moves under the reader.
   const line = document.getElementById("live");
   if (line && here.pathname === "/" && !day && "EventSource" in window) {
-    let count = 0;
-    const events = new EventSource("/api/v1/events");
-    events.addEventListener("change", () => {
-      count += 1;
+    const heard = new Set();
+    const asked = new URLSearchParams();
+    const opened = new Date().toISOString();
+    let events = null;
+    for (const name of ["club", "person"]) {
+      const value = (here.searchParams.get(name) || "").trim();
+      if (value) asked.set(name, value);
+    }
+    const hear = (event) => {
+      const count = heard.add(event.lastEventId).size;
       const link = document.createElement("a");
       link.className = "button";
       link.href = location.href;
       link.textContent = count === 1 ? "1 new report: show" : count + " new reports: show";
       line.replaceChildren(link);
-    });
-    window.addEventListener("pagehide", () => events.close());
+    };
+    // A browser has six connections for a host: tabs that nobody looks at give theirs back, and catch up later.
+    const listen = () => {
+      if (events) events.close();
+      if (document.hidden) return asked.set("since", opened);
+      events = new EventSource("/api/v1/events?" + asked);
+      events.addEventListener("change", hear);
+    };
+    document.addEventListener("visibilitychange", listen);
+    listen();
   }
 
   // Search as you type.
