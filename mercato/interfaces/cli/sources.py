@@ -112,7 +112,7 @@ def remove(source: str, list_file: Path | None, state_file: Path | None) -> None
 @list_option
 @state_option
 @json_option
-@click.option("--failing", is_flag=True, help="Only sources that fail, have ended, or whose articles all fail.")
+@click.option("--failing", is_flag=True, help="Only sources that fail or have ended, or whose articles fail.")
 def health(list_file: Path | None, state_file: Path | None, as_json: bool, failing: bool) -> None:
     """How each source does: last success, failures with their reasons, articles listed, and the share of them read."""
     _show(list_file, state_file, as_json, failing)
