@@ -13,14 +13,15 @@ from typing import Annotated
 
 import anyio
 import msgspec
-from fastapi import APIRouter, Header, Request, Response
+from fastapi import APIRouter, Header, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from mercato.errors import MercatoError, Misused
-from mercato.interfaces.api.answers import change_record
+from mercato.interfaces.api.answers import came_at, change_record
 from mercato.interfaces.api.envelope import failure
 from mercato.interfaces.api.reading import AtDesk, Name
 from mercato.interfaces.desk import Desk, State, state_of
+from mercato.interfaces.moments import as_moment
 from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 
@@ -44,6 +45,7 @@ async def events(
     desk: AtDesk,
     club: Name | None = None,
     person: Name | None = None,
+    since: Annotated[str | None, Query(max_length=40, description="A moment to begin at; else now.")] = None,
     last_event_id: Annotated[str | None, Header(max_length=200)] = None,
 ) -> Response:
     """Reports with news as they come, as server-sent events: `event: change`, `id`, and `data` as of `/changes`.
@@ -56,10 +58,10 @@ async def events(
         refused = failure(503, [f"There are {LISTENERS} listeners already; come back later."])
         refused.headers["Retry-After"] = "30"
         return refused
-    since = _since(last_event_id)
+    start = as_moment(since, start=True) if since and not last_event_id else _since(last_event_id)
     held["now"] += 1
     return StreamingResponse(
-        _stream(request, Listener(desk, RumourFilter(club=club, person=person), since), held),
+        _stream(request, Listener(desk, RumourFilter(club=club, person=person), start), held),
         media_type="text/event-stream",
         headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"},
     )
@@ -91,13 +93,14 @@ class Listener:
             if state == self._state:
                 return []
             begun, self._state = datetime.now(UTC), state
-            changes = book.changes(self._since, self._asked)
+            since = self._since
+            changes = [(came_at(book, change.report), change) for change in reversed(book.changes(since, self._asked))]
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
-        for change in reversed(changes):
-            id_ = f"{change.report.known_at.isoformat()} {change.rumour.id}/{change.report.document_id}"
-            if id_ not in self._had:
+        for came, change in sorted(changes, key=lambda one: one[0]):
+            id_ = f"{came.isoformat()} {change.rumour.id}/{change.report.document_id}"
+            if came >= since and id_ not in self._had:
                 self._had[id_] = None
                 found.append((id_, change))
         while len(self._had) > _REMEMBERED:
@@ -111,6 +114,8 @@ async def _stream(request: Request, listener: Listener, held: dict[str, int]) ->
     try:
         yield b"retry: 5000\n\n"
         while time.monotonic() - begun < _LONGEST and not await request.is_disconnected():
+            if request.app.state.is_ending():
+                return
             try:
                 found = await anyio.to_thread.run_sync(listener.news)
             except MercatoError:

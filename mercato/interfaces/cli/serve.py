@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -35,7 +36,10 @@ def serve(host: str, port: int, ledger_file: Path | str | None) -> None:
     """
     app = make_app(ledger_file, host)
     say(f"mercato: http://{f'[{host}]' if ':' in host else host}:{port}/ (stop with Ctrl-C)")
-    _run(app, host, port)
+    try:
+        _run(app, host, port)
+    except SystemExit as stopped:  # uvicorn's way to end where it can't listen; it has logged why
+        raise MercatoError(f"Can't listen at {host}, port {port}. Give another --port or --host.") from stopped
 
 
 def make_app(ledger_file: Path | str | None, host: str = "127.0.0.1") -> FastAPI:
@@ -86,4 +90,8 @@ def _run(app: Any, host: str, port: int) -> None:
 
     gc.freeze()  # the register stays for good; a collection that went over it would hold up every request
     # Requests are not logged: what is searched for is the reader's business.
-    uvicorn.run(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
+    config = uvicorn.Config(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
+    server = uvicorn.Server(config)
+    app.state.is_ending = lambda: server.should_exit  # it waits for all answers, and that of events would not end
+    with suppress(KeyboardInterrupt):
+        server.run()

@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import DataFileError, Misused, NotFound
-from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart
+from mercato.errors import Misused, NotFound
+from mercato.interfaces.cli.options import json_option, language, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.cli.watch import list_option, state_option
+from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.settings import sources_path, watch_path
 
@@ -57,10 +58,10 @@ def sources(
 @json_option
 @click.option("--name", help="What to call it; otherwise it is asked for its title.")
 @click.option("--outlet", default="", help="Who publishes it: an id or name of the register.")
-@click.option("--language", default="", metavar="CODE", help="The language of its articles, such as it.")
-@click.option("--under", default="", metavar="PATH", help="For a page: only articles whose path begins so.")
+@click.option("--language", "code", metavar="CODE", type=language, help="The language of its articles, such as it.")
+@click.option("--under", default="", metavar="PATH", help="Only articles whose path begins so.")
 def add(
-    address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, language: str, under: str
+    address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, code: str | None, under: str
 ) -> None:
     """Add a source: URL is a feed, a sitemap, or a page of a site whose feed is then looked for."""
     from mercato.interfaces.watching import asker
@@ -74,7 +75,7 @@ def add(
     finally:
         close()
     source = dataclasses.replace(
-        found.source, name=name or found.source.name, outlet=outlet, language=language, under=under
+        found.source, name=name or found.source.name, outlet=outlet, language=code or "", under=under
     )
     watch_list, place = _own_list(list_file)
     if not watch_list.add(source):
@@ -111,7 +112,7 @@ def remove(source: str, list_file: Path | None, state_file: Path | None) -> None
 @list_option
 @state_option
 @json_option
-@click.option("--failing", is_flag=True, help="Only sources whose last look failed, or that have ended.")
+@click.option("--failing", is_flag=True, help="Only sources that fail or have ended, or whose articles fail.")
 def health(list_file: Path | None, state_file: Path | None, as_json: bool, failing: bool) -> None:
     """How each source does: last success, failures with their reasons, articles listed, and the share of them read."""
     _show(list_file, state_file, as_json, failing)
@@ -140,10 +141,8 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
         sys.stdout.write(data.decode())
         return
     assert out is not None
-    try:
-        out.write_bytes(data)
-    except OSError as error:
-        raise DataFileError(f"{out}: can't be written ({error.strerror}). Give another path.") from None
+    with written_whole(out) as beside:
+        beside.write_bytes(data)
     say(f"mercato: {out} written.")
 
 
@@ -183,7 +182,7 @@ def _show(
             known = {one.address: one for one in state.health()}
     rows = [health_row(source, known.get(source.address)) for source in watch_list.sources.values()]
     if failing:
-        rows = [row for row in rows if row["failures"] or row["ended"]]
+        rows = [row for row in rows if row["failures"] or row["ended"] or (row["unread"] and not row["read"])]
     if records is not None:
         rows = [row | {"record": _record_of(row, records)} for row in rows]
     if as_json:
@@ -245,7 +244,8 @@ def _write(watch_list: WatchList, place: Path) -> None:
     from mercato.sources.watchlist import write_list
 
     if place.suffix.lower() == ".opml":
-        place.write_bytes(opml_of(watch_list.sources.values()))
+        with written_whole(place) as beside:
+            beside.write_bytes(opml_of(watch_list.sources.values()))
     else:
         write_list(watch_list, place)
 
@@ -265,7 +265,8 @@ def health_row(source: Source, known: Health | None) -> dict[str, Any]:
     if known is None:
         unknown = ("asked_at", "last_success", "last_try", "next", "every", "ended", "share_read")
         none: dict[str, Any] = dict.fromkeys(unknown)
-        return _row(source) | none | {"failures": 0, "reasons": {}, "items": 0, "read": 0, "waiting": 0, "claims": 0}
+        counts = dict.fromkeys(("failures", "items", "read", "waiting", "claims"), 0)
+        return _row(source) | none | counts | {"reasons": {}, "unread": {}}
     return _row(source) | {
         "asked_at": known.asked,
         "last_success": _moment(known.succeeded_at),
@@ -276,6 +277,7 @@ def health_row(source: Source, known: Health | None) -> dict[str, Any]:
         "share_read": None if known.share_read is None else round(known.share_read, 3),
         "failures": known.failures,
         "reasons": known.reasons,
+        "unread": known.unread,
         "items": known.items,
         "read": known.read,
         "waiting": known.waiting,
@@ -290,8 +292,9 @@ def _moment(at: float | None) -> str | None:
 def _cells(row: dict[str, Any]) -> tuple[object, ...]:
     every = "" if row["every"] is None else f"{row['every'] / 60:.0f} min"
     share = "" if row["share_read"] is None else f"{row['share_read']:.0%}"
-    reasons = ", ".join(f"{count}x {reason}" for reason, count in row["reasons"].items())
-    trouble = f"{row['failures']} in a row: {reasons}" if row["failures"] else reasons
+    reasons, unread = (", ".join(f"{n}x {why}" for why, n in row[part].items()) for part in ("reasons", "unread"))
+    looks = f"{row['failures']} in a row: {reasons}" if row["failures"] else reasons
+    trouble = "; ".join(filter(None, (looks, unread and f"articles: {unread}")))
     last = (row["last_success"] or "never").replace("+00:00", "Z")
     cells = (row["name"], row["kind"], last, every, row["items"], share, row["claims"], row["ended"] or trouble)
     if "record" not in row:
