@@ -368,7 +368,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.9.0")
+READER_VERSION = ReaderVersion("rules", "0.10.0")
 
 
 def _is_player(being: Being) -> bool:

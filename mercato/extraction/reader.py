@@ -25,6 +25,7 @@ from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.chunker import Chunker
 from mercato.extraction.phrases.nodes import Node, NodeKind, Row
 from mercato.extraction.steps.events import EventReader
+from mercato.extraction.steps.pending import Pending
 from mercato.extraction.terms.dating import Dating
 from mercato.model import BlockKind, Claim, Document
 from mercato.register import Register
@@ -103,7 +104,7 @@ class RuleReader:
         at_club = language.words.get("at_club_roles", _AT_CLUB)
         resolver = self._resolver(document, language, rows)
         elliptic = resolver.elliptic
-        reader = EventReader(language, resolver)
+        reader, pending = EventReader(language, resolver), Pending(language)
         drafter = Drafter(resolver)
         assembler = Assembler(document, language, resolver, self.register, self.confidence)
         read: list[Reading] = []
@@ -124,6 +125,7 @@ class RuleReader:
             if nodes.people and nodes.has("be"):
                 _place_by_predicate(nodes, language.negations)
             events = reader.read(nodes, number)
+            pending.mark(text, row, events)
             assembler.conditions.mark(nodes, events, number)
             spoken = [n for n in nodes.people if n.role != "aside"]
             local = [b for n in spoken for m in n.people if (b := m.being) is not None]
@@ -139,7 +141,8 @@ class RuleReader:
             found += assembler.enrich(number, row, nodes, noticed, events, found, drafter.topic, drafter.deal)
             cited = assembler.attribution.possible(row.items, noticed) if traced else []
             unsure = namer.may_be_clubs(text, row.items) if traced else []
-            read.append(Reading(row, nodes, noticed, events, found, cited, unsure, is_opinion))
+            in_doubt = traced and pending.is_in_doubt(text, row, nodes, events)
+            read.append(Reading(row, nodes, noticed, events, found, cited, unsure, is_opinion, in_doubt))
         drafts = [draft for reading in read for draft in reading.drafts]
         if drafter.capped:
             cap(drafts)

@@ -202,7 +202,7 @@ class _Graph:
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
         if around and self.day > (closes := max(r.closes for r in around)):
-            return EventState.BROKEN, f"the window closed on {closes} without it", known
+            return EventState.BROKEN, f"the window closed on {closes} without a move", known
         failed = [r for r in away if r.kind is ClaimKind.MOVE and r.stage in (Stage.WITHDRAWN, Stage.REJECTED)]
         if failed and len(failed) == len(away):
             whereto = ", ".join(f"{r.club_name} ({r.stage})" for r in failed)

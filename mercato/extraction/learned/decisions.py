@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from bisect import bisect_left
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from itertools import groupby
@@ -90,24 +91,19 @@ class Decisions:
     def claims(self) -> Iterator[Claim]:
         """All claims that are worth telling, person by person. A step that is only a condition is none."""
         people = groupby(enumerate(self.candidates.all), key=lambda pair: pair[1].being)
-        found = [(being, claim) for being, numbered in people for claim in self._of_person(dict(numbered))]
-        told = [(being, claim) for being, claim in found if (claim.confidence or 0) >= self.record.threshold]
-        for being, claim in found:
-            if (
-                claim.kind in _FACTS
-                or self._vetoes.is_told_aside(being, claim)
-                or not self._only_in_conditions(being, told)
-            ):
+        found = [pair for _, numbered in people for pair in self._of_person(dict(numbered))]
+        conditions = [
+            (candidate.being, claim.condition.span)
+            for candidate, claim in found
+            if claim.condition and claim.condition.span and (claim.confidence or 0) >= self.record.threshold
+        ]
+        for candidate, claim in found:
+            of_others = [span for being, span in conditions if being is not candidate.being]
+            if claim.kind in _FACTS or not self._vetoes.is_only_a_condition(candidate, of_others):
                 yield claim
         yield from self.candidates.beyond
 
-    def _only_in_conditions(self, being: Being, told: list[tuple[Being, Claim]]) -> bool:
-        """Whether somebody is spoken of nowhere but in what the claims about others hang on."""
-        spans = [c.condition.span for whose, c in told if whose is not being and c.condition and c.condition.span]
-        mentions = self.candidates.mentions.get(being, ())
-        return bool(spans) and all(any(s.start <= mention.start < s.end for s in spans) for mention in mentions)
-
-    def _of_person(self, his: dict[int, Candidate]) -> Iterator[Claim]:
+    def _of_person(self, his: dict[int, Candidate]) -> Iterator[tuple[Candidate, Claim]]:
         """Nobody moves to his own club, no player from his country's team, and a move needs no exit beside it."""
         told = [at for at, candidate in his.items() if candidate.proposed or self._claimed[at] >= _WORTH_TELLING]
         if not told:
@@ -120,7 +116,7 @@ class Decisions:
             claim = self._claim(at, his[at], his[home].club if home is not None else None)
             if claim is not None:
                 moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
-                yield claim
+                yield his[at], claim
 
     def _home_among(self, his: dict[int, Candidate]) -> int | None:
         """The candidate whose club is the person's own, if any is."""
@@ -144,7 +140,7 @@ class Decisions:
             home = being.club
         ties = range(self._first_tie[at], self._first_tie[at + 1])
         terms = {tie: self._terms[token] for tie in ties if (token := self._tokens[tie]) in self._terms}
-        stage = None if kind in _FACTS else self._stage(at, candidate)
+        stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
         dated = kind in (ClaimKind.CONTRACT, ClaimKind.STAY) or deal in LOANS
@@ -183,11 +179,15 @@ class Decisions:
 
     def _grounds(self, candidate: Candidate, ties: range, fact: Mention | None) -> Grounds:
         """Where a claim is told: a fact at its figure, a step where the network has looked most."""
-        steps = (tie for tie in ties if self._sorts[tie] in (STEP, SENTENCE))
-        told = staged = self._tokens[max(steps, key=lambda tie: self.scores.heeded[tie])]
+        told = staged = self._heeded(ties)
         if candidate.kind is ClaimKind.MOVE:
             told = self._tokens[max(ties, key=lambda tie: self.scores.tells[tie])]
         return Grounds(self.document, self.candidates, candidate, fact.place if fact else told, staged)
+
+    def _heeded(self, ties: range) -> int:
+        """The token of the step or the sentence that a candidate's stage rests on most."""
+        steps = (tie for tie in ties if self._sorts[tie] in (STEP, SENTENCE))
+        return self._tokens[max(steps, key=lambda tie: self.scores.heeded[tie])]
 
     def _new(self, candidate: Candidate, grounds: Grounds, home: ClubName | None) -> Claim:
         """A claim that the rules have missed; how it is held is taken from one of theirs in the same sentence."""
@@ -226,11 +226,12 @@ class Decisions:
         proposed = candidate.proposed is not None and candidate.proposed.role is Role.COACH
         return Role.COACH if self.scores.coach[at] + _VOICE * proposed > 0 else Role.PLAYER
 
-    def _stage(self, at: int, candidate: Candidate) -> Stage:
+    def _stage(self, at: int, candidate: Candidate, ties: range) -> Stage:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
-        logits |= dict.fromkeys(self._vetoes.stages(candidate), -math.inf)
+        heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
+        logits |= dict.fromkeys(self._vetoes.stages(candidate, heeded), -math.inf)
         stage = max(logits, key=logits.__getitem__)
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 

@@ -61,6 +61,8 @@ class Reading(msgspec.Struct, eq=False):
     cited: list[Link]
     may_be_clubs: list[Item]
     is_opinion: bool
+    # Whether it is a single clause that is negated or asked.
+    is_in_doubt: bool
 
 
 class Trace:

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from mercato.extraction.conditions import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ENDS, LADDER, Claim, ClaimKind, Stage
+from mercato.model import ENDS, LADDER, ClaimKind, Span, Stage
+
+_BID = LADDER.index(Stage.BID)
 
 
 class Vetoes:
-    """Stages and clubs that one document rules out."""
+    """Stages, clubs and claims that one document rules out."""
 
     def __init__(self, candidates: Candidates) -> None:
         self._candidates = candidates
@@ -30,32 +32,36 @@ class Vetoes:
                 for being, _ in event.people if event.entry.get("core") == Stage.WITHDRAWN else ():
                     self._persists[being] = event.negated and self._persists.get(being, True)
 
-    def stages(self, candidate: Candidate) -> Collection[Stage]:
-        """The stages that a step can't have which the rules have as going on.
+    def stages(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
+        """The stages that a candidate can't have, where the network takes its stage from the sentence `heeded`."""
+        return (*self._unreached(candidate, heeded), *self._left_behind(candidate))
 
-        What has prevailed has not failed, and is no more than one step short of where the rules have it. Nobody is
-        given up where every withdrawal from him is negated.
-        """
-        return (*self._unreached(candidate), *self._left_behind(candidate))
-
-    def _unreached(self, candidate: Candidate) -> Collection[Stage]:
-        """A step that is negated and those beyond it, but for what other words affirm."""
+    def _unreached(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
+        """A step that the sentence negates or leaves open and those beyond it, but for what other words affirm."""
         drafts = self._of(candidate)
-        events = [draft.event for draft in drafts if draft.event]
-        denied = [LADDER.index(e.unreached) for e in events if e.unreached in LADDER[1:]]
-        if not denied:
+        steps = (draft.event.unreached for draft in drafts if draft.event and draft.sentence == heeded)
+        unreached = [LADDER.index(stage) for stage in steps if stage in LADDER[1:]]
+        if self._is_all_in_doubt(candidate):
+            least, last = min([_BID, *unreached]), len(LADDER)
+        elif unreached:
+            least = min(unreached)
+            last = least + 1 if least <= _BID else len(LADDER)  # he may have agreed though the clubs have not spoken
+        else:
             return ()
         affirmed = [LADDER.index(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
-        # A person who is spoken of in a single clause has come no further than that clause says.
-        least = min(*denied, LADDER.index(Stage.BID)) if self._is_in_one_clause(candidate.being) else min(denied)
-        return LADDER[max(least, max(affirmed, default=0) + 1) :]
+        return LADDER[max(least, max(affirmed, default=0) + 1) : last]
 
-    def _is_in_one_clause(self, being: Being) -> bool:
-        first, *others = {mention.sentence for mention in self._candidates.mentions[being]}
-        nodes = self._candidates.trace.sentences[first].nodes
-        return not others and not nodes.has("contrasts") and not nodes.has("conjunctions")
+    def _is_all_in_doubt(self, candidate: Candidate) -> bool:
+        """Whether a single clause speaks of the person, and is negated or asked. Who is no longer a club's has left."""
+        first, *others = {mention.sentence for mention in self._candidates.mentions[candidate.being]}
+        sentence = self._candidates.trace.sentences[first]
+        return not others and candidate.kind is not ClaimKind.EXIT and sentence.is_in_doubt
 
     def _left_behind(self, candidate: Candidate) -> Collection[Stage]:
+        """What has prevailed has not failed, and is no more than one step short of where the rules have it.
+
+        Nobody is given up where every withdrawal from him is negated.
+        """
         stage = candidate.proposed.stage if candidate.proposed else None
         if stage is None or stage in ENDS:
             return ()
@@ -63,19 +69,19 @@ class Vetoes:
             return (*ENDS, *LADDER[: max(LADDER.index(stage) - 1, 0)])
         return (Stage.WITHDRAWN,) if self._persists.get(candidate.being) else ()
 
-    def _of(self, candidate: Candidate) -> list[Draft]:
-        return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
-
     def is_outbid(self, candidate: Candidate) -> bool:
         """Whether an offer is told that is above all that were refused."""
         drafts = self._of(candidate)
         refused = [draft for draft in drafts if draft.stage is Stage.REJECTED]
         return bool(refused) and any(all(map(draft.outbids, refused)) for draft in drafts)
 
-    def is_told_aside(self, being: Being, claim: Claim) -> bool:
-        """Whether the rules have a move as told of somebody in passing, though he is named in a condition."""
-        drafts = self._drafts[ClaimKind.MOVE, id(being), (claim.to.id or claim.to.name.casefold()) if claim.to else ""]
-        return any(not (draft.event and draft.event.conditional) for draft in drafts)
+    def is_only_a_condition(self, candidate: Candidate, conditions: Sequence[Span]) -> bool:
+        """Whether its person is named nowhere but in these conditions, and nothing is told of him in passing."""
+        mentions = self._candidates.mentions[candidate.being]
+        if not all(any(span.start <= mention.start < span.end for span in conditions) for mention in mentions):
+            return False
+        drafts = self._of(candidate) if candidate.kind is ClaimKind.MOVE else ()
+        return all(draft.event and draft.event.conditional for draft in drafts)
 
     def is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
@@ -86,3 +92,6 @@ class Vetoes:
                 inside = [one for one in people if any(clause.start <= m.start < clause.end for m in mentions[one])]
                 return being not in inside and any(map(is_player, inside))
         return False
+
+    def _of(self, candidate: Candidate) -> list[Draft]:
+        return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]

@@ -50,3 +50,9 @@ upon: ["wenn", "sobald"]
 failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "erst dann", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "andernfalls", "ansonsten", "sonst", "scheitert", "platzt", "gelingt", "klappt", "bleibt es"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["muss", "müssen", "wartet auf", "warten auf", "unklar ob", "fehlt", "fehlen"]
+pending_behind: ["steht noch aus", "stehen noch aus", "in weiter ferne", "fehlt noch", "noch nicht offiziell"]
+nearly: ["fast", "beinahe", "so gut wie"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["warum", "wieso", "weshalb", "wie", "wer", "wen", "was", "wann", "wo", "wohin", "welcher", "welche", "welchen"]

@@ -68,3 +68,9 @@ persisting: ["remain", "remains", "revive", "reignite", "rekindle"]
 failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "collapses", "refuses", "rejects"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "failing that", "otherwise"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["must", "need to", "needs to", "still have to", "still has to", "waiting for", "waiting on", "await", "awaiting", "awaits", "before making", "before submitting", "before opening", "unclear whether", "unclear if", "not known whether", "not known if", "far from", "long way from", "struggling to", "would accept", "would consider"]
+pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]
+nearly: ["almost", "nearly", "all but", "virtually", "practically"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["why", "how", "who", "what", "when", "where", "which"]

@@ -51,3 +51,9 @@ upon: ["cuando"]
 failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["antes debe", "antes deben", "antes tiene que", "antes tienen que", "antes ha de", "antes hay que", "antes deberá", "antes tendrá", "antes necesita", "pero antes", "primero debe", "primero tiene que", "primero hay que", "debe salir", "tiene que salir", "solo cuando", "sólo cuando", "solo tras", "hasta que", "pasa por", "pasa porque", "de no", "de producirse", "de concretarse", "de salir", "la condición", "de lo contrario", "hacer hueco", "liberar"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["debe", "deben", "tiene que", "tienen que", "tendrá que", "falta", "faltan", "espera una", "esperan una", "espera la", "a la espera de", "antes de presentar", "antes de hacer", "no se sabe si", "difícilmente", "lejos de", "lejos del", "busca un", "buscan un"]
+pending_behind: ["aún no es oficial", "todavía no es oficial", "no es oficial", "está lejos", "sigue lejos"]
+nearly: ["casi", "prácticamente"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["por qué", "cómo", "quién", "quiénes", "qué", "cuándo", "dónde", "cuál", "cuánto"]

@@ -51,3 +51,9 @@ upon: ["quand", "lorsque"]
 failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "sinon"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["doit", "doivent", "devra", "devront", "peine à", "peinent à", "cherche un", "cherchent un", "attend une", "attendent une", "dans l'attente d'", "avant de faire", "avant de formuler", "on ignore si", "loin d'un", "loin d'une", "difficilement"]
+pending_behind: ["n'est pas encore officiel", "n'est pas encore officielle", "n'est pas officiel", "n'est pas officielle", "est encore loin", "se fait attendre"]
+nearly: ["presque", "quasiment", "pratiquement"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["pourquoi", "comment", "qui", "quand", "où", "quel", "quelle", "quels", "combien"]

@@ -51,3 +51,9 @@ upon: ["quando"]
 failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["prima deve", "prima devono", "prima dovrà", "prima dovranno", "prima va", "prima vanno", "prima bisogna", "prima serve", "prima occorre", "prima però", "prima c'è", "ma prima", "deve prima", "devono prima", "dovrà prima", "dovranno prima", "serve prima", "bisogna prima", "solo dopo", "soltanto dopo", "solo quando", "soltanto quando", "non prima", "solo con", "solo in caso", "passa da", "passa dalla", "legato a", "legata a", "legato al", "legata al", "di fronte a un'offerta", "davanti a un'offerta", "senza la cessione", "con la partenza", "con la cessione", "altrimenti"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["deve", "devono", "dovrà", "dovranno", "fatica a", "faticano a", "manca", "mancano", "aspetta", "aspettano", "attende", "attendono", "in attesa di", "in attesa dell'", "prima di presentare", "prima di formulare", "non si sa se", "chissà se", "difficilmente"]
+pending_behind: ["è ancora lontano", "è ancora lontana", "resta lontano", "resta lontana", "non è ancora ufficiale", "non è ufficiale"]
+nearly: ["quasi", "praticamente"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["perché", "come", "chi", "cosa", "quando", "dove", "quale", "quali", "quanto", "quanti"]

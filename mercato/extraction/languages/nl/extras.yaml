@@ -49,3 +49,9 @@ upon: ["wanneer", "zodra"]
 failing: ["niet", "geen", "tenzij", "mislukt", "afketst"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["moet eerst", "moeten eerst", "eerst moet", "eerst moeten", "pas na", "pas wanneer", "voorwaarde", "anders"]
+# The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
+pending: ["moet", "moeten", "wacht op", "wachten op", "onduidelijk of"]
+pending_behind: ["is nog niet officieel", "is nog ver weg", "laat op zich wachten"]
+nearly: ["bijna", "zo goed als", "vrijwel", "nagenoeg"]
+# A question with one of these takes its steps for granted; any other leaves them open.
+open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]

@@ -1,0 +1,90 @@
+"""Steps that are spoken of and not taken: hoped for, awaited, asked about, all but done."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Row
+from mercato.extraction.steps.event import Event
+from mercato.model import LADDER, Stage
+
+_REACH = 5  # words between a cue and its step
+_CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
+_PARTED = re.compile(r"[,;:.()]")
+# How far a move may have come while a step is still to be taken: "only the signature is missing".
+_SHORT_OF = {
+    Stage.TALKS: Stage.INTEREST,
+    Stage.BID: Stage.INTEREST,
+    Stage.ADVANCED: Stage.TALKS,
+    Stage.AGREED: Stage.TALKS,
+    Stage.DONE: Stage.ADVANCED,
+}
+
+
+class Pending:
+    """Notes on the steps of one language's sentences which stage they have not reached."""
+
+    def __init__(self, language: Language) -> None:
+        self._negations = {word for word in language.negations if word not in language.preposition_roles}
+        names = ("pending", "pending_behind", "nearly", "open_questions")
+        self._before, self._behind, self._nearly, self._open = (
+            any_of(language.words.get(name, frozenset())) for name in names
+        )
+
+    def mark(self, text: str, row: Sentence, events: list[Event]) -> None:
+        """Sets `unreached`, and takes back a stage that the words for the step alone have given."""
+        steps = sorted((e for e in events if e.entry.get("core") in _SHORT_OF), key=lambda event: event.span)
+        if not steps:
+            return
+        if self._is_asked(text, row):
+            for step in steps:
+                _hold(step, Stage.INTEREST)
+        for step in (*_led_by(self._before, _REACH, text, row, steps), *_followed_by(self._behind, text, row, steps)):
+            _hold(step, _SHORT_OF[step.entry.attributes["core"]])
+        for step in _led_by(self._nearly, 0, text, row, steps):  # not "after nearly two months"
+            if step.entry.get("core") in (Stage.AGREED, Stage.DONE):
+                _hold(step, Stage.ADVANCED)
+
+    def is_in_doubt(self, text: str, row: Sentence, nodes: Row, events: list[Event]) -> bool:
+        """Whether a sentence is one clause, and negated or asked: whatever its words, it tells of no step taken."""
+        if not self._is_asked(text, row) and self._negations.isdisjoint(nodes.keys):
+            return False
+        if any(map(nodes.has, _CLAUSES)) or any(event.negated and not event.unreached for event in events):
+            return False
+        # Behind a comma the negation may be of something else, unless the rules have found its step.
+        return any(event.unreached for event in events) or not _PARTED.search(text, row.start, row.end - 1)
+
+    def _is_asked(self, text: str, row: Sentence) -> bool:
+        """ "Why have Leeds signed him?" takes the signing for granted."""
+        return row.is_question and not self._open.search(text, row.start, row.end)
+
+
+def _hold(step: Event, furthest: Stage) -> None:
+    """Keeps a step from going beyond a stage. A refusal stays one."""
+    if step.stage in LADDER and step.unreached is None:
+        beyond = LADDER.index(step.stage) > LADDER.index(furthest)
+        step.unreached = step.stage if beyond else Stage(step.entry.attributes["core"])
+        step.stage = furthest if beyond else step.stage
+
+
+def _led_by(cues: re.Pattern[str], reach: int, text: str, row: Sentence, steps: list[Event]) -> Iterator[Event]:
+    """For each cue the first step behind it, if no more than `reach` words stand between."""
+    for cue in cues.finditer(text, row.start, row.end):
+        step = next((step for step in steps if step.span[1] > cue.end()), None)
+        if step is None or (step.span[0] <= cue.start() and not step.governors):
+            continue  # a table that has the cue among a step's own words knows better: "solo falta la firma"
+        between = text[cue.end() : step.span[0]]
+        if len(between.split()) <= reach and not _PARTED.search(between):
+            yield step
+
+
+def _followed_by(cues: re.Pattern[str], text: str, row: Sentence, steps: list[Event]) -> Iterator[Event]:
+    """For each cue the last step before it in its clause: the names of player and clubs may stand between."""
+    for cue in cues.finditer(text, row.start, row.end):
+        step = next((step for step in reversed(steps) if step.span[0] < cue.start()), None)
+        if step is not None and not _PARTED.search(text, step.span[1], cue.start()):
+            yield step

@@ -1,0 +1,47 @@
+"""Steps that are negated, asked about or still to come. To take one for done would close its rumour.
+
+`not_taken.csv` has for each sentence the furthest stage that may be read. Nothing learns from it. A row that is known
+to be `missed` must fail, so that the mark goes when it is mended.
+"""
+
+from __future__ import annotations
+
+import csv
+from pathlib import Path
+
+import pytest
+
+from mercato.model import LADDER, Stage
+from tests.extraction.reading import read
+
+DAY = "2025-07-10"
+ROWS = list(csv.DictReader(Path(__file__).with_name("not_taken.csv").read_text("utf-8").splitlines()))
+MISSED = pytest.mark.xfail(strict=True, reason="read as further than it is")
+
+
+@pytest.mark.parametrize("row", [pytest.param(r, id=r["text"], marks=[MISSED] if r["known"] else []) for r in ROWS])
+def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> None:
+    further = LADDER[LADDER.index(Stage(row["furthest"])) + 1 :]
+    assert [claim.stage for claim in read(row["text"], DAY, row["language"]) if claim.stage in further] == []
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "least"),
+    [
+        ("en", "Why have Arsenal signed Tom Harkin?", Stage.DONE),
+        ("en", "After nearly two months Arsenal have signed Tom Harkin.", Stage.DONE),
+        ("en", "Arsenal have signed Tom Harkin, who has not played since May.", Stage.DONE),
+        ("en", "Tom Harkin to Arsenal? It is a done deal.", Stage.AGREED),
+        ("en", "Tom Harkin must pass a medical before joining Arsenal for £20m.", Stage.ADVANCED),
+        ("en", "Tom Harkin has passed a medical at Fulham but has not signed his contract yet.", Stage.ADVANCED),
+        ("en", "Celtic winger Tom Harkin will not be leaving.", Stage.ADVANCED),
+        ("de", "Dortmund hat Tom Harkin nicht zuletzt wegen seines Tempos verpflichtet.", Stage.DONE),
+        ("es", "Solo falta la firma de Tom Harkin con el Betis.", Stage.ADVANCED),
+        ("es", "El Celta todavía no respondió la propuesta del Betis por Tom Harkin.", Stage.BID),
+        ("fr", "Tom Harkin n'est plus qu'à un pas de Lyon.", Stage.ADVANCED),
+        ("it", "Si attende l'ufficialità di Tom Harkin al Milan.", Stage.ADVANCED),
+        ("pt", "Tom Harkin ainda não assinou com o Braga, mas o acordo é total.", Stage.ADVANCED),
+    ],
+)
+def test_words_of_doubt_on_something_else_take_nothing_back(language: str, text: str, least: Stage) -> None:
+    assert any(claim.stage in LADDER[LADDER.index(least) :] for claim in read(text, DAY, language))
