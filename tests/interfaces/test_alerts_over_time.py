@@ -7,6 +7,7 @@ import socket
 import threading
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -119,7 +120,8 @@ def test_rounds_go_on_after_a_slip_in_the_rules(fan: Fan, monkeypatch: pytest.Mo
             raise KeyboardInterrupt
         rules.write_text(texts.pop())
 
-    monkeypatch.setattr("mercato.interfaces.cli.alerts.time.sleep", edit)
+    # Not `time.sleep` itself: threads that other tests have left behind sleep too.
+    monkeypatch.setattr("mercato.interfaces.cli.alerts.time", SimpleNamespace(sleep=edit))
     main(["alerts", "send", "--every", "5"])
     talk = fan.capsys.readouterr().err
     assert (talk.count("is no YAML"), talk.count("nothing to send")) == (1, 2)

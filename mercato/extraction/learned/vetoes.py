@@ -34,14 +34,15 @@ class Vetoes:
 
     def stages(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """The stages that a candidate can't have, where the network takes its stage from the sentence `heeded`."""
-        return (*self._unreached(candidate, heeded), *self._left_behind(candidate))
+        asked = self._candidates.trace.sentences[heeded].row.is_question and self._is_all_in_doubt(candidate, heeded)
+        return (*self._unreached(candidate, heeded), *(ENDS if asked else self._left_behind(candidate)))
 
     def _unreached(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """A step that the sentence negates or leaves open and those beyond it, but for what other words affirm."""
         drafts = self._of(candidate)
         steps = (draft.event.unreached for draft in drafts if draft.event and draft.sentence == heeded)
         unreached = [LADDER.index(stage) for stage in steps if stage in LADDER[1:]]
-        if self._is_all_in_doubt(candidate):
+        if self._is_all_in_doubt(candidate, heeded):
             least, last = min([_BID, *unreached]), len(LADDER)
         elif unreached:
             least = min(unreached)
@@ -51,11 +52,10 @@ class Vetoes:
         affirmed = [LADDER.index(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
         return LADDER[max(least, max(affirmed, default=0) + 1) : last]
 
-    def _is_all_in_doubt(self, candidate: Candidate) -> bool:
+    def _is_all_in_doubt(self, candidate: Candidate, heeded: int) -> bool:
         """Whether a single clause speaks of the person, and is negated or asked. Who is no longer a club's has left."""
-        first, *others = {mention.sentence for mention in self._candidates.mentions[candidate.being]}
-        sentence = self._candidates.trace.sentences[first]
-        return not others and candidate.kind is not ClaimKind.EXIT and sentence.is_in_doubt
+        alone = all(mention.sentence == heeded for mention in self._candidates.mentions[candidate.being])
+        return alone and candidate.kind is not ClaimKind.EXIT and self._candidates.trace.sentences[heeded].is_in_doubt
 
     def _left_behind(self, candidate: Candidate) -> Collection[Stage]:
         """What has prevailed has not failed, and is no more than one step short of where the rules have it.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from mercato.extraction.grammar.frames import FRAMES
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.lexicon import Entry
-from mercato.extraction.grammar.stages import NEGATED, govern
+from mercato.extraction.grammar.stages import govern
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind
 from mercato.extraction.steps.event import (
     CHAIN_GAP,
@@ -15,12 +15,11 @@ from mercato.extraction.steps.event import (
     is_noun,
     pick,
 )
-from mercato.extraction.steps.negation import Negation
+from mercato.extraction.steps.negation import Negation, negate
 from mercato.model import ENDS, Stage
 
 # Steps that a conditional of hearsay reports as taken: "lui offrirait un contrat".
 _SAID = frozenset({"talks", "bid"})
-_TWO_SIDED = frozenset({"leave", "stay", "keep", "sell"})
 _PARTING = CLAUSE_WORDS | {"conjunctions"}
 # Forms of a verb that are nouns as well: "move", "plans".
 _LIKE_NOUNS = frozenset({"base", "third"})
@@ -153,32 +152,8 @@ class Chains(Negation):
             event.stage = Stage.INTEREST
         if event.background and frame == "renew" and core.form == "ing" and not governors:
             event.stage = Stage.DONE
-        if event.negated and "talk" in governors:
-            pass  # "talks are not progressing" are talks
-        elif event.negated and not {"refuse", "drop", "deny"}.isdisjoint(governors):
-            event.stage = Stage.INTEREST
-        elif event.negated:
-            # Who doesn't leave stays, and before a noun the negation may be another verb's: "has not answered the bid".
-            event.unreached = None if frame in _TWO_SIDED or chain.entries[0].get("noun") else stage
-            if core.get("negatable") is False:
-                event.frame = "none"
-            elif frame == "renew" and core.form in ("past", "pp") and not governors:
-                event.stage = Stage.INTEREST  # "has not signed a new contract" so far
-            elif frame in NEGATED:
-                event.stage = NEGATED[frame]
-            elif frame == "stay":
-                event.frame, event.negated = "leave", False
-            elif frame == "leave":
-                event.stage = Stage.ADVANCED if "sure" in governors else Stage.INTEREST
-            elif frame == "withdraw" and not core.form.startswith("pp"):
-                event.stage, event.frame = Stage.INTEREST, "pursue"  # "have not given up on"
-            elif frame in ("reject", "withdraw", "deny"):
-                event.stage = Stage.INTEREST
-                event.frame = "none"
-            elif frame in ("bid", "agree", "offer_contract"):
-                event.stage = Stage.INTEREST
-            elif frame == "keep":
-                event.stage = Stage.REJECTED
+        if event.negated:
+            negate(event, chain)
         return event
 
     def _is_of_old(self, nodes: list[Node], chain: Chain, core: Entry) -> bool:

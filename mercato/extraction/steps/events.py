@@ -43,6 +43,7 @@ class EventReader(Chains, Parts, Verbless):
             self._inherit(nodes, chain, event, events)
             stop = chains[number + 1].nodes[0] if number + 1 < len(chains) else len(nodes)
             self._take_parts(nodes, chain, event, stop)
+            _offer_player(nodes[chain.nodes[-1] : stop], event)
             self._fronted(nodes, chain, event)
             self._share_buyers(nodes, chain, event, events)
             self._in_capacity(nodes, chain, event)
@@ -283,3 +284,15 @@ class EventReader(Chains, Parts, Verbless):
             event.buyers = list(earlier.buyers)
         event.deal = event.deal or earlier.deal
         event.sellers.extend(earlier.sellers)
+
+
+def _offer_player(nodes: list[Node], event: Event) -> None:
+    """ "il Lecce ha offerto X al Torino": who offers a player, and no sum, is the one who would lose him."""
+    verb, *behind = nodes
+    if not event.entry.get("offers") or " " in verb.key or not behind:
+        return
+    offered = behind[0].kind is NodeKind.PERSON and behind[0].role is None and not behind[0].owner
+    if offered and event.buyers and event.sellers:
+        event.buyers, event.sellers = event.sellers, event.buyers
+        event.people = [(being, span) for being, span in event.people if span[0] < behind[0].end]  # not whom it wants
+        event.stage = Stage.TALKS if event.stage is Stage.BID else event.stage

@@ -1,4 +1,4 @@
-"""Whether the words for a step are negated: inside, before, between, behind, or by their subject."""
+"""Whether the words for a step are negated, and what they say then."""
 
 from __future__ import annotations
 
@@ -6,18 +6,51 @@ from itertools import pairwise
 
 from mercato.extraction.grammar.stages import NEGATED
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind
-from mercato.extraction.steps.event import Chain
+from mercato.extraction.steps.event import Chain, Event
 from mercato.extraction.steps.step_tools import StepTools
+from mercato.model import Stage
 
 _REACH = 3  # words between a negation and its step
 _STOPS = (",", ".", ";")
 # In other frames a negation inside the words is what they are made of: "not for sale".
 _NEGATED_INSIDE = frozenset({*NEGATED, "bid", "agree", "offer_contract", "settled"})
+_TWO_SIDED = frozenset({"leave", "stay", "keep", "sell"})
 _PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
 
 
+def negate(event: Event, chain: Chain) -> None:
+    """Turns a step into what its negation says: its opposite, a mere interest, or nothing."""
+    core, governors = event.entry, event.governors
+    frame = core.attributes["frame"]
+    if "talk" in governors:
+        return  # "talks are not progressing" are talks
+    if not {"refuse", "drop", "deny"}.isdisjoint(governors):
+        event.stage = Stage.INTEREST
+        return
+    # Who doesn't leave stays, and before a noun the negation may be another verb's: "has not answered the bid".
+    event.unreached = None if frame in _TWO_SIDED or chain.entries[0].get("noun") else event.stage
+    if core.get("negatable") is False:
+        event.frame = "none"
+    elif frame == "renew" and core.form in ("past", "pp") and not governors:
+        event.stage = Stage.INTEREST  # "has not signed a new contract" so far
+    elif frame in NEGATED:
+        event.stage = NEGATED[frame]
+    elif frame == "stay":
+        event.frame, event.negated = "leave", False
+    elif frame == "leave":
+        event.stage = Stage.ADVANCED if "sure" in governors else Stage.INTEREST
+    elif frame == "withdraw" and not core.form.startswith("pp"):
+        event.stage, event.frame = Stage.INTEREST, "pursue"  # "have not given up on"
+    elif frame in ("reject", "withdraw", "deny"):
+        event.stage, event.frame = Stage.INTEREST, "none"
+    elif frame in ("bid", "agree", "offer_contract"):
+        event.stage = Stage.INTEREST
+    elif frame == "keep":
+        event.stage = Stage.REJECTED
+
+
 class Negation(StepTools):
-    """Finds what negates a chain."""
+    """Finds what negates a chain: inside its words, before, between or behind them, or in its subject."""
 
     def _negated(self, nodes: list[Node], chain: Chain) -> bool:
         negations, core = self.language.negations, chain.entries[-1]

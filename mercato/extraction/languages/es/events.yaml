@@ -368,7 +368,14 @@
   core: bid
   bare: bid
   preps: {agent: "player|buyer", goal: seller}
-  patterns: ["{ofrecer} <money> por?", "{ofrecer} .. <money> por?", "{ofertar}", "{ofertar} <money> por?", "{ofertar} por", "{presentar} .. oferta|propuesta|ofertas por|a|al|para?", "{hacer} .. oferta|propuesta|ofertas por|a|al|para?", "{lanzar} .. oferta|propuesta|ofertas por|a|al|para?", "{enviar} .. oferta|propuesta|ofertas por|a|al|para?", "{remitir} .. oferta|propuesta por|a|al|para?", "{trasladar} .. oferta|propuesta por|a|al|para?", "{formular} .. oferta|propuesta por|a|al|para?", "{realizar} .. oferta|propuesta por|a|al|para?", "{mejorar} .. oferta|propuesta por|a|al|para?", "{elevar} .. oferta|propuesta por?", "{subir} .. oferta|propuesta por?", "{poner} <money> por|sobre la mesa|encima", "{poner} <money> sobre|encima la|de la? mesa .. por", "{poner} .. oferta sobre|encima la|de la? mesa", "{pujar} <money> por", "{mandar} .. oferta|propuesta por|a|al|de?", "{plantear}|{cursar}|{tramitar}|{preparar.pp} .. oferta|propuesta por|a|al", "{poner} .. <money> sobre|encima|en la|de mesa|la? mesa? por?", "{poner} .. <money> por", "{llegar} hasta|a <money>", "{subir} hasta|a <money>", "{alcanzar} <money>", "{ofrecer} hasta|unos|cerca|más de? <money> por|a|al?", "{acercar} .. oferta|propuesta por|a|al|de?", "{recibir} .. oferta|propuesta de|del|por", "{tener} .. oferta|ofertas|propuesta sobre|encima|de|del la|de? mesa?", "{hacer} .. ofrecimiento|sondeo por|a|al", "{contraofertar}", "{llegar} .. oferta|propuesta de|del|desde"]
+  patterns: ["{ofrecer} <money> por?", "{ofrecer} .. <money> por?", "{ofertar}", "{ofertar} <money> por?", "{ofertar} por", "{presentar} .. oferta|propuesta|ofertas por|a|al|para?", "{hacer} .. oferta|propuesta|ofertas por|a|al|para?", "{lanzar} .. oferta|propuesta|ofertas por|a|al|para?", "{enviar} .. oferta|propuesta|ofertas por|a|al|para?", "{remitir} .. oferta|propuesta por|a|al|para?", "{trasladar} .. oferta|propuesta por|a|al|para?", "{formular} .. oferta|propuesta por|a|al|para?", "{realizar} .. oferta|propuesta por|a|al|para?", "{mejorar} .. oferta|propuesta por|a|al|para?", "{elevar} .. oferta|propuesta por?", "{subir} .. oferta|propuesta por?", "{poner} <money> por|sobre la mesa|encima", "{poner} <money> sobre|encima la|de la? mesa .. por", "{poner} .. oferta sobre|encima la|de la? mesa", "{pujar} <money> por", "{mandar} .. oferta|propuesta por|a|al|de?", "{plantear}|{cursar}|{tramitar}|{preparar.pp} .. oferta|propuesta por|a|al", "{poner} .. <money> sobre|encima|en la|de mesa|la? mesa? por?", "{poner} .. <money> por", "{llegar} hasta|a <money>", "{subir} hasta|a <money>", "{alcanzar} <money>", "{ofrecer} hasta|unos|cerca|más de? <money> por|a|al?", "{acercar} .. oferta|propuesta por|a|al|de?", "{tener} .. oferta|ofertas|propuesta sobre|encima|de|del la|de? mesa?", "{hacer} .. ofrecimiento|sondeo por|a|al", "{contraofertar}", "{llegar} .. oferta|propuesta de|del|desde"]
+- name: receive_bid
+  frame: bid
+  core: bid
+  bare: bid
+  subject: seller
+  preps: {of: buyer, agent: player}
+  patterns: ["{recibir} .. oferta|propuesta"]
 - name: offer_contract
   frame: offer_contract
   core: bid

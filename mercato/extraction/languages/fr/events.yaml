@@ -423,6 +423,7 @@
     - "offre officielle|verbale|écrite|ferme|concrète|formelle|globale|orale"
     - "offre officielle|verbale|écrite|ferme|concrète|formelle|globale pour|de|du|d'|des"
 - name: make_bid
+  offers: true
   frame: bid
   core: bid
   bare: bid

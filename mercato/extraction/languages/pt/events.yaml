@@ -288,6 +288,7 @@
   preps: {of: "player|buyer", agent: "player|buyer", goal: "player|seller", source: buyer, partner: seller, place: player}
   patterns: ["proposta|propostas|oferta|ofertas|contraproposta", "proposta|propostas|oferta|ofertas|contraproposta por|pelo|pela|para|de|do|da|dos|das", "primeira|nova|segunda|terceira|última|outra proposta|oferta|investida por|pelo|de|do|da|dos|das?", "proposta|oferta formal|oficial|verbal|inicial|concreta|melhorada|salarial", "proposta|oferta formal|oficial|verbal|inicial|concreta por|pelo|pela|de|do|da|dos|das"]
 - name: make_bid
+  offers: true
   frame: bid
   core: bid
   bare: bid
