@@ -1,4 +1,4 @@
-"""Steps that are negated, asked about or still to come. To take one for done would close its rumour.
+"""Steps that are negated, asked about, still to come, or of something else. Read as done, one would close its rumour.
 
 `not_taken.csv` has for each sentence the furthest stage that may be read. Nothing learns from it. A row that is known
 to be `missed` must fail, so that the mark goes when it is mended.

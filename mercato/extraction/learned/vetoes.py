@@ -35,7 +35,11 @@ class Vetoes:
     def stages(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """The stages that a candidate can't have, where the network takes its stage from the sentence `heeded`."""
         asked = self._candidates.trace.sentences[heeded].row.is_question and self._is_all_in_doubt(candidate, heeded)
-        return (*self._unreached(candidate, heeded), *(ENDS if asked else self._left_behind(candidate)))
+        return (
+            *self._unreached(candidate, heeded),
+            *(ENDS if asked else self._left_behind(candidate)),
+            *(LADDER[_BID:] if self._is_wanted_next(candidate, heeded) else ()),
+        )
 
     def _unreached(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """A step that the sentence negates or leaves open and those beyond it, but for what other words affirm."""
@@ -56,6 +60,16 @@ class Vetoes:
         """Whether a single clause speaks of the person, and is negated or asked. Who is no longer a club's has left."""
         alone = all(mention.sentence == heeded for mention in self._candidates.mentions[candidate.being])
         return alone and candidate.kind is not ClaimKind.EXIT and self._candidates.trace.sentences[heeded].is_in_doubt
+
+    def _is_wanted_next(self, candidate: Candidate, heeded: int) -> bool:
+        """ "have signed two defenders and now want X": what is done before he is named is done for others."""
+        events = self._candidates.trace.sentences[heeded].events
+        his = [event for event in events if any(being is candidate.being for being, _ in event.people)]
+        if not his or any(event.frame != "pursue" or event.entry.get("noun") for event in his):
+            return False
+        named = self._candidates.mentions[candidate.being][0].start
+        signings = (event for event in events if event.frame == "acquire" and event.stage is Stage.DONE)
+        return any(not event.people and event.span[1] < min(named, his[0].span[0]) for event in signings)
 
     def _left_behind(self, candidate: Candidate) -> Collection[Stage]:
         """What has prevailed has not failed, and is no more than one step short of where the rules have it.
