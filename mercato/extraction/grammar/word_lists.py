@@ -48,7 +48,7 @@ def bystanders() -> frozenset[str]:
     return frozenset(listed_words("lists/bystanders.txt"))
 
 
-@lru_cache(maxsize=16)
+@lru_cache(maxsize=128)
 def any_of(phrases: frozenset[str]) -> re.Pattern[str]:
     """Finds any of these phrases as whole words; of none, nothing."""
     choices = one_of(phrases).replace("'", "['’]")

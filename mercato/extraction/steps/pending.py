@@ -15,6 +15,7 @@ from mercato.model import LADDER, Stage
 _REACH = 5  # words between a cue and its step
 _CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
 _PARTED = re.compile(r"[,;:.()]")
+_STATED = re.compile(r"[:;–—¿]| - ")  # what stands before one is no part of a question: "X has signed: will he play?"
 # How far a move may have come while a step is still to be taken: "only the signature is missing".
 _SHORT_OF = {
     Stage.TALKS: Stage.INTEREST,
@@ -42,7 +43,8 @@ class Pending:
             return
         if self._is_asked(text, row):
             for step in steps:
-                _hold(step, Stage.INTEREST)
+                if not step.aside and not step.background and not _STATED.search(text, step.span[1], row.end):
+                    _hold(step, Stage.INTEREST)
         for step in (*_led_by(self._before, _REACH, text, row, steps), *_followed_by(self._behind, text, row, steps)):
             _hold(step, _SHORT_OF[step.entry.attributes["core"]])
         for step in _led_by(self._nearly, 0, text, row, steps):  # not "after nearly two months"
@@ -54,6 +56,8 @@ class Pending:
         if not self._is_asked(text, row) and self._negations.isdisjoint(nodes.keys):
             return False
         if any(map(nodes.has, _CLAUSES)) or any(event.negated and not event.unreached for event in events):
+            return False
+        if _STATED.search(text, row.start + 1, row.end):
             return False
         # Behind a comma the negation may be of something else, unless the rules have found its step.
         return any(event.unreached for event in events) or not _PARTED.search(text, row.start, row.end - 1)
