@@ -99,7 +99,7 @@ def _asides(nodes: list[Node]) -> Iterator[Range]:
     """ "if Harkin, who is wanted by Leeds, leaves": what is told of somebody between commas holds in any case."""
     commas = [at for at, node in enumerate(nodes) if node.key == ","]
     for at, node in enumerate(nodes[1:], 1):
-        parted = at - 1 in commas
+        parted = at > 1 and at - 1 in commas
         who = nodes[at - 1 - parted]
         if node.has("relatives") and who.kind is NodeKind.PERSON and (parted or who.people[-1].age is not None):
             closing = next((nodes[comma] for comma in commas if comma > at), None)

@@ -62,7 +62,7 @@ class RuleReader:
         self.judge = chosen_judge() if judge is None else judge or None
         fitted = self.judge.record if self.judge is not None else self.confidence
         self.threshold = least(fitted.threshold if fitted is not None else 0.0) if threshold is None else threshold
-        self._tools: dict[str, tuple[Language, Namer, OutletNamer, Chunker]] = {}
+        self._tools: dict[str, tuple[Language, Namer, OutletNamer, Chunker, Pending]] = {}
 
     def reads(self, language: str | None) -> bool:
         """Whether the language can be read; an unknown language is read as English."""
@@ -92,7 +92,7 @@ class RuleReader:
     def _read(self, document: Document, traced: bool = False) -> _Ruled | None:
         if not self.reads(document.language):
             return None
-        language, namer, outlets, chunker = self._for(document.language or "en")
+        language, namer, outlets, chunker, pending = self._for(document.language or "en")
         rows = sentences(document, language)
         if not rows:
             return None
@@ -104,7 +104,7 @@ class RuleReader:
         at_club = language.words.get("at_club_roles", _AT_CLUB)
         resolver = self._resolver(document, language, rows)
         elliptic = resolver.elliptic
-        reader, pending = EventReader(language, resolver), Pending(language)
+        reader = EventReader(language, resolver)
         drafter = Drafter(resolver)
         assembler = Assembler(document, language, resolver, self.register, self.confidence)
         read: list[Reading] = []
@@ -160,11 +160,11 @@ class RuleReader:
         resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver
 
-    def _for(self, code: str) -> tuple[Language, Namer, OutletNamer, Chunker]:
+    def _for(self, code: str) -> tuple[Language, Namer, OutletNamer, Chunker, Pending]:
         if code not in self._tools:
             language = load_language(code)
             namers = Namer(self.register, language), OutletNamer(self.register, language)
-            self._tools[code] = (language, *namers, Chunker(self.register, language))
+            self._tools[code] = (language, *namers, Chunker(self.register, language), Pending(language))
         return self._tools[code]
 
 

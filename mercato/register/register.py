@@ -71,6 +71,11 @@ class Register:
         return found
 
     @cached_property
+    def outlet_names(self) -> dict[str, Outlet]:
+        """Outlets by their own name in small letters; of several called alike the first."""
+        return {outlet.name.casefold(): outlet for outlet in reversed(list(self.outlets.values()))}
+
+    @cached_property
     def journalist_names(self) -> dict[str, Journalist]:
         """Journalists by each name, lower case."""
         found: dict[str, Journalist] = {}

@@ -31,6 +31,7 @@ def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> N
         ("en", "Why have Arsenal signed Tom Harkin?", Stage.DONE),
         ("en", "Arsenal have signed Tom Harkin: will he start on Saturday?", Stage.DONE),
         ("it", "Tom Harkin ha firmato con il Milan: sarà titolare?", Stage.DONE),
+        ("it", "Tom Harkin ha firmato con il Milan, sarà titolare?", Stage.DONE),
         ("en", "After nearly two months Arsenal have signed Tom Harkin.", Stage.DONE),
         ("en", "Arsenal have signed Tom Harkin, who has not played since May.", Stage.DONE),
         ("en", "Tom Harkin to Arsenal? It is a done deal.", Stage.AGREED),

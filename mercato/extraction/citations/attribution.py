@@ -144,9 +144,8 @@ class AttributionReader:
         if self.text[item.start - 1 : item.start] != "(" or self.text[item.end : item.end + 1] not in (")", ","):
             return None
         written = self.text[item.start : item.end].casefold()
-        articles = self.language.articles
-        names = {written, *(f"{article} {written}" for article in articles)}
-        return next((o for o in self.register.outlets.values() if o.name.casefold() in names), None)
+        names = (written, *(f"{article} {written}" for article in sorted(self.language.articles)))
+        return next(filter(None, map(self.register.outlet_names.get, names)), None)
 
     def _rank(self, items: list[Item], at: int, cues: list[Mark]) -> int | None:
         """The lower, the nearer to the origin; None where the name is no source here."""
@@ -209,6 +208,8 @@ class AttributionReader:
         name = _from_handle(written) if written.startswith("@") else written
         if not name.strip() or name.lower() in name_words()["platforms"]:
             return None
+        if name != written and (outlet := self.register.outlet_names.get(name.casefold())):
+            return Link(LinkKind.OUTLET, outlet.name, outlet.id, span)  # an unknown handle spells out a known outlet
         person = item.kind is ItemKind.PERSON or is_persons_name(name)
         return Link(LinkKind.JOURNALIST if person else LinkKind.OUTLET, name, None, span)
 

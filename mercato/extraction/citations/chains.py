@@ -45,8 +45,6 @@ class Chains:
         links = [self._in_full(link) for link in links]
         if len(links) < 2:
             return links
-        ids = {link.name: link.id for link in links if link.id}  # an unknown handle may spell out a known outlet
-        links = [replace(link, id=link.id or ids.get(link.name)) for link in links]
         journalists = [link for link in links if link.kind is LinkKind.JOURNALIST]
         outlets = [link for link in links if link.kind is LinkKind.OUTLET]
         employers = {one.name: o for one in journalists for o in outlets if self._writes_for(one, o)}

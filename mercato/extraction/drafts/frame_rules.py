@@ -60,7 +60,6 @@ class FrameRules(Answers):
         }
 
     def _acquire(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
-        self._offered_by_others(event)
         self._note_sellers(event, people)
         behind = event.background and event.frame == "acquire" and event.entry.get("noun") and not event.governors
         if behind and event.entry.name == "signing" and event.stage is Stage.INTEREST and event.entry.form == "":

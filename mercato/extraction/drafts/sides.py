@@ -6,7 +6,6 @@ from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.steps.event import Club, Event, Span
-from mercato.model import Stage
 
 # What only a club does: where a language leaves its subject out, the club spoken of does it.
 CLUB_ACTS = frozenset({"pursue", "acquire", "bid", "talks", "withdraw", "offered", "radar"})
@@ -119,12 +118,6 @@ class Sides:
         """Of two clubs that talk or agree about a player the one he is at; else the one named last."""
         known = next((c for c in clubs if self.resolver.was_at(being, c.name)), None)
         return known or clubs[-1]
-
-    def _offered_by_others(self, event: Event) -> None:
-        """ "gli intermediari hanno offerto X alla Lazio": an offer that no club makes is made to the club."""
-        by_club = bool(event.buyers) or (event.subject is not None and bool(event.subject.clubs))
-        if event.entry.get("offers") and not by_club and event.sellers and event.people and not event.dropped:
-            event.buyers, event.sellers, event.stage = event.sellers, [], Stage.TALKS
 
     def _refused_suitors(self, event: Event) -> list[Club]:
         """ "la Lazio ha rifiutato 40 milioni dal Chelsea per X": the other club that a refusal by one names."""

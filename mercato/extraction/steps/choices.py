@@ -14,20 +14,23 @@ from mercato.model import Stage
 _CHOSEN = {"join": Stage.AGREED, "renew": Stage.AGREED, "stay": Stage.ADVANCED}
 
 
-def prevail(nodes: list[Node], earlier: Event, purpose: Event, purposive: bool) -> bool:
-    """Gives a purpose its own stage where it has prevailed over the step before it, and says whether it has."""
+def prevailing(nodes: list[Node], earlier: Event, purpose: Event, purposive: bool) -> Stage | None:
+    """The stage of a purpose that has prevailed over the step before it; None where it has not."""
     if earlier.negated or earlier.passive or purpose.negated or purpose.governors:
-        return False
-    if purposive and _is_chosen(earlier, purpose):
-        stage = _CHOSEN[purpose.frame]
-        for governor in (MOODS.get(earlier.entry.form), *reversed(earlier.governors)):
-            stage = stage if governor in (None, "refuse") else govern(str(governor), stage)
-    elif _is_won(nodes, earlier, purpose):
-        stage, purpose.buyers = Stage.DONE, earlier.buyers[:1]
-    else:
-        return False
+        return None
+    if not (purposive and _is_chosen(earlier, purpose)):
+        return Stage.DONE if _is_won(nodes, earlier, purpose) else None
+    stage = _CHOSEN[purpose.frame]
+    for governor in (MOODS.get(earlier.entry.form), *reversed(earlier.governors)):
+        stage = stage if governor in (None, "refuse") else govern(str(governor), stage)
+    return stage
+
+
+def prevail(earlier: Event, purpose: Event, stage: Stage) -> None:
+    """Gives a purpose the stage at which it has prevailed, and a prize to the winner of the race alone."""
     purpose.stage, purpose.prevails = stage, True
-    return True
+    if purpose.frame == "acquire":
+        purpose.buyers = earlier.buyers[:1]
 
 
 def _is_chosen(refusal: Event, purpose: Event) -> bool:

@@ -8,7 +8,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.stages import govern
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind, Row
 from mercato.extraction.steps.chains import Chains
-from mercato.extraction.steps.choices import prevail
+from mercato.extraction.steps.choices import prevail, prevailing
 from mercato.extraction.steps.event import (
     FINITE,
     Chain,
@@ -49,7 +49,9 @@ class EventReader(Chains, Parts, Verbless):
             self._in_capacity(nodes, chain, event)
             if event.frame in ("bid", "talks") and event.entry.get("noun") and self._is_awaited(nodes, chain):
                 event.stage = govern("sure", event.stage or Stage.INTEREST)
-            if events and not prevail(nodes, events[-1], event, chain.purposive) and chain.purposive:
+            if events and (stage := prevailing(nodes, events[-1], event, chain.purposive)):
+                prevail(events[-1], event, stage)
+            elif events and chain.purposive:
                 self._serve(events[-1], event)
             if event.frame == "renew" and events and events[-1].frame == "put_up" and not event.people:
                 self._offer_renewal(events[-1], event)
@@ -287,12 +289,15 @@ class EventReader(Chains, Parts, Verbless):
 
 
 def _offer_player(nodes: list[Node], event: Event) -> None:
-    """ "il Lecce ha offerto X al Torino": who offers a player, and no sum, is the one who would lose him."""
-    verb, *behind = nodes
-    if not event.entry.get("offers") or " " in verb.key or not behind:
+    """ "il Lecce ha offerto X al Torino": the club that is offered a player, by a club or by agents, would get him."""
+    if not (event.entry.get("offers") and event.sellers):
         return
-    offered = behind[0].kind is NodeKind.PERSON and behind[0].role is None and not behind[0].owner
-    if offered and event.buyers and event.sellers:
+    verb, *behind = nodes
+    offered = next((n for n in behind[:1] if n.kind is NodeKind.PERSON and n.role is None and not n.owner), None)
+    by_club = event.buyers or event.dropped or (event.subject is not None and event.subject.clubs)
+    if event.buyers and offered is not None and " " not in verb.key:
         event.buyers, event.sellers = event.sellers, event.buyers
-        event.people = [(being, span) for being, span in event.people if span[0] < behind[0].end]  # not whom it wants
+        event.people = [(being, span) for being, span in event.people if span[0] < offered.end]  # not whom it wants
         event.stage = Stage.TALKS if event.stage is Stage.BID else event.stage
+    elif event.people and not by_club:
+        event.buyers, event.sellers, event.stage = event.sellers, [], Stage.TALKS

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tenses import tenses_of
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Row
@@ -15,7 +17,7 @@ from mercato.model import LADDER, Stage
 _REACH = 5  # words between a cue and its step
 _CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
 _PARTED = re.compile(r"[,;:.()]")
-_STATED = re.compile(r"[:;–—¿]| - ")  # what stands before one is no part of a question: "X has signed: will he play?"
+_STATED = re.compile(r"[:;–—¿]| - ")
 # How far a move may have come while a step is still to be taken: "only the signature is missing".
 _SHORT_OF = {
     Stage.TALKS: Stage.INTEREST,
@@ -31,6 +33,7 @@ class Pending:
 
     def __init__(self, language: Language) -> None:
         self._negations = {word for word in language.negations if word not in language.preposition_roles}
+        self._tenses = tenses_of(language.code)
         names = ("pending", "pending_behind", "nearly", "open_questions")
         self._before, self._behind, self._nearly, self._open = (
             any_of(language.words.get(name, frozenset())) for name in names
@@ -42,8 +45,9 @@ class Pending:
         if not steps:
             return
         if self._is_asked(text, row):
+            asked = self._question_start(text, row)
             for step in steps:
-                if not step.aside and not step.background and not _STATED.search(text, step.span[1], row.end):
+                if not step.aside and not step.background and step.span[1] > asked:
                     _hold(step, Stage.INTEREST)
         for step in (*_led_by(self._before, _REACH, text, row, steps), *_followed_by(self._behind, text, row, steps)):
             _hold(step, _SHORT_OF[step.entry.attributes["core"]])
@@ -57,10 +61,17 @@ class Pending:
             return False
         if any(map(nodes.has, _CLAUSES)) or any(event.negated and not event.unreached for event in events):
             return False
-        if _STATED.search(text, row.start + 1, row.end):
+        if self._question_start(text, row) > row.start:
             return False
         # Behind a comma the negation may be of something else, unless the rules have found its step.
         return any(event.unreached for event in events) or not _PARTED.search(text, row.start, row.end - 1)
+
+    def _question_start(self, text: str, row: Sentence) -> int:
+        """Behind what is stated first: "X has signed: will he play?", and so after a comma between two clauses."""
+        marks = (mark.start() for mark in _STATED.finditer(text, row.start, row.end))
+        stretches = self._tenses.stretches(text, row.start, row.end) if row.is_question else []
+        commas = (b.start for a, b in pairwise(stretches) if b.opener == "," and a.has_tense and a.start == row.start)
+        return max((row.start, *marks, *commas))
 
     def _is_asked(self, text: str, row: Sentence) -> bool:
         """ "Why have Leeds signed him?" takes the signing for granted."""

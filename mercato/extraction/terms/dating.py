@@ -16,12 +16,12 @@ from datetime import date
 from typing import NamedTuple
 
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.terms.scene import times_of
-from mercato.extraction.terms.tenses import Stretch, tenses_of
 from mercato.model import BlockKind, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Stage, Timing
 
 # Months in which "in the summer" beside a past tense is the last one, and in which it is so beside no tense at all.
