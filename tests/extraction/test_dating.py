@@ -68,6 +68,9 @@ def test_the_verb_tells_which_summer_is_meant(text: str, window: str) -> None:
         ("Arsenal made an approach for Roma winger Ada Novello last week.", "2021-09-23", None),
         ("Arsenal made an approach for Roma coach Ada Novello.", "2021-09-23", None),
         ("Arsenal are keen on Roma winger Ada Novello, who was injured.", "2021-09-03", None),
+        ("Arsenal scouted Roma winger Ada Novello last month.", "2022-02-13", "2022-winter"),
+        ("Arsenal scouted Roma winger Ada Novello last month.", "2021-11-13", None),
+        ("Arsenal have dropped their interest in Roma's Ada Novello, who was too dear.", "2021-09-13", "2021-summer"),
         ("Roma winger Ada Novello has revealed he was close to joining Arsenal.", "2021-09-03", "2021-summer"),
         (
             "Arsenal want Roma's Ada Novello for free when his contract ends next summer.",
@@ -113,6 +116,12 @@ def test_the_past_of_another_clause_is_not_the_claims() -> None:
         ("fr", "2021-11-10", "Lille voudrait recruter Mattia Perin cet hiver.", "2022-winter"),
         ("en", "2021-11-10", "Arsenal want to sign Roma winger Ada Novello this summer.", "2022-summer"),
         ("en", "2021-04-10", "Arsenal want Roma's Ada Novello when his contract expires in 2022.", "2022-summer"),
+        (
+            "en",
+            "2021-08-10",
+            "Arsenal are in talks to sign Ada Novello once his Roma deal ends in 2023.",
+            "2023-summer",
+        ),
         ("en", "2021-04-10", "Arsenal want Roma's Ada Novello, who came in January and has a clause.", None),
         ("en", "2021-08-10", "Arsenal are in talks for Roma's Ada Novello, first scouted in June.", None),
         ("en", "2021-02-10", "Arsenal target Ada Novello, the Roma left-back, is in talks with the club.", None),
@@ -127,6 +136,12 @@ def test_a_refused_bid_stays_in_its_window_though_another_is_to_come() -> None:
     claim = move("Arsenal had a bid for Roma's Ada Novello rejected. He may go abroad in January.", "2021-09-02")
     assert claim.when is not None
     assert claim.when.window == "2021-summer"
+
+
+def test_who_is_happy_now_does_not_stay_in_a_window_that_has_closed() -> None:
+    text = "Ada Novello, who was linked with Arsenal in January, says he is happy at the moment at Roma."
+    windows = {claim.kind: claim.when and claim.when.window for claim in steps(text, "2021-05-17")}
+    assert windows == {ClaimKind.MOVE: "2021-winter", ClaimKind.STAY: None}
 
 
 def test_a_further_suitor_has_the_window_that_the_text_names_for_the_player() -> None:

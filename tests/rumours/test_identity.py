@@ -19,14 +19,15 @@ STAYS = move(ADA, None, kind=ClaimKind.STAY, club="Arsenal")
 @pytest.mark.parametrize(
     ("day", "fields", "window"),
     [
-        ("2021-09-01", {}, "2021-summer"),
-        ("2021-09-02", {}, "2022-winter"),
+        ("2021-09-01", {"stage": "talks"}, "2021-summer"),
+        ("2021-09-01", {"stage": "interest"}, "2022-winter"),
+        ("2021-09-02", {"stage": "talks"}, "2022-winter"),
         ("2021-09-03", {"stage": "agreed"}, "2021-summer"),
         ("2021-09-15", {"stage": "agreed"}, "2022-winter"),
         ("2021-09-15", {"stage": "done"}, "2021-summer"),
         ("2021-09-15", {"stage": "done", "deal": Deal.FREE}, "2022-winter"),
         ("2021-09-15", {"stage": "done", "role": Role.COACH}, "2022-winter"),
-        ("2021-02-03", {"stage": "done"}, "2021-winter"),
+        ("2021-02-07", {"stage": "done"}, "2021-winter"),
         ("2021-02-15", {"stage": "done"}, "2021-summer"),
     ],
 )

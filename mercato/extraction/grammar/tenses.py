@@ -43,7 +43,7 @@ class Tenses:
         words = language.words
         self._is_past = dict.fromkeys(words.get("hindsight", ()), True)
         self._is_past |= dict.fromkeys(words.get("no_hindsight", ()), False)
-        self._subordinate: frozenset[str] = words["relatives"] | words["background"]
+        self._subordinate: frozenset[str] = words["relatives"] | words["background"] | words.get("upon", frozenset())
         self._joining: frozenset[str] = words["conjunctions"]
         self._parting = self._subordinate | self._joining | words["breaks"] | {",", ";", ":"}
         self._parting |= words.get("recalling", frozenset())

@@ -6,7 +6,7 @@ from bisect import bisect_left
 from dataclasses import replace
 
 from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
@@ -84,16 +84,23 @@ class Grounds:
 
     def _step(self, token: int) -> Words:
         """The sentence's words for a step that stand nearest to person and club; all of it where no table has any."""
-        telling = self.candidates.at.get(token)
-        if telling is not None and isinstance(telling.value, Event):
-            return telling
-        parties = [m for party in (self.candidate.being, self.candidate.club) if (m := self._nearest(party))]
         trace = self.candidates.trace
         sentence = trace.sentences[bisect_left(trace.ends, token)]
-        steps = [node for node in sentence.nodes if node.kind is NodeKind.EVENT]
+        telling = self.candidates.at.get(token)
+        if telling is not None and isinstance(telling.value, Event) and self._may_tell(telling, sentence):
+            return telling
+        parties = [m for party in (self.candidate.being, self.candidate.club) if (m := self._nearest(party))]
+        steps = [node for node in sentence.nodes if node.kind is NodeKind.EVENT and self._may_tell(node, sentence)]
         if not steps:
             return sentence.row
         return min(steps, key=lambda step: sum(abs(step.start - party.start) for party in parties))
+
+    def _may_tell(self, step: Words, sentence: Reading) -> bool:
+        """A stay doesn't rest on the words by which somebody may go: "was linked with Leeds, but is happy"."""
+        if self.candidate.kind is not ClaimKind.STAY:
+            return True
+        going = (d.event for d in sentence.drafts if d.kind is not ClaimKind.STAY and d.stage is Stage.INTEREST)
+        return not any(event and event.span[0] < step.end and step.start < event.span[1] for event in going)
 
     def _deal(self, deal: Deal, sum_: Mention | None) -> Words:
         """The nearest words for such a deal; a fee makes one permanent."""

@@ -22,7 +22,7 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.terms.scene import times_of
-from mercato.model import BlockKind, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Stage, Timing
+from mercato.model import BlockKind, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage, Timing
 
 # Months in which "in the summer" beside a past tense is the last one, and in which it is so beside no tense at all.
 _BEHIND = {"summer": (9, 10, 11, 12, 1), "winter": range(2, 9)}
@@ -96,18 +96,29 @@ class Dating:
 
     def _own(self, claim: Claim, day: date) -> _Dated | None:
         """What the sentences of a claim say. A pursuit that goes on is for the window ahead, a refusal for its own."""
-        places = [e.span.start for e in claim.evidence if e.role in _STEP_ROLES]
+        places = [place for e in claim.evidence if e.role in _STEP_ROLES for place in self._places_in(e.span, claim)]
         found = [self._at(place, claim, day) for place in places]
         ahead = next((one for one in found if one and not one.behind), None)
         behind = next((one for one in found if one and one.behind), None)
+        nearby = [self._of(told, claim, day) for place in places for told in self._sentence(place)]
         if claim.stage in _OVER:
-            return (behind or ahead) if all(found) else None
+            if all(found):
+                return behind or ahead
+            recalled = claim.stage in _FAILED and claim.kind in _LEAVING and day.month in _AFTERMATH and not ahead
+            return next((one for one in nearby if recalled and one and one.behind), None)
         if behind and not ahead and all(found) and not self._goes_on(claim, places, day):
             return behind
         if ahead or not _is_open(claim):
             return ahead
-        nearby = (self._of(told, claim, day) for place in places for told in self._sentence(place))
         return next((one for one in nearby if one and not one.behind and one.timing.window), None)
+
+    def _places_in(self, words: Span, claim: Claim) -> list[int]:
+        """Where a step is told. A whole sentence stands for words that no table has: a move's are by its club."""
+        row = self._read[self._number(words.start)][0]
+        if words.start > row.start or words.end < row.end - 1:
+            return [words.start]
+        named = [place for place in self._named[claim.to.name if claim.to else ""] if row.start <= place < row.end]
+        return named or [told.stretch.start for told in self._sentence(row.start)] or [words.start]
 
     def _goes_on(self, claim: Claim, places: list[int], day: date) -> bool:
         """Whether a suitor of the past is said to be one still, or is named where the text doesn't look back."""
@@ -187,7 +198,9 @@ def _is_open(claim: Claim) -> bool:
 def _past_window(time: Time, stretch: Stretch, claim: Claim, day: date) -> str | None:
     """The closed window that a time stands for in this stretch, if any."""
     if time.window is None:
-        return None
+        last_month = time.past and time.date == f"{day.year}-{day.month - 1:02d}" and day.month in _AFTERMATH
+        told_of_it = not stretch.present or claim.stage in _OVER
+        return f"{day.year}-{_AFTERMATH[day.month]}" if last_month and told_of_it else None
     year, season = int(time.window[:4]), time.window[5:]
     if time.past:
         return time.window
