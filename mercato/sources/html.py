@@ -31,6 +31,7 @@ from mercato.sources.skips import Reason, skipped
 _CAPTION_MARK = "\ue0ca"
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
 _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
+_NOT_SHOWN = re.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", re.IGNORECASE)
 _LEVELS_TO_PICTURE = 3
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd")
 _WHITE = re.compile(r"\s+")
@@ -109,9 +110,13 @@ def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> lis
 
 
 def _drop_unmeant(tree: Any) -> None:
-    """Take out what is struck through, and hints for screen readers: "Rice(opens in a new tab)" is no name."""
-    for element in list(tree.iter("del", "s", "span")):
-        if element.tag != "span" or _FOR_SCREEN_READERS.search(element.get("class") or ""):
+    """Take out what is struck through or hidden, and hints for screen readers: "Rice(opens in a new tab)" is no name.
+
+    A hidden `div` stays: pages that are sent in parts hold their article in one until a script shows it.
+    """
+    for element in list(tree.iter("del", "s", "span", "p", "li")):
+        hidden = element.get("hidden") in ("", "hidden") or _NOT_SHOWN.search(element.get("style") or "")
+        if element.tag in ("del", "s") or hidden or _FOR_SCREEN_READERS.search(element.get("class") or ""):
             element.text = None
             del element[:]
 
