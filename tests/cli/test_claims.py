@@ -85,6 +85,8 @@ def test_a_json_row_has_the_schemas_fields_and_where_it_is_from(capsys: pytest.C
 def test_an_empty_answer_says_why(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["claims", "--person", "nobody"]) == 0
     assert "None of the 2 claims" in capsys.readouterr().err
+    assert main(["claims", "--club", "Juventos"]) == 0
+    assert "Did you mean Juventus?" in capsys.readouterr().err
     assert main(["claims", "--as-of", "2020-01-01"]) == 0
     assert "2 match today" in capsys.readouterr().err
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.book_options import open_book
+from mercato.interfaces.cli.book_options import doubts_about, open_book
 from mercato.interfaces.cli.options import day, json_option, language, ledger_option, moment
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, money
@@ -107,7 +107,8 @@ def _nothing(book: RumourBook, asked: ClaimFilter, ledger_file: Path | str | Non
             f"No such claim had been seen by {as_of:%Y-%m-%d %H:%M} UTC; {later:,} match today. The ledger goes by the "
             "moment it saw an article: read archives with `mercato read --as-published`."
         )
-    return f"None of the {held.claims:,} claims in {ledger.place} matches. Fewer filters find more."
+    advice = " ".join(doubts_about(book, asked.club, ()) if asked.club else ()) or "Fewer filters find more."
+    return f"None of the {held.claims:,} claims in {ledger.place} matches. {advice}"
 
 
 def _matching_today(ledger_file: Path | str | None, register: Register, asked: ClaimFilter) -> int:
