@@ -173,9 +173,10 @@ def test_a_status_is_not_read_as_part_of_the_stage(client: TestClient) -> None:
     assert ">went elsewhere<" in page(client, "/?status=elsewhere")
 
 
-@pytest.mark.parametrize("path", ["/", "/feed"])
+@pytest.mark.parametrize("path", ["/", "/feed", "/api/v1/rumours"])
 def test_the_head_alone_can_be_asked_for(client: TestClient, path: str) -> None:
-    assert client.head(path).status_code == 200
+    head = client.head(path)
+    assert (head.status_code, head.headers["content-type"]) == (200, client.get(path).headers["content-type"])
 
 
 def test_a_day_without_it_can_be_left(client: TestClient, rumour_id: str) -> None:

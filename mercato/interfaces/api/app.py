@@ -9,13 +9,12 @@ from typing import Any
 from fastapi import Depends, FastAPI, Request, Response
 from fastapi.dependencies.models import Dependant
 from fastapi.exceptions import RequestValidationError
-from fastapi.routing import APIRoute
 from starlette.exceptions import HTTPException
 from starlette.middleware.gzip import GZipMiddleware
 
 from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError, Misused, NotFound
 from mercato.interfaces.api import judging, live, reading, said, writing
-from mercato.interfaces.api.edges import Limits, Unchanged
+from mercato.interfaces.api.edges import HeadAlone, Limits, Unchanged
 from mercato.interfaces.api.envelope import Failure, failure
 from mercato.interfaces.desk import Desk
 from mercato.version import __version__
@@ -62,6 +61,7 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
     app.add_exception_handler(Exception, _fault)
     app.add_middleware(Unchanged)
     app.add_middleware(GZipMiddleware, minimum_size=_GZIP_FROM)
+    app.add_middleware(HeadAlone, but=f"{PREFIX}/events")
     app.add_middleware(Limits, hosts=frozenset(hosts))
     return app
 
@@ -70,9 +70,6 @@ def _add_pages(app: FastAPI) -> None:
     from mercato.interfaces.web import claims, feeds, judging, pages, stories, visit
 
     for room in (pages, claims, stories, judging, feeds):
-        for route in room.router.routes:
-            assert isinstance(route, APIRoute)
-            route.methods = {"GET", "HEAD"}  # monitors and readers of feeds ask for the head alone
         app.include_router(room.router, include_in_schema=False)
     app.mount("/static", visit.static_files())
 

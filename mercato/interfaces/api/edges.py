@@ -96,6 +96,25 @@ def _replay(body: bytes, receive: Receive) -> Receive:
     return replayed
 
 
+class HeadAlone:
+    """Answers HEAD as GET without the body (RFC 9110, 9.3.2): monitors and readers of feeds ask so."""
+
+    def __init__(self, app: ASGIApp, but: str) -> None:
+        """`but` is the path of the one answer that has no end."""
+        self._app, self._but = app, but
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Answer one request."""
+        if scope["type"] != "http" or scope["method"] != "HEAD" or scope["path"] == self._but:
+            await self._app(scope, receive, send)
+            return
+
+        async def emptied(message: Message) -> None:
+            await send({**message, "body": b""} if message["type"] == "http.response.body" else message)
+
+        await self._app({**scope, "method": "GET"}, receive, emptied)
+
+
 class Unchanged:
     """Gives every answer to a GET an ETag of its content, and answers 304 to whoever has that already."""
 
@@ -104,7 +123,7 @@ class Unchanged:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request."""
-        if scope["type"] != "http" or scope["method"] not in ("GET", "HEAD"):
+        if scope["type"] != "http" or scope["method"] != "GET":
             await self._app(scope, receive, send)
             return
         start: Message | None = None
