@@ -146,11 +146,15 @@ class OriginNode:
 
 @dataclass(frozen=True, slots=True)
 class Report:
-    """One document's part in a rumour. `path` is names from the origin to the report's own outlet."""
+    """One document's part in a rumour. `path` is names from the origin to the report's own outlet.
+
+    It came into the ledger at `seen_at`. One dated by its day alone counts as known only at the day's end.
+    """
 
     document_id: str
     outlet: str
     published: Moment | None
+    seen_at: datetime
     known_at: datetime
     role: ReportRole
     origin: str

@@ -241,6 +241,7 @@ def _reports(
                 document_id=head.id,
                 outlet=report.own_name,
                 published=head.published,
+                seen_at=head.seen_at,
                 known_at=max(report.when.latest, head.seen_at),
                 role=_role(report, new, spoken),
                 origin=origin_of(report, by_document),

@@ -22,7 +22,7 @@ from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, StoredDocument
 from mercato.ledger.moments import stamp, unstamp
 from mercato.model import ClaimKind, Stage
 from mercato.model.folding import fold
-from mercato.model.rumours import Report, Rumour, RumourStatus
+from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name, is_name
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
@@ -62,13 +62,6 @@ def rumour_record(book: RumourBook, rumour: Rumour) -> dict[str, Any]:
 def rumour_place(rumour: Rumour) -> str:
     """What a cursor knows a rumour by. With news it moves to the top, and is no longer the row to go on from."""
     return f"{rumour.id}/{rumour.last_news.document_id}"
-
-
-def came_at(book: RumourBook, report: Report) -> datetime:
-    """When a report came in. One dated by its day alone counts as known at the day's end, which may be ahead."""
-    if report.known_at > report.when.latest:
-        return report.known_at
-    return book.view.document(report.document_id).seen_at
 
 
 def change_record(change: Change) -> dict[str, Any]:

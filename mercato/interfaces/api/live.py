@@ -17,7 +17,7 @@ from fastapi import APIRouter, Header, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from mercato.errors import MercatoError, Misused
-from mercato.interfaces.api.answers import came_at, change_record
+from mercato.interfaces.api.answers import change_record
 from mercato.interfaces.api.envelope import failure
 from mercato.interfaces.api.reading import AtDesk, Name
 from mercato.interfaces.desk import Desk, State, state_of
@@ -94,11 +94,12 @@ class Listener:
                 return []
             begun, self._state = datetime.now(UTC), state
             since = self._since
-            changes = [(came_at(book, change.report), change) for change in reversed(book.changes(since, self._asked))]
+            changes = book.changes(since, self._asked)
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
-        for came, change in sorted(changes, key=lambda one: one[0]):
+        for change in sorted(changes[::-1], key=lambda one: one.report.seen_at):
+            came = change.report.seen_at
             id_ = f"{came.isoformat()} {change.rumour.id}/{change.report.document_id}"
             if came >= since and id_ not in self._had:
                 self._had[id_] = None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Annotated, Literal
@@ -12,7 +12,7 @@ from xml.sax.saxutils import escape, quoteattr
 from fastapi import APIRouter, Query, Request
 from starlette.responses import Response
 
-from mercato.interfaces.api.answers import came_at, change_record, claim_record, source_claims
+from mercato.interfaces.api.answers import change_record, claim_record, source_claims
 from mercato.interfaces.api.envelope import answer
 from mercato.interfaces.api.reading import AsOf, AtDesk, Part
 from mercato.interfaces.desk import Desk
@@ -21,7 +21,7 @@ from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.news import claim_words, news_line, report_words
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
-from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 
 _ENTRIES = 50
@@ -72,18 +72,10 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
             for report in rumour.reports
             if any(item.is_news for item in report.new)
         ]
-        newest = _newest(book, changes)
+        newest = sorted(changes, key=lambda change: change.report.seen_at, reverse=True)[:_ENTRIES]
         if form == "json":
-            return answer([change_record(change) for _, change in newest])
-        return _atom(request, title, [_of_change(book.view, change, came) for came, change in newest])
-
-
-def _newest(book: RumourBook, changes: Iterable[Change]) -> list[tuple[datetime, Change]]:
-    """The changes that came in last, each with that moment. Those known at today's end take nobody's place."""
-    known, now = sorted(changes, key=lambda change: change.report.known_at, reverse=True), book.now
-    ahead = sum(change.report.known_at > now for change in known)
-    came = [(came_at(book, change.report), change) for change in known[: ahead + _ENTRIES]]
-    return sorted(came, key=lambda one: one[0], reverse=True)[:_ENTRIES]
+            return answer([change_record(change) for change in newest])
+        return _atom(request, title, [_of_change(book.view, change) for change in newest])
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,10 +89,11 @@ class Entry:
     summary: str
 
 
-def _of_change(view: LedgerView, change: Change, came: datetime) -> Entry:
+def _of_change(view: LedgerView, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
     title, said = news_line(rumour, report), report_words(view, report)
-    return Entry(f"{rumour.id}/{report.document_id}", title, came, at_report(rumour, report.document_id, {}), said)
+    path = at_report(rumour, report.document_id, {})
+    return Entry(f"{rumour.id}/{report.document_id}", title, report.seen_at, path, said)
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:

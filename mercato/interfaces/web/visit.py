@@ -15,7 +15,6 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 
 from mercato.errors import Misused
-from mercato.interfaces.api.answers import came_at
 from mercato.interfaces.api.reading import AtDesk
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import plot, show
@@ -23,7 +22,7 @@ from mercato.interfaces.wording.claims import AS_SAID
 from mercato.interfaces.wording.rumours import lead_words, what, when
 from mercato.model import LADDER
 from mercato.model.languages import language_codes
-from mercato.model.rumours import Report, Rumour
+from mercato.model.rumours import Rumour
 from mercato.rumours.book import RumourBook
 
 _HERE = Path(__file__).parent
@@ -99,14 +98,10 @@ class Visit:
         return [
             {
                 "rumour": r, "standing": book.standing(r), "lead": lead_words(r.lead), "chance": self._chance(r),
-                "fresh": self._is_fresh(book, r.last_news),
+                "fresh": self.before is not None and r.last_news.seen_at > self.before,
             }
             for r in rumours
         ]  # fmt: skip
-
-    def _is_fresh(self, book: RumourBook, report: Report) -> bool:
-        before = self.before
-        return before is not None and report.known_at > before and came_at(book, report) > before
 
     def _chance(self, rumour: Rumour) -> Any:
         said = self.desk.kept.latest(rumour.person, rumour.window, self.moment)
