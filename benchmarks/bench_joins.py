@@ -37,7 +37,9 @@ SAMPLES = (
     ("third sample", "joins_third.csv", "same"),
     ("fourth sample", "joins_fourth.csv", "same"),
     ("fifth sample", "joins_fifth.csv", "same"),
+    ("sixth sample", "joins_sixth.csv", "same"),
 )
+BALANCED = 150  # pairs of each sort
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 Said = set[tuple[str, str, str]]
 
@@ -92,6 +94,9 @@ def main() -> None:
             pairs = [(row["a"], row["b"], row[column] == "1") for row in csv.DictReader(file)]
         print(f"{title}: {sum(same for *_, same in pairs)} to be joined")
         _judge(pairs, found, said, options.errors)
+    print(f"{title}, the first {BALANCED} of each sort as they were drawn")
+    sorts = ([pair for pair in pairs if pair[2] is same][:BALANCED] for same in (True, False))
+    _judge([pair for sort in sorts for pair in sort], found, said, errors=False)
 
 
 def _judge(pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said: dict[str, Said], errors: bool) -> None:

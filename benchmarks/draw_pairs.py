@@ -29,20 +29,20 @@ def _rows(name: str) -> list[dict[str, Any]]:
 
 
 def main() -> None:
-    """Print a pair on each line."""
+    """Print a pair on each line, in the order of the draw."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("count", type=int)
     parser.add_argument("seed", type=int)
     options = parser.parse_args()
     items = {row["id"]: row for row in _rows("gossip_2021_02_to_09.jsonl")}
     players = [row for row in _rows("gossip_gpt3_structure.jsonl") if (row["player"] or "").strip()]
-    dice, pairs = random.Random(options.seed), set[tuple[str, ...]]()
+    dice, pairs = random.Random(options.seed), dict[tuple[str, ...], None]()
     while len(pairs) < options.count:
         row = dice.choice(players)
         surname = re.compile(rf"\b{re.escape(row['player'].split()[-1])}\b")
         if others := [id_ for id_, item in items.items() if id_ != row["id"] and surname.search(item["text"])]:
-            pairs.add(tuple(sorted((row["id"], dice.choice(others)))))
-    for pair in sorted(pairs):
+            pairs.setdefault(tuple(sorted((row["id"], dice.choice(others)))))
+    for pair in pairs:
         print(json.dumps({id_: f"{items[id_]['date']} {items[id_]['text']}" for id_ in pair}, ensure_ascii=False))
 
 
