@@ -32,6 +32,7 @@ SETS = {
     "held_out/news": "corpus, news",
     "held_out/articles": "corpus, articles",
     "held_out/sentences": "corpus, sentences",
+    "held_out/stages": "corpus, stages",
     "held_out/other": "corpus, other news",
 }
 FIGURES = {
