@@ -96,7 +96,10 @@ class Assembler:
             if not (d.kind is ClaimKind.EXIT and id(d.being) in priced and d.event and d.event.entry.name == "listen")
         ]  # fmt: skip
         self.terms.bind(nodes, amounts, noticed, [*found, *facts, *carried])
-        found[:] = [d for d in found if not (d.stage is Stage.DONE and self.terms.is_past(nodes, d))]
+        for draft in found:
+            if draft.event and draft.stage is Stage.DONE and self.terms.is_past(nodes, draft):
+                draft.event.history = True
+        found[:] = [d for d in found if not (d.stage is Stage.DONE and d.event and d.event.history)]
         for draft in found:
             if (
                 draft.stage in _UNDERWAY
@@ -368,7 +371,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.10.0")
+READER_VERSION = ReaderVersion("rules", "0.11.0")
 
 
 def _is_player(being: Being) -> bool:

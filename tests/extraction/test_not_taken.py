@@ -32,6 +32,7 @@ def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> N
         ("en", "Arsenal have signed Tom Harkin: will he start on Saturday?", Stage.DONE),
         ("it", "Tom Harkin ha firmato con il Milan: sarà titolare?", Stage.DONE),
         ("it", "Tom Harkin ha firmato con il Milan, sarà titolare?", Stage.DONE),
+        ("en", "Fulham held talks with Tom Harkin before he joined Arsenal on Monday.", Stage.DONE),
         ("en", "After nearly two months Arsenal have signed Tom Harkin.", Stage.DONE),
         ("en", "Arsenal have signed Tom Harkin, who has not played since May.", Stage.DONE),
         ("en", "Tom Harkin to Arsenal? It is a done deal.", Stage.AGREED),
@@ -48,3 +49,11 @@ def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> N
 )
 def test_words_of_doubt_on_something_else_take_nothing_back(language: str, text: str, least: Stage) -> None:
     assert any(claim.stage in LADDER[LADDER.index(least) :] for claim in read(text, DAY, language))
+
+
+def test_a_renewal_of_an_earlier_year_is_no_news() -> None:
+    def stages(year: int) -> list[Stage | None]:
+        return [claim.stage for claim in read(f"Tom Harkin signed a new contract at Celtic in July {year}.", DAY)]
+
+    assert Stage.DONE in stages(2025)
+    assert Stage.DONE not in stages(2022)

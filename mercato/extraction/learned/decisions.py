@@ -89,7 +89,7 @@ class Decisions:
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
 
     def claims(self) -> Iterator[Claim]:
-        """All claims that are worth telling, person by person. A step that is only a condition is none."""
+        """All claims that are worth telling, person by person. A mere condition is none, nor an old renewal."""
         people = groupby(enumerate(self.candidates.all), key=lambda pair: pair[1].being)
         found = [pair for _, numbered in people for pair in self._of_person(dict(numbered))]
         conditions = [
@@ -98,6 +98,8 @@ class Decisions:
             if claim.condition and claim.condition.span and (claim.confidence or 0) >= self.record.threshold
         ]
         for candidate, claim in found:
+            if claim.stage is Stage.DONE and self._vetoes.is_history(candidate):
+                continue
             of_others = [span for being, span in conditions if being is not candidate.being]
             if claim.kind in _FACTS or not self._vetoes.is_only_a_condition(candidate, of_others):
                 yield claim

@@ -97,6 +97,13 @@ class Vetoes:
         drafts = self._of(candidate) if candidate.kind is ClaimKind.MOVE else ()
         return all(draft.event and draft.event.conditional for draft in drafts)
 
+    def is_history(self, candidate: Candidate) -> bool:
+        """Whether all that is told of somebody's staying is a renewal of an earlier time."""
+        if candidate.kind is not ClaimKind.STAY or self._of(candidate):
+            return False
+        events = (event for sentence in self._candidates.trace.sentences for event in sentence.events)
+        return any(e.history and e.frame == "renew" and candidate.being in dict(e.people) for e in events)
+
     def is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
         mentions, is_player = self._candidates.mentions, self._candidates.trace.resolver.is_player

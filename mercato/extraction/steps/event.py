@@ -62,6 +62,8 @@ class Event(msgspec.Struct, eq=False):
     # Behind a word for what has happened by now: "following their signing of".
     after: bool = False
     previous: bool = False
+    # Done at a time that lies behind: "signed a new contract in 2022".
+    history: bool = False
     # Chosen over what was refused, or won against rivals: "turned down Arsenal to join Leeds".
     prevails: bool = False
     # A finite verb with no subject: in some languages the one spoken of before is meant.

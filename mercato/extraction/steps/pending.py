@@ -34,8 +34,8 @@ class Pending:
     def __init__(self, language: Language) -> None:
         self._negations = {word for word in language.negations if word not in language.preposition_roles}
         self._tenses = tenses_of(language.code)
-        names = ("pending", "pending_behind", "nearly", "open_questions")
-        self._before, self._behind, self._nearly, self._open = (
+        names = ("pending", "pending_behind", "nearly", "until_then", "open_questions")
+        self._before, self._behind, self._nearly, self._until, self._open = (
             any_of(language.words.get(name, frozenset())) for name in names
         )
 
@@ -51,6 +51,9 @@ class Pending:
                     _hold(step, Stage.INTEREST)
         for step in (*_led_by(self._before, _REACH, text, row, steps), *_followed_by(self._behind, text, row, steps)):
             _hold(step, _SHORT_OF[step.entry.attributes["core"]])
+        for step in _led_by(self._until, _REACH, text, row, steps):  # "before he joins", not "before he joined"
+            if step.entry.form == "third" and step.entry.get("core") == Stage.DONE:
+                _hold(step, Stage.ADVANCED)
         for step in _led_by(self._nearly, 0, text, row, steps):  # not "after nearly two months"
             if step.entry.get("core") in (Stage.AGREED, Stage.DONE):
                 _hold(step, Stage.ADVANCED)

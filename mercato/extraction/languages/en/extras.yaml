@@ -72,5 +72,7 @@ prerequisites: ["must first", "first have to", "first need to", "first needs to"
 pending: ["must", "need to", "needs to", "still have to", "still has to", "waiting for", "waiting on", "await", "awaiting", "awaits", "before making", "before submitting", "before opening", "unclear whether", "unclear if", "not known whether", "not known if", "far from", "long way from", "struggling to", "would accept", "would consider"]
 pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]
 nearly: ["almost", "nearly", "all but", "virtually", "practically"]
+# A step in the present tense behind one of these lies ahead.
+until_then: ["before", "until"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["why", "how", "who", "what", "when", "where", "which"]
