@@ -79,6 +79,7 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         _part_spans(tree)
         drop_next_articles(tree)
         head = read_head(_own_only(tree), address)
+        _drop_hidden(tree)  # only now: date and author are often declared there
         join_posts(tree)
         drop_links(tree)
         _keep_captions(tree)
@@ -110,15 +111,17 @@ def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> lis
 
 
 def _drop_unmeant(tree: Any) -> None:
-    """Take out what is struck through or hidden, and hints for screen readers: "Rice(opens in a new tab)" is no name.
+    """Take out what is struck through, and hints for screen readers: "Rice(opens in a new tab)" is no name."""
+    for element in list(tree.iter("del", "s", "span")):
+        if element.tag != "span" or _FOR_SCREEN_READERS.search(element.get("class") or ""):
+            element.clear(keep_tail=True)
 
-    A hidden `div` stays: pages that are sent in parts hold their article in one until a script shows it.
-    """
-    for element in list(tree.iter("del", "s", "span", "p", "li")):
-        hidden = element.get("hidden") in ("", "hidden") or _NOT_SHOWN.search(element.get("style") or "")
-        if element.tag in ("del", "s") or hidden or _FOR_SCREEN_READERS.search(element.get("class") or ""):
-            element.text = None
-            del element[:]
+
+def _drop_hidden(tree: Any) -> None:
+    """Take out words that are not shown. A `div` stays: a page that comes in parts first hides its article in one."""
+    for element in list(tree.iter("p", "li", "span")):
+        if element.get("hidden") in ("", "hidden") or _NOT_SHOWN.search(element.get("style") or ""):
+            element.clear(keep_tail=True)
 
 
 def _part_spans(tree: Any) -> None:

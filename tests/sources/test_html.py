@@ -158,6 +158,11 @@ def test_the_words_are_those_that_a_reader_of_the_page_takes(marked: str, meant:
     assert meant in built(inside=f"<p>{PROSE}</p>{marked}").text
 
 
+def test_a_date_that_is_declared_and_not_shown_counts() -> None:
+    hidden = '<span style="display:none"><time itemprop="datePublished" datetime="2025-06-09">June</time></span>'
+    assert str(built(inside=f"{hidden}<p>{PROSE}</p>").published) == "2025-06-09"
+
+
 def test_several_links_in_one_paragraph_are_other_stories() -> None:
     links = '<a href="/a">Chelsea agree a deal for Maignan</a><br><a href="/b">Spurs want Maignan as well</a>'
     assert "Maignan" not in built(inside=f"<p>{PROSE}</p><p>{links}</p>").text

@@ -98,7 +98,7 @@ class Vetoes:
         return all(draft.event and draft.event.conditional for draft in drafts)
 
     def is_history(self, candidate: Candidate) -> bool:
-        """Whether all that is told of somebody's staying is a renewal of an earlier time."""
+        """Whether all that the rules find of somebody's staying is a renewal of an earlier time."""
         if candidate.kind is not ClaimKind.STAY or self._of(candidate):
             return False
         events = (event for sentence in self._candidates.trace.sentences for event in sentence.events)
