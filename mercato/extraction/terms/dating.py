@@ -100,12 +100,12 @@ class Dating:
         found = [self._at(place, claim, day) for place in places]
         ahead = next((one for one in found if one and not one.behind), None)
         behind = next((one for one in found if one and one.behind), None)
-        nearby = [self._of(told, claim, day) for place in places for told in self._sentence(place)]
+        nearby = (self._of(told, claim, day) for place in places for told in self._sentence(place))
         if claim.stage in _OVER:
             if all(found):
                 return behind or ahead
             recalled = claim.stage in _FAILED and claim.kind in _LEAVING and day.month in _AFTERMATH and not ahead
-            return next((one for one in nearby if recalled and one and one.behind), None)
+            return next((one for one in nearby if one and one.behind), None) if recalled else None
         if behind and not ahead and all(found) and not self._goes_on(claim, places, day):
             return behind
         if ahead or not _is_open(claim):
