@@ -174,6 +174,11 @@ class Report:
     facts: tuple[str, ...] = ()
 
     @property
+    def arrival(self) -> tuple[datetime, datetime]:
+        """Sorts reports as they came in; those that came together as they became known."""
+        return self.seen_at, self.known_at
+
+    @property
     def when(self) -> TimeRange:
         """Between which instants it was published."""
         if self.published is None:

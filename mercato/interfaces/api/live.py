@@ -98,7 +98,7 @@ class Listener:
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
-        for change in sorted(changes, key=lambda one: (one.report.seen_at, one.report.known_at)):
+        for change in sorted(changes, key=lambda one: one.report.arrival):
             came = change.report.seen_at
             id_ = f"{came.isoformat()} {change.rumour.id}/{change.report.document_id}"
             if came >= since and id_ not in self._had:

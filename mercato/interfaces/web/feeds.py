@@ -72,7 +72,7 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
             for report in rumour.reports
             if any(item.is_news for item in report.new)
         ]
-        newest = sorted(changes, key=lambda one: (one.report.seen_at, one.report.known_at), reverse=True)[:_ENTRIES]
+        newest = sorted(changes, key=lambda one: one.report.arrival, reverse=True)[:_ENTRIES]
         if form == "json":
             return answer([change_record(change) for change in newest])
         return _atom(request, title, [_of_change(book.view, change) for change in newest])
