@@ -90,13 +90,19 @@ def main() -> None:
         raise SystemExit(f"no gossip column at {GOSSIP}; set MERCATO_SHARED")
     found, said = joined(load_register())
     for title, name, column in SAMPLES:
-        with (LABELS / name).open(encoding="utf-8") as file:
-            pairs = [(row["a"], row["b"], row[column] == "1") for row in csv.DictReader(file)]
+        pairs = _labelled(name, column)
         print(f"{title}: {sum(same for *_, same in pairs)} to be joined")
         _judge(pairs, found, said, options.errors)
+    title, name, column = SAMPLES[-1]  # the others are not kept in the order of their draw
+    pairs = _labelled(name, column)
     print(f"{title}, the first {BALANCED} of each sort as they were drawn")
     sorts = ([pair for pair in pairs if pair[2] is same][:BALANCED] for same in (True, False))
     _judge([pair for sort in sorts for pair in sort], found, said, errors=False)
+
+
+def _labelled(name: str, column: str) -> list[tuple[str, str, bool]]:
+    with (LABELS / name).open(encoding="utf-8") as file:
+        return [(row["a"], row["b"], row[column] == "1") for row in csv.DictReader(file)]
 
 
 def _judge(pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said: dict[str, Said], errors: bool) -> None:
