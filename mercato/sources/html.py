@@ -31,6 +31,7 @@ from mercato.sources.skips import Reason, skipped
 _CAPTION_MARK = "\ue0ca"
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
 _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
+# The extraction of the main text knows these styles too, but only in their usual spelling.
 _NOT_SHOWN = re.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", re.IGNORECASE)
 _LEVELS_TO_PICTURE = 3
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd")

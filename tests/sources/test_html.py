@@ -150,6 +150,7 @@ def test_the_next_article_of_an_endless_page_is_left_out() -> None:
         ('<p>He may go. <a href="/m">(Mirror<span class="visually-hidden">, external</span>)</a></p>', "(Mirror)"),
         ("<p>He may go.</p><p hidden>Perin has signed for Genoa.</p><p>Or stay.</p>", "go.\n\nOr"),
         ('<p>He may go <span style="display: none">to Genoa </span>in June.</p>', "go in June"),
+        ('<p>He may go.</p><p style="DISPLAY : NONE">Perin has signed.</p><p>Or stay.</p>', "go.\n\nOr"),
         ("<p>Juventus ask <del>€5m</del> €3m for him.</p>", "ask €3m for"),
         ("<ul><li><p>Perin joins Milan</p><p>Fee is €3m</p></li></ul>", "Milan Fee"),
     ],
