@@ -7,7 +7,7 @@ from collections.abc import Sequence
 import numpy as np
 
 from mercato.evaluation.matching import ClaimRow, same_club, same_outlet, same_person, same_year
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.layers import DEALS, STAGES
 from mercato.extraction.learned.layout import Inputs

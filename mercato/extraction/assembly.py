@@ -6,7 +6,7 @@ from collections import Counter
 
 from mercato.extraction.careers.facts import CareerReader
 from mercato.extraction.citations.attribution import AttributionReader
-from mercato.extraction.conditions import ConditionReader
+from mercato.extraction.conditions.binding import ConditionReader
 from mercato.extraction.confidence import Confidence, Setting, traits
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import LOANS, Draft, DraftKey, claim_id
@@ -371,7 +371,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.11.0")
+READER_VERSION = ReaderVersion("rules", "0.12.0")
 
 
 def _is_player(being: Being) -> bool:

@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 
 from mercato.extraction.assembly import READER_VERSION, Assembler
 from mercato.extraction.citations.outlet_names import OutletNamer
+from mercato.extraction.conditions.binding import ConditionReader
 from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.drafter import Drafter, cap, targets
@@ -37,6 +38,7 @@ class _Ruled(NamedTuple):
     claims: list[Claim]
     traits: dict[str, dict[str, float]]
     trace: Trace | None
+    conditions: ConditionReader
     dating: Dating
     document: Document  # as it was read: see `plainly`
 
@@ -76,7 +78,8 @@ class RuleReader:
         claims = ruled.claims
         if self.judge is not None and ruled.trace is not None:
             claims = self.judge.judged(ruled.document, ruled.trace, claims)
-        claims = ruled.dating.dated([c for c in claims if c.confidence is None or c.confidence >= self.threshold])
+        sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
+        claims = ruled.dating.dated([ruled.conditions.with_means(claim) for claim in sure])
         return claims if ruled.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
@@ -126,7 +129,7 @@ class RuleReader:
                 _place_by_predicate(nodes, language.negations)
             events = reader.read(nodes, number)
             pending.mark(text, row, events)
-            assembler.conditions.mark(nodes, events, number)
+            assembler.conditions.mark(row, nodes, events, number)
             spoken = [n for n in nodes.people if n.role != "aside"]
             local = [b for n in spoken for m in n.people if (b := m.being) is not None]
             if row.kind is BlockKind.HEADLINE:
@@ -148,7 +151,8 @@ class RuleReader:
             cap(drafts)
         claims = assembler.claims(drafts, drafter.presupposed)
         dating = Dating(document, language, [(reading.row, reading.marks) for reading in read])
-        return _Ruled(claims, assembler.traits, Trace(assembler, read) if traced else None, dating, document)
+        trace = Trace(assembler, read) if traced else None
+        return _Ruled(claims, assembler.traits, trace, assembler.conditions, dating, document)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

@@ -39,6 +39,6 @@ def spells(text: str, day: str | None = DAY) -> list[Claim]:
     return [claim for claim in read(text, day) if claim.kind is ClaimKind.SPELL]
 
 
-def steps(text: str, day: str | None = DAY) -> list[Claim]:
+def steps(text: str, day: str | None = DAY, language: str = "en") -> list[Claim]:
     """What is no career fact."""
-    return [claim for claim in read(text, day) if claim.kind is not ClaimKind.SPELL]
+    return [claim for claim in read(text, day, language) if claim.kind is not ClaimKind.SPELL]

@@ -58,3 +58,60 @@ def test_the_source_behind_a_condition_is_no_part_of_it(cited: str) -> None:
     (claim,) = steps(f"Milan will move for Mattia Perin if Mike Maignan leaves, {cited}.")
     assert claim.condition is not None
     assert claim.condition.text == "if Mike Maignan leaves"
+
+
+def hanging(text: str, language: str = "en") -> dict[str, str | None]:
+    """For the surname of each person who may move, that of the one on whom this hangs."""
+    claims = (claim for claim in steps(text, "2025-07-15", language) if claim.stage)
+    return {
+        claim.person.name.split()[-1]: c.person.name.split()[-1] if (c := claim.condition) and c.person else None
+        for claim in claims
+    }
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Leeds must sell Tom Harkin if they are to sign Porto defender Rui Valente."),
+        ("en", "If they are to sign Porto defender Rui Valente, Leeds must first sell Tom Harkin."),
+        ("en", "Tom Harkin's exit could open the door for Chelsea to move for Porto defender Rui Valente."),
+        ("it", "Il Torino deve cedere Tom Harkin se vuole prendere Rui Valente dal Porto."),
+        ("it", "La cessione di Tom Harkin aprirebbe le porte all'arrivo di Rui Valente al Torino."),
+        ("es", "El Betis tendrá que vender a Tom Harkin si quiere fichar a Rui Valente."),
+        ("de", "Der VfB Stuttgart muss Tom Harkin verkaufen, wenn er Rui Valente vom FC Porto verpflichten will."),
+        ("fr", "Lille devra vendre Tom Harkin s'il veut recruter le défenseur de Porto Rui Valente."),
+        ("pt", "O Braga terá de vender Tom Harkin se quiser contratar Rui Valente, do Lille."),
+    ],
+)
+def test_an_aim_hangs_on_its_means_and_not_the_other_way_round(language: str, text: str) -> None:
+    found = hanging(text, language)
+    assert found["Valente"] == "Harkin"
+    assert found.get("Harkin") is None
+
+
+def test_who_wants_to_go_himself_is_a_true_condition() -> None:
+    assert hanging("Leeds will move for Rui Valente if Tom Harkin wants to leave.") == {"Valente": "Harkin"}
+
+
+def test_another_suitor_does_not_wait_for_the_means() -> None:
+    text = "Leeds must sell Tom Harkin if they are to sign Porto's Rui Valente, who is also wanted by Fulham."
+    waits = {claim.to.name: bool(claim.condition) for claim in steps(text) if claim.to}
+    assert waits == {"Leeds United": True, "Fulham": False}
+
+
+@pytest.mark.parametrize("aside", [", 24 - a target for Fulham -", ", a target for Fulham,"])
+def test_what_a_condition_tells_in_passing_is_a_claim(aside: str) -> None:
+    text = f"Leeds will turn to Joe Marsh if Tom Harkin{aside} decides to leave Elland Road."
+    assert hanging(text) == {"Marsh": "Harkin", "Harkin": None}
+
+
+def test_a_condition_behind_a_conjunction_ends_where_its_consequence_begins() -> None:
+    text = "Leeds have made contact and if Harkin does sign it could end their pursuit of Porto defender Rui Valente."
+    (claim,) = (claim for claim in steps(text) if claim.person.name == "Rui Valente")
+    assert claim.condition is not None
+    assert claim.condition.text == "if Harkin does sign"
+
+
+def test_what_is_added_behind_a_condition_is_a_claim() -> None:
+    text = "Aston Villa will turn to Joao Felix if they miss out on Raphinha, who remains their first choice."
+    assert hanging(text) == {"Felix": "Raphinha", "Raphinha": None}

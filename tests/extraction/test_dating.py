@@ -79,6 +79,13 @@ def test_the_verb_tells_which_summer_is_meant(text: str, window: str) -> None:
         ),
         ("Arsenal want Roma's Ada Novello, whose contract expires next summer.", "2021-07-03", None),
         ("Arsenal want Roma's Ada Novello on loan until next summer.", "2021-07-03", None),
+        ("Arsenal could not agree a fee with Roma for Ada Novello.", "2021-09-05", "2021-summer"),
+        ("Roma winger Ada Novello has revealed he could have joined Arsenal.", "2021-09-12", "2021-summer"),
+        ("Arsenal were keen on Ada Novello, who will remain a Roma player.", "2021-09-02", "2021-summer"),
+        ("Ada Novello will stay at Roma despite interest from Arsenal.", "2021-09-02", "2021-summer"),
+        ("Ada Novello will stay at Roma despite interest from Arsenal.", "2021-09-22", None),
+        ("Roma are to offer Ada Novello a new deal after rejecting a bid from Arsenal.", "2021-09-22", "2021-summer"),
+        ("Roma's Ada Novello, a summer target for Arsenal, is in talks over a new deal.", "2021-09-12", "2021-summer"),
     ],
 )
 def test_tense_and_deal_tell_the_window(text: str, day: str, window: str | None) -> None:
@@ -154,3 +161,9 @@ def test_who_goes_for_nothing_goes_when_his_contract_ends() -> None:
     when = move(text, "2021-10-10").when
     assert when is not None
     assert when.window == "2022-summer"
+
+
+def test_the_time_of_one_players_move_is_not_that_of_another_named_in_passing() -> None:
+    text = "Fulham will look to sign Rui Valente in 2026 as a replacement for Joe Marsh, who is a target of Real Betis."
+    windows = {claim.person.name: claim.when and claim.when.window for claim in steps(text, "2025-08-10")}
+    assert windows == {"Rui Valente": "2026-summer", "Joe Marsh": None}

@@ -174,3 +174,23 @@ def test_a_shared_word_is_the_club_that_the_text_is_about(language: str, text: s
 )
 def test_a_round_sum_in_words(language: str, text: str) -> None:
     assert [m.value.low for m in traced(language, text).mentions if isinstance(m.value, Money)] == [20_000_000]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "team"),
+    [
+        ("en", "The Belgian FA have opened talks with former Lyon boss Rudi Garcia.", "Belgium"),
+        ("en", "Thomas Tuchel is a candidate for the English national team job.", "England"),
+        ("it", "La federazione turca vuole Vincenzo Montella come ct.", "Turkey"),
+        ("es", "La CBF negocia con Carlo Ancelotti, técnico del Real Madrid.", "Brazil"),
+        ("de", "Der österreichische Verband will Ralf Rangnick als Teamchef.", "Austria"),
+        ("fr", "La fédération algérienne négocie avec Vladimir Petkovic.", "Algeria"),
+        ("en", "Brighton boss Roberto De Zerbi could succeed Slot.", "Liverpool"),
+    ],
+)
+def test_a_coachs_post_is_told_by_the_association_or_by_who_holds_it(language: str, text: str, team: str) -> None:
+    assert [claim.to and claim.to.name for claim in steps(text, "2025-03-10", language)] == [team]
+
+
+def test_a_player_does_not_move_to_a_national_team() -> None:
+    assert steps("Jamal Musiala sagt dem DFB für die Spiele im Oktober ab.", "2024-10-09", "de") == []

@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 from mercato.extraction.asked.names import Names, found_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import ASKED_KINDS
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import claim_id
 from mercato.extraction.grammar.figures import FigureReader
 from mercato.extraction.learned.trace import Trace

@@ -304,10 +304,11 @@ class FrameRules(Answers):
 
     def _succeed(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
         clubs = event.buyers or event.partner_clubs
-        for being, _ in event.replaced:
+        for being, named in event.replaced:
             for club in clubs[:1]:
                 being.at(club.name, club.span)
-            own = self._own_club(being)
+            post = None if being.club or self.resolver.is_player(being) else self.resolver.employer(being)
+            own = Club(post, named) if post else self._own_club(being)  # a coach's name tells the post
             if not clubs and own is not None:
                 clubs = [own]
         for being, span in people[:1]:

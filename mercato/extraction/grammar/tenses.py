@@ -8,8 +8,9 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from mercato.extraction.grammar.language import Language, load_language
+from mercato.extraction.grammar.word_lists import any_of
 
-_WORD = re.compile(r"[^\W\d_]+(?:-\w+|['’]t\b)?|, \d\d,|[,;:]")  # an age between commas parts nothing
+_WORD = r"[^\W\d_]+(?:-\w+|['’]t\b)?|, \d\d,|[,;:]"  # an age between commas parts nothing
 _STEM = 3  # letters before an ending
 _LONGEST_ENDING = 7
 
@@ -37,19 +38,23 @@ class Stretch:
 
 
 class Tenses:
-    """Tells tenses by a language's words and endings ("-ava"); a whole word or a longer ending goes first."""
+    """Tells tenses by a language's words and endings ("-ava"); the longest goes first: "could" and "could have"."""
 
     def __init__(self, language: Language) -> None:
         words = language.words
         self._is_past = dict.fromkeys(words.get("hindsight", ()), True)
         self._is_past |= dict.fromkeys(words.get("no_hindsight", ()), False)
-        self._subordinate: frozenset[str] = words["relatives"] | words["background"] | words.get("upon", frozenset())
+        phrases = any_of(frozenset(form for form in self._is_past if " " in form))
+        self._word = re.compile(f"{phrases.pattern}|{_WORD}")
+        clausal: frozenset[str] = words["relatives"] | words["background"] | words.get("upon", frozenset())
+        self._apposing: frozenset[str] = words.get("apposing", frozenset())
+        self._subordinate = clausal | self._apposing
         self._joining: frozenset[str] = words["conjunctions"]
-        self._parting = self._subordinate | self._joining | words["breaks"] | {",", ";", ":"}
+        self._parting = clausal | self._joining | words["breaks"] | {",", ";", ":"}
         self._parting |= words.get("recalling", frozenset())
 
     def stretches(self, text: str, start: int, end: int) -> list[Stretch]:
-        """A sentence in stretches. What has no verb, a list or an apposition, belongs to the words before it."""
+        """A sentence in stretches. What has no verb, as a list, belongs to the words before it."""
         found: list[Stretch] = []
         for piece in self._pieces(text, start, end):
             if found and self._goes_on(found[-1], piece, text):
@@ -73,9 +78,9 @@ class Tenses:
     def _pieces(self, text: str, start: int, end: int) -> Iterator[Stretch]:
         """The sentence parted before each word or mark that may begin a clause."""
         piece = Stretch(start, end)
-        for word in _WORD.finditer(text, start, end):
+        for word in self._word.finditer(text, start, end):
             lower = word[0].lower().replace("’", "'")
-            if lower in self._parting:
+            if lower in self._parting or (lower in self._apposing and text.endswith(", ", start, word.start())):
                 piece.end = word.start()
                 yield piece
                 piece = Stretch(word.start(), end, lower)

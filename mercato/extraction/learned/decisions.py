@@ -12,7 +12,7 @@ import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
 from mercato.extraction.citations.attribution import ends_in_brackets
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import LOANS, claim_id
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
@@ -81,7 +81,7 @@ class Decisions:
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._denied = denied_deals([sentence.marks for sentence in found.trace.sentences])
         self._vetoes = Vetoes(found)
-        self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_over(m)}
+        self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._home: list[float] = scores.home.tolist()
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
@@ -157,13 +157,16 @@ class Decisions:
         grounds = self._grounds(candidate, ties, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
+        role = self._role(at, candidate)
+        if role is Role.PLAYER and self._vetoes.is_call_up(candidate):
+            return None
         base = self._conditioned(known or self._new(candidate, grounds, home), terms)
         claim = replace(
             base,
             id=claim_id(self.document, kind, base.person, club_ref(candidate.club or home), READER_VERSION),
             from_=club_ref(home) if leaves else None,
             club=None if leaves else club_ref(home),
-            role=self._role(at, candidate),
+            role=role,
             stage=stage,
             deal=deal or (Deal.PERMANENT if fee and leaves else None),
             fee=fee and or_usual(fee, kind, deal),
@@ -174,8 +177,10 @@ class Decisions:
         )
         return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
 
-    def _is_over(self, mention: Mention) -> bool:
-        """Whether it is a date of a year gone by: no contract that is news ends then."""
+    def _is_void(self, mention: Mention) -> bool:
+        """Whether it is an aim in the form of a condition, or a year gone by: no contract that is news ends then."""
+        if isinstance(mention.value, Clause):
+            return mention.value.is_aim
         day = self.candidates.trace.resolver.day
         return isinstance(mention.value, str) and day is not None and mention.value < str(day.year)
 

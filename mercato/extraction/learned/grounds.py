@@ -96,11 +96,14 @@ class Grounds:
         return min(steps, key=lambda step: sum(abs(step.start - party.start) for party in parties))
 
     def _may_tell(self, step: Words, sentence: Reading) -> bool:
-        """A stay doesn't rest on the words by which somebody may go: "was linked with Leeds, but is happy"."""
-        if self.candidate.kind is not ClaimKind.STAY:
-            return True
-        going = (d.event for d in sentence.drafts if d.kind is not ClaimKind.STAY and d.stage is Stage.INTEREST)
-        return not any(event and event.span[0] < step.end and step.start < event.span[1] for event in going)
+        """No move rests on another's sale, and no stay on words for going: "was linked with Leeds, but is happy"."""
+        unfit: list[Event | None] = []
+        if self.candidate.kind is ClaimKind.STAY:
+            unfit += (d.event for d in sentence.drafts if d.kind is not ClaimKind.STAY and d.stage is Stage.INTEREST)
+        elif self.candidate.kind is ClaimKind.MOVE:
+            sales = (event for event in sentence.events if event.frame == "sell" and event.people)
+            unfit += (event for event in sales if self.candidate.being not in dict(event.people))
+        return not any(event and event.span[0] < step.end and step.start < event.span[1] for event in unfit)
 
     def _deal(self, deal: Deal, sum_: Mention | None) -> Words:
         """The nearest words for such a deal; a fee makes one permanent."""

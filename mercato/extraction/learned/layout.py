@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import NDArray
 
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import Mark

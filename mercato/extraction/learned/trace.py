@@ -10,7 +10,7 @@ from collections.abc import Iterator
 import msgspec
 
 from mercato.extraction.assembly import Assembler
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.figures import bare_number
 from mercato.extraction.grammar.idioms import load_idioms

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 
-from mercato.extraction.conditions import Clause
+from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.mentions.beings import Being
@@ -21,7 +21,7 @@ class Vetoes:
     def __init__(self, candidates: Candidates) -> None:
         self._candidates = candidates
         trace = candidates.trace
-        self._clauses = [mention for mention in trace.mentions if isinstance(mention.value, Clause)]
+        self._clauses = [m.value for m in trace.mentions if isinstance(m.value, Clause)]
         self._drafts: dict[DraftKey, list[Draft]] = defaultdict(list)
         self._persists: dict[Being, bool] = {}
         for sentence in trace.sentences:
@@ -94,6 +94,10 @@ class Vetoes:
         mentions = self._candidates.mentions[candidate.being]
         if not all(any(span.start <= mention.start < span.end for span in conditions) for mention in mentions):
             return False
+        asides = [aside for clause in self._clauses for aside in clause.asides]
+        suitor = self._candidates.mentions[candidate.club.key] if candidate.club else ()
+        if any(start <= mention.start < end for mention in suitor for start, end in asides):
+            return False
         drafts = self._of(candidate) if candidate.kind is ClaimKind.MOVE else ()
         return all(draft.event and draft.event.conditional for draft in drafts)
 
@@ -104,13 +108,19 @@ class Vetoes:
         events = (event for sentence in self._candidates.trace.sentences for event in sentence.events)
         return any(e.history and e.frame == "renew" and candidate.being in dict(e.people) for e in events)
 
+    def is_call_up(self, candidate: Candidate) -> bool:
+        """Whether somebody who is known to play would move to a national team."""
+        being, club = candidate.being, candidate.club
+        known = bool(being.people or being.positions) and self._candidates.trace.resolver.is_player(being)
+        return known and club is not None and club.is_national
+
     def is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""
         mentions, is_player = self._candidates.mentions, self._candidates.trace.resolver.is_player
-        for clause in self._clauses:
-            if all(clause.start <= mention.start < clause.end for mention in mentions[club.key]):
+        for start, end in (clause.span for clause in self._clauses):
+            if all(start <= mention.start < end for mention in mentions[club.key]):
                 people = self._candidates.people
-                inside = [one for one in people if any(clause.start <= m.start < clause.end for m in mentions[one])]
+                inside = [one for one in people if any(start <= m.start < end for m in mentions[one])]
                 return being not in inside and any(map(is_player, inside))
         return False
 

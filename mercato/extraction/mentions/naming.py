@@ -9,6 +9,7 @@ import msgspec
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.mentions.associations import with_associations
 from mercato.extraction.mentions.borrowed_names import BorrowedNames
 from mercato.extraction.mentions.club_choice import ClubChoice
 from mercato.extraction.mentions.name_company import name_by_company
@@ -63,6 +64,7 @@ class Namer(BorrowedNames):
                 self._as_part_of_person(text, items, at, named)
                 self._as_second_team(text, items, at)
         for row in rows:
+            row.items = with_associations(text, row.items, self.language, self.register)
             row.items = with_small_clubs(text, row.items, self.parts)
         self.clubs.lengthen(text, rows)
         self._as_numbered_clubs(text, rows, named)

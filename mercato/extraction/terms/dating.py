@@ -18,6 +18,7 @@ from typing import NamedTuple
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
@@ -29,6 +30,7 @@ _BEHIND = {"summer": (9, 10, 11, 12, 1), "winter": range(2, 9)}
 _JUST_BEHIND = {"summer": (9, 10), "winter": range(2, 7)}
 _SEPTEMBER = 9
 _AFTERMATH = {2: "winter", _SEPTEMBER: "summer"}  # the months that begin with the big leagues' deadlines
+_FRESH = 7  # days of such a month in which interest that came before something is that of the closed window
 _FARTHEST_MONTH = 9  # months ahead
 _BOUND_REACH = 4  # words before a time: "until the end of June"
 _OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
@@ -49,8 +51,11 @@ class _Told(NamedTuple):
 
 
 class _Dated(NamedTuple):
+    """A time; `in_passing` where the claim stands in a relative clause, and the time outside it."""
+
     timing: Timing
     behind: bool
+    in_passing: bool = False
 
 
 class Dating:
@@ -65,7 +70,9 @@ class Dating:
         self._expiring: frozenset[str] = language.words.get("expiring", frozenset())
         self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
         self._upon: frozenset[str] = language.words.get("upon", frozenset())
-        self._persisting: frozenset[str] = language.words.get("persisting", frozenset())
+        self._persisting = any_of(language.words.get("persisting", frozenset()))
+        self._preceding: frozenset[str] = language.words.get("preceding", frozenset())
+        self._relatives: frozenset[str] = language.words["relatives"]
         self._told: dict[int, list[_Told]] = {}
         self._named: dict[str, list[int]] = defaultdict(list)
         for item in (item for row, _ in read for item in row.items):
@@ -78,6 +85,7 @@ class Dating:
             return claims
         day = self._document.published.day
         own = [self._own(claim, day) if claim.stage else None for claim in claims]
+        own = _without_those_of_others(claims, own)
         ahead: dict[str, Timing] = {}
         ends: dict[str, Timing] = {}
         for claim, found in zip(claims, own, strict=True):
@@ -106,11 +114,13 @@ class Dating:
                 return behind or ahead
             recalled = claim.stage in _FAILED and claim.kind in _LEAVING and day.month in _AFTERMATH and not ahead
             return next((one for one in nearby if one and one.behind), None) if recalled else None
-        if behind and not ahead and all(found) and not self._goes_on(claim, places, day):
+        if behind and not ahead and all(found) and _is_open(claim) and not self._goes_on(claim, places, day):
             return behind
         if ahead or not _is_open(claim):
             return ahead
-        return next((one for one in nearby if one and not one.behind and one.timing.window), None)
+        near = next((one for one in nearby if one and not one.behind and one.timing.window), None)
+        stretches = (self._told_at(place) for place in places)
+        return near and near._replace(in_passing=all(t and t.stretch.opener in self._relatives for t in stretches))
 
     def _places_in(self, words: Span, claim: Claim) -> list[int]:
         """Where a step is told. A whole sentence stands for words that no table has: a move's are by its club."""
@@ -123,14 +133,17 @@ class Dating:
     def _goes_on(self, claim: Claim, places: list[int], day: date) -> bool:
         """Whether a suitor of the past is said to be one still, or is named where the text doesn't look back."""
         rows = (self._read[self._number(place)][0] for place in places)
-        if any(item.key in self._persisting for row in rows for item in row.items):
+        if any(self._persisting.search(self._document.text, row.start, row.end) for row in rows):
             return True
         named = (self._at(place, claim, day) for place in self._named[claim.to.name if claim.to else ""])
         return not all(one and one.behind for one in named)
 
     def _at(self, place: int, claim: Claim, day: date) -> _Dated | None:
-        told = next((told for told in self._sentence(place) if place < told.stretch.end), None)
+        told = self._told_at(place)
         return self._of(told, claim, day) if told else None
+
+    def _told_at(self, place: int) -> _Told | None:
+        return next((told for told in self._sentence(place) if place < told.stretch.end), None)
 
     def _of(self, told: _Told, claim: Claim, day: date) -> _Dated | None:
         """The time of a stretch for a claim. No deadline holds for a renewal or for a coach."""
@@ -144,8 +157,18 @@ class Dating:
             if time.date and time.until is None and not _is_year(time):
                 return _Dated(replace(self._timing(time.start, time.end, None), date=time.date), behind=False)
         season = _AFTERMATH.get(day.month)
-        if season and told.in_body and told.stretch.is_past and claim.kind in _LEAVING and claim.role is Role.PLAYER:
-            return _Dated(self._timing(*told.stretch.past[0], f"{day.year}-{season}"), behind=True)
+        if season and told.in_body and claim.kind in _LEAVING and claim.role is Role.PLAYER:
+            words = self._looking_back(told.stretch, claim, day)
+            return _Dated(self._timing(*words, f"{day.year}-{season}"), behind=True) if words else None
+        return None
+
+    def _looking_back(self, stretch: Stretch, claim: Claim, day: date) -> tuple[int, int] | None:
+        """The verb in the past tense, or the "after" of what has no verb: "stays after interest from Leeds"."""
+        if stretch.is_past:
+            return stretch.past[0]
+        fresh = day.day <= _FRESH or claim.stage is Stage.REJECTED
+        if fresh and not stretch.present and stretch.opener in self._preceding:
+            return stretch.start, stretch.start + len(stretch.opener)
         return None
 
     def _timing(self, start: int, end: int, window: str | None) -> Timing:
@@ -184,6 +207,18 @@ class Dating:
             return False
         of_contract = any(entry.category == "contracts" for entry in near) or not self._expiring.isdisjoint(before)
         return not of_contract or stretch.opener in self._upon
+
+
+def _without_those_of_others(claims: list[Claim], times: list[_Dated | None]) -> list[_Dated | None]:
+    """ "will sign Valente in 2026 to replace Marsh, whom Betis want": the year is Valente's alone."""
+    owners: dict[Timing, set[str]] = defaultdict(set)
+    for claim, found in zip(claims, times, strict=True):
+        if found and not found.in_passing:
+            owners[found.timing].add(claim.person.name)
+    return [
+        None if found and owners[found.timing] and claim.person.name not in owners[found.timing] else found
+        for claim, found in zip(claims, times, strict=True)
+    ]
 
 
 def _is_year(time: Time) -> bool:

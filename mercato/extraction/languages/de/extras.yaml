@@ -50,6 +50,12 @@ upon: ["wenn", "sobald"]
 failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "erst dann", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "andernfalls", "ansonsten", "sonst", "scheitert", "platzt", "gelingt", "klappt", "bleibt es"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["will", "wollen", "möchte", "möchten"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["würde den weg", "könnte den weg"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["verband", "verbands", "verbandes", "fußballverband", "fußball-verband", "fussballverband", "fußball-bund"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["muss", "müssen", "wartet auf", "warten auf", "unklar ob", "fehlt", "fehlen"]
 pending_behind: ["steht noch aus", "stehen noch aus", "in weiter ferne", "fehlt noch", "noch nicht offiziell"]

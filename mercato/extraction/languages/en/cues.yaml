@@ -38,7 +38,7 @@ conditions:
   waiting: ["once"]
   # openers that are no condition
   not: ["even if", "as if", "what if", "if only", "asked if", "see if", "know if", "if you ask", "unclear if", "wonder if", "if not", "once again", "once more", "at once", "once upon", "once the", "once a", "once of", "once at", "once with", "once on", "once worth", "if reports are", "if reports in|from .. are", "if anything", "if any", "if need be", "if needs be", "if possible", "if necessary", "as long as possible"]
-  depends: ["depends on", "will depend on", "depend on", "dependent on", "hinges on", "conditional on", "could pave the way for", "would pave the way for", "paves the way for", "pave the way for", "could open the door for", "would open the door for", "depending on", "would free up", "is waiting for", "are waiting for"]
+  depends: ["depends on", "will depend on", "depend on", "dependent on", "hinges on", "conditional on", "depending on", "is waiting for", "are waiting for"]
 hedges: ["reportedly", "allegedly", "apparently", "could", "may", "might", "possibly", "potentially", "rumoured", "understood", "thought", "believed", "said to be", "would"]
 question_marks: ["?"]
 # "The list includes A and B": the people named belong to the plural spoken of last.

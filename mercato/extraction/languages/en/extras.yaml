@@ -52,7 +52,7 @@ sell_on: ["sell-on", "sell-on clause|fee", "sell on clause|fee", "of any|a futur
 speculation: ["could", "may", "might", "possibly", "potentially", "perhaps", "rumoured", "speculation", "speculated", "it remains to be seen", "tipped", "could yet", "conceivably"]
 reporting: ["reportedly", "allegedly", "apparently", "understood", "said to be", "believed", "thought", "is|are said to", "reports", "claims", "reported"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back. An entry may be an ending: "-ava".
-hindsight: ["was", "were", "had", "tried", "attempted", "failed", "attracted", "missed", "made", "turned", "rejected", "wanted", "came", "did", "didn't", "wasn't", "weren't", "blocked", "refused", "dismissed", "snubbed", "declined", "resisted", "collapsed", "fell", "broke", "pulled", "enquired", "considered", "explored", "chose", "opted", "decided", "asked", "offered", "submitted", "approached", "pushed", "thought", "saw", "took", "went", "gave", "deadline", "deadline-day", "joined", "left", "signed", "secured", "held", "spoke", "lost", "needed", "felt", "became", "told", "allowed", "agreed", "aimed", "prepared", "identified", "expressed", "ended", "proved", "sold", "bought"]
+hindsight: ["was", "were", "had", "tried", "attempted", "failed", "attracted", "missed", "made", "turned", "rejected", "wanted", "came", "did", "didn't", "wasn't", "weren't", "blocked", "refused", "dismissed", "snubbed", "declined", "resisted", "collapsed", "fell", "broke", "pulled", "enquired", "considered", "explored", "chose", "opted", "decided", "asked", "offered", "submitted", "approached", "pushed", "thought", "saw", "took", "went", "gave", "deadline", "deadline-day", "joined", "left", "signed", "secured", "held", "spoke", "lost", "needed", "felt", "became", "told", "allowed", "agreed", "aimed", "prepared", "identified", "expressed", "ended", "proved", "sold", "bought", "cost", "could not", "couldn't", "could have", "would have", "might have", "would not have", "could not have"]
 no_hindsight: ["is", "are", "has", "have", "will", "would", "could", "may", "might", "want", "wants", "be", "due", "can", "must", "should", "remain", "remains", "plan", "plans", "hope", "hopes", "expect", "expects", "look", "looks", "continue", "continues", "lead", "leads", "face", "faces", "eye", "eyes", "now", "yesterday", "today", "week", "weekend", "recently", "won't", "set", "expected", "intend", "intends", "aim", "aims", "believe", "believes"]
 # Behind these a time is a contract's, though no phrase for a contract stands there: "which expires in June".
 expiring: ["ending", "expiring", "expires", "expire", "ends", "runs", "pre-contract"]
@@ -63,11 +63,21 @@ upon: ["when", "once"]
 # What follows one of these has a tense of its own: "has revealed he was close to a move".
 recalling: ["says", "said", "revealed", "reveals", "admits", "admitted", "claims", "claimed", "confirmed", "insists", "denied", "that"]
 # Behind a past time one of these brings the story into the present: "missed out last summer but remain keen".
-persisting: ["remain", "remains", "revive", "reignite", "rekindle"]
+persisting: ["remain keen", "remains keen", "remain interested", "remains interested", "remain in", "remains on", "remains a target", "remain hopeful", "remain confident", "remain admirers", "are still", "revive", "reignite", "rekindle"]
+# A step behind one of these came first, though no verb says so: "will stay after rejecting Leeds".
+preceding: ["after", "following", "having", "despite"]
+# Behind a comma one of these begins what has a time of its own: "Harkin, a summer target for Leeds, is in talks".
+apposing: ["a", "an"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "collapses", "refuses", "rejects"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "failing that", "otherwise"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["are to", "is to", "want to", "wants to", "hope to", "hopes to", "wish to", "wishes to"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["could pave the way", "would pave the way", "may pave the way", "could clear the way", "would clear the way", "could open the door", "would open the door", "may open the door", "could free up", "would free up"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["football association", "football federation", "football confederation", "soccer federation", "federation", "fa", "national team job", "national job"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["must", "need to", "needs to", "still have to", "still has to", "waiting for", "waiting on", "await", "awaiting", "awaits", "before making", "before submitting", "before opening", "unclear whether", "unclear if", "not known whether", "not known if", "far from", "long way from", "struggling to", "would accept", "would consider"]
 pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]

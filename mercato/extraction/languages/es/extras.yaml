@@ -51,6 +51,12 @@ upon: ["cuando"]
 failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["antes debe", "antes deben", "antes tiene que", "antes tienen que", "antes ha de", "antes hay que", "antes deberá", "antes tendrá", "antes necesita", "pero antes", "primero debe", "primero tiene que", "primero hay que", "debe salir", "tiene que salir", "solo cuando", "sólo cuando", "solo tras", "hasta que", "pasa por", "pasa porque", "de no", "de producirse", "de concretarse", "de salir", "la condición", "de lo contrario", "hacer hueco", "liberar"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["quiere", "quieren", "quisiera", "pretende"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["abriría la puerta", "abriría las puertas", "abrir la puerta", "allanaría el camino", "allanar el camino", "desbloquearía", "financiaría"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["federación", "confederación"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["debe", "deben", "tiene que", "tienen que", "tendrá que", "falta", "faltan", "espera una", "esperan una", "espera la", "a la espera de", "antes de presentar", "antes de hacer", "no se sabe si", "difícilmente", "lejos de", "lejos del", "busca un", "buscan un"]
 pending_behind: ["aún no es oficial", "todavía no es oficial", "no es oficial", "está lejos", "sigue lejos"]

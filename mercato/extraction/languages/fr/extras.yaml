@@ -51,6 +51,12 @@ upon: ["quand", "lorsque"]
 failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "sinon"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["veut", "veulent", "souhaite", "souhaitent"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["ouvrirait la voie", "ouvrir la voie", "ouvrirait la porte", "ouvrir la porte", "débloquerait", "financerait"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["fédération", "confédération"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["doit", "doivent", "devra", "devront", "peine à", "peinent à", "cherche un", "cherchent un", "attend une", "attendent une", "dans l'attente d'", "avant de faire", "avant de formuler", "on ignore si", "loin d'un", "loin d'une", "difficilement"]
 pending_behind: ["n'est pas encore officiel", "n'est pas encore officielle", "n'est pas officiel", "n'est pas officielle", "est encore loin", "se fait attendre"]

@@ -51,6 +51,12 @@ upon: ["quando"]
 failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["prima deve", "prima devono", "prima dovrà", "prima dovranno", "prima va", "prima vanno", "prima bisogna", "prima serve", "prima occorre", "prima però", "prima c'è", "ma prima", "deve prima", "devono prima", "dovrà prima", "dovranno prima", "serve prima", "bisogna prima", "solo dopo", "soltanto dopo", "solo quando", "soltanto quando", "non prima", "solo con", "solo in caso", "passa da", "passa dalla", "legato a", "legata a", "legato al", "legata al", "di fronte a un'offerta", "davanti a un'offerta", "senza la cessione", "con la partenza", "con la cessione", "altrimenti"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["vuole", "vorrà", "vogliono", "vorranno", "volesse"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["aprirebbe le porte", "aprire le porte", "aprirebbe la strada", "aprire la strada", "spianerebbe la strada", "spianare la strada", "sbloccherebbe", "finanzierebbe"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["federazione", "federcalcio", "federazione calcistica"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["deve", "devono", "dovrà", "dovranno", "fatica a", "faticano a", "manca", "mancano", "aspetta", "aspettano", "attende", "attendono", "in attesa di", "in attesa dell'", "prima di presentare", "prima di formulare", "non si sa se", "chissà se", "difficilmente"]
 pending_behind: ["è ancora lontano", "è ancora lontana", "resta lontano", "resta lontana", "non è ancora ufficiale", "non è ufficiale"]

@@ -49,6 +49,12 @@ upon: ["wanneer", "zodra"]
 failing: ["niet", "geen", "tenzij", "mislukt", "afketst"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["moet eerst", "moeten eerst", "eerst moet", "eerst moeten", "pas na", "pas wanneer", "voorwaarde", "anders"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["wil", "willen"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["de weg vrijmaken"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["bond", "voetbalbond"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["moet", "moeten", "wacht op", "wachten op", "onduidelijk of"]
 pending_behind: ["is nog niet officieel", "is nog ver weg", "laat op zich wachten"]

@@ -51,6 +51,12 @@ upon: ["quando"]
 failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["precisa primeiro", "precisam primeiro", "tem primeiro", "terá primeiro", "primeiro precisa", "primeiro tem", "primeiro terá", "mas antes", "antes precisa", "antes terá", "só depois", "só após", "apenas depois", "apenas após", "só quando", "desde que", "passa pela", "passa por", "a condição", "precisa vender", "precisa de vender", "caso contrário", "senão"]
+# With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
+aiming: ["quiser", "quiserem", "quer", "pretender"]
+# What follows one of these waits for what stands before: "selling A could pave the way for B".
+enabling: ["abriria caminho", "abrir caminho", "abriria a porta", "abriria as portas", "abriria espaço", "financiaria"]
+# Beside a nationality one of these stands for that country's team: "the Belgian FA".
+associations: ["federação", "confederação"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
 pending: ["tem de", "têm de", "tem que", "terá de", "precisa de", "precisa", "falta", "faltam", "aguarda", "aguardam", "à espera de", "antes de apresentar", "antes de fazer", "não se sabe se", "dificilmente", "longe de", "longe do"]
 pending_behind: ["ainda não é oficial", "não é oficial", "está longe", "continua longe"]

@@ -5,23 +5,20 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import takewhile
 
-import msgspec
-
+from mercato.extraction.conditions.aims import Aims
+from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
 from mercato.extraction.drafts.draft import Draft
-from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.beings import Being, is_alike
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.phrases.nodes import Mark, Node, NodeKind, Row
+from mercato.extraction.phrases.nodes import Mark, Node, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import ClaimKind, Condition, Span
+from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Span
 
-Range = tuple[int, int]
 _WORD = re.compile(r"[^\W\d_]+(?:'t)?")
 _PART = re.compile(r"\w(?:[^,;:]{0,300}\w)?")  # of a sentence, between its commas
 # What a condition tells, by the frame of its step or the class of one of its words; of several the first.
@@ -30,119 +27,8 @@ _KINDS = {
     **dict.fromkeys(("stay", "keep", "renew", "offer_contract"), ClaimKind.STAY),
     **dict.fromkeys(("sign", "arrive", "collapse", "lose_race"), ClaimKind.MOVE),
 }
+_OPEN = LADDER[:-1]  # what is done waits for nothing
 HEIRS_REACH = 8  # sentences after the one in which a club is said to look for who may follow somebody
-
-
-class Clause(msgspec.Struct, eq=False):
-    """A conditional clause: its characters, the events in it, and the positions and clubs that it speaks of."""
-
-    span: Range
-    events: list[Event]
-    needs: tuple[str, ...] = ()
-    club: ClubName | None = None
-    sentence: int = 0
-    used: bool = False
-    being: Being | None = None
-    # The people whom its own words speak of.
-    people: list[Being] = []
-
-
-def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Range]:
-    """The characters of every conditional clause of a sentence: from its opener to the end of the clause."""
-    for at, node in enumerate(nodes):
-        entry = node.entry("conditions")
-        if entry is None or entry.name in ("not", "doubt"):
-            continue
-        if entry.name == "depends":
-            if at + 1 < len(nodes) and nodes[at + 1].tag is ItemKind.MONEY:
-                continue  # "are waiting for £100m": a price
-            yield node.start, nodes[-1].end
-            continue
-        if entry.name == "inverted" and not _is_inverted(nodes, at):
-            continue
-        end = _clause_end(nodes, at)
-        if entry.name == "waiting" and any(n.key in behind for n in nodes[at : at + 5]):
-            continue  # "once X had been signed" has happened
-        told = at + 1 < len(nodes) and nodes[at + 1].kind is NodeKind.OUTLET
-        if not (told and not any(n.kind is NodeKind.EVENT and node.end <= n.start < end for n in nodes)):
-            yield node.start, end  # not "if Fabrizio Romano is right"
-
-
-def _is_inverted(nodes: list[Node], at: int) -> bool:
-    """ "should Tah depart": the opener stands before its subject and behind none of its own."""
-    if at + 1 >= len(nodes) or nodes[at + 1].kind not in (NodeKind.PERSON, NodeKind.CLUB):
-        return False
-    before = nodes[at - 1] if at else None
-    return before is None or before.kind not in (NodeKind.PERSON, NodeKind.CLUB) or before.role is not None
-
-
-def _clause_end(nodes: list[Node], at: int) -> int:
-    """A clause that opens its sentence ends with the comma; one that closes it goes on to the end or to a contrast."""
-    opens = all(n.kind is not NodeKind.EVENT for n in nodes[_clause_start(nodes, at) : at])
-    asides = list(_asides(nodes))
-    for index in range(at + 1, len(nodes)):
-        node = nodes[index]
-        if any(start <= node.start < end for start, end in asides):
-            continue
-        if node.key in (";", ":", ".", "”", '"') or node.has("contrasts"):
-            return _last_end(nodes, at, index)
-        if node.has("background") and not opens:
-            return _last_end(nodes, at, index)
-        if opens and _starts_under_if(nodes, at, index):
-            return _last_end(nodes, at, index)
-        if node.key == "," and (opens or _starts_main_clause(nodes, index + 1) or _is_citation(nodes, index + 1)):
-            return _last_end(nodes, at, index)
-    return _last_end(nodes, at, len(nodes) - (nodes[-1].key in (".", "!", "?")))
-
-
-def _asides(nodes: list[Node]) -> Iterator[Range]:
-    """ "if Harkin, who is wanted by Leeds, leaves": what is told of somebody between commas holds in any case."""
-    commas = [at for at, node in enumerate(nodes) if node.key == ","]
-    for at, node in enumerate(nodes[1:], 1):
-        parted = at > 1 and at - 1 in commas
-        who = nodes[at - 1 - parted]
-        if node.has("relatives") and who.kind is NodeKind.PERSON and (parted or who.people[-1].age is not None):
-            closing = next((nodes[comma] for comma in commas if comma > at), None)
-            if closing is not None:
-                yield who.end, closing.end
-
-
-def _last_end(nodes: list[Node], low: int, high: int) -> int:
-    """Where the words of a clause end in the text; its nodes may stand in another order."""
-    return max((node.end for node in nodes[low:high]), default=nodes[low].end)
-
-
-def _starts_under_if(nodes: list[Node], at: int, index: int) -> bool:
-    """ "If Chelsea sign Hakimi they could sell": a subject with a modal, and no comma before it."""
-    if nodes[index].kind not in (NodeKind.PERSON, NodeKind.CLUB) or nodes[index].role or index + 1 >= len(nodes):
-        return False
-    modal = any(e.get("governs") in ("can", "sure") for e in nodes[index + 1].entries)
-    return modal and any(n.kind is NodeKind.EVENT for n in nodes[at + 1 : index])
-
-
-def _clause_start(nodes: list[Node], at: int) -> int:
-    """The first node after the last colon or semicolon before `at`."""
-    return next((index + 1 for index in range(at - 1, -1, -1) if nodes[index].key in (";", ":")), 0)
-
-
-def _starts_main_clause(nodes: list[Node], at: int) -> bool:
-    if at >= len(nodes) or not (nodes[at].has("conjunctions") or nodes[at].has("amid")):
-        return nodes[at].kind is NodeKind.CLUB if at < len(nodes) else False
-    return at + 1 < len(nodes) and nodes[at + 1].kind in (NodeKind.CLUB, NodeKind.PERSON)
-
-
-def _is_citation(nodes: list[Node], at: int) -> bool:
-    """ ", according to Marca": a source stands before the next comma, and no person or club."""
-    kinds = {node.kind for node in takewhile(lambda node: node.key != ",", nodes[at:])}
-    return NodeKind.OUTLET in kinds and kinds.isdisjoint((NodeKind.PERSON, NodeKind.CLUB))
-
-
-def _clause(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:
-    start, end = span
-    people = [m.being for node in nodes.people for m in node.people if m.being and start <= m.start < end]
-    asides = [aside for aside in _asides(nodes) if start <= aside[0] and aside[1] < end]
-    inside = [e for e in events if start <= e.span[0] < end and not any(a <= e.span[0] < b for a, b in asides)]
-    return Clause(span, inside, sentence=sentence, people=people)
 
 
 class ConditionReader:
@@ -156,18 +42,22 @@ class ConditionReader:
         self.behind = language.words.get("pluperfect", frozenset())
         self.prerequisite = any_of(language.words.get("prerequisites", frozenset()))
         self.clauses: list[Clause] = []
+        self._aims = Aims(text, language)
 
-    def mark(self, nodes: Row, events: list[Event], sentence: int) -> None:
+    def mark(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> None:
         """Marks the events that stand in a conditional clause."""
-        if not nodes.has("conditions"):
-            return
-        for span in conditional_spans(nodes, self.behind):
-            clause = _clause(span, nodes, events, sentence)
+        wanted = []
+        for span in conditional_spans(nodes, self.behind) if nodes.has("conditions") else ():
+            clause = clause_of(span, nodes, events, sentence)
+            if self._aims.is_aim(clause, nodes):
+                wanted.append(span)
+                continue
             for event in clause.events:
                 event.conditional = True
             clause.needs, clause.club = self._needs(nodes, span)
             self.clauses.append(clause)
-        for node in nodes:
+        self._aims.note(row, nodes, events, sentence, wanted)
+        for node in nodes if nodes.has("conditions") else ():
             if node.has("conditions", "doubt"):
                 self._note_doubt(nodes, node, sentence)
 
@@ -175,11 +65,14 @@ class ConditionReader:
         """Every clause with a word that may make it a condition: for the learned step to weigh."""
         openers = enumerate(nodes) if nodes.has("conditions") else ()
         spans = [
-            (node.start, _clause_end(nodes, at))
+            (node.start, clause_end(nodes, at))
             for at, node in openers
             if node.has("conditions") and not node.has("conditions", "doubt")
         ]
-        return [_clause(span, nodes, events, sentence) for span in spans or self._prerequisites(row, events)]
+        clauses = [clause_of(span, nodes, events, sentence) for span in spans or self._prerequisites(row, events)]
+        for clause in clauses if spans else ():
+            clause.is_aim = self._aims.is_aim(clause, nodes)
+        return clauses
 
     def _prerequisites(self, row: Sentence, events: list[Event]) -> Iterator[Range]:
         """What must come first, from comma to comma; a step before its words is what waits: "can join only after"."""
@@ -287,6 +180,14 @@ class ConditionReader:
     def _plays(self, being: Being, families: set[str]) -> bool:
         known = set(being.positions) | {p.position for p in being.people}
         return any(position.split()[-1] in families for position in known if position)
+
+    def with_means(self, claim: Claim) -> Claim:
+        """A finished claim that is told as an aim, hanging on its means where that is somebody's move."""
+        means = self._aims.means_of(claim) if claim.stage in _OPEN and claim.condition is None else None
+        if means is None or (condition := self.told(means)).kind is None or condition.span is None:
+            return claim
+        words = Evidence(EvidenceRole.CONDITION, condition.span)
+        return replace(claim, condition=condition, evidence=(*claim.evidence, words))
 
     def condition(self, span: Range | None) -> Condition | None:
         """The condition in the clause of these characters."""

@@ -1,0 +1,1 @@
+"""What a claim hangs on: "if Maignan leaves", or a sale that must pay for a signing."""
