@@ -157,15 +157,15 @@ def within_edits(a: str, b: str) -> bool:
 
 
 def _join_surnames(groups: _Groups, mentions: Sequence[Mention]) -> None:
-    """A surname alone goes to the one person of that surname with a club in common."""
+    """A surname alone goes to the one person of that surname with a club in common, or with most."""
     singles = [m for m in mentions if not m.is_known and _words(m) == 1]
     full = [m for m in mentions if m.is_known or _words(m) >= 2]
     for single in singles:
         word = name_words(next(iter(single.names)))[-1]
         fitting = [m for m in full if m.clubs & single.clubs and any(word in name_words(n) for n in m.names)]
         roots = {groups.root(m.node) for m in fitting}
-        if len(roots) == 1:
-            groups.join(roots.pop(), single.node)
+        if closest := fitting[0] if len(roots) == 1 else _closest(single, fitting):
+            groups.join(closest.node, single.node)
     for place, one in enumerate(singles):
         for other in singles[place + 1 :]:
             alone = not any(

@@ -194,3 +194,8 @@ def test_a_coachs_post_is_told_by_the_association_or_by_who_holds_it(language: s
 
 def test_a_player_does_not_move_to_a_national_team() -> None:
     assert steps("Jamal Musiala sagt dem DFB für die Spiele im Oktober ab.", "2024-10-09", "de") == []
+
+
+def test_a_city_of_many_big_clubs_stands_for_none_of_them() -> None:
+    claims = steps("The London club are looking to make a move for Atalanta's Italian goalkeeper Ugo Ferri.")
+    assert [(claim.kind, claim.to) for claim in claims] == [(ClaimKind.EXIT, None)]

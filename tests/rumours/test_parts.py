@@ -63,6 +63,12 @@ def test_a_surname_goes_to_the_one_it_can_mean() -> None:
     assert settle(other)["n:abraham@chelsea"] == "n:abraham@chelsea", "two can be meant, so neither is"
 
 
+def test_of_two_who_can_be_meant_a_surname_goes_to_the_one_with_more_clubs_in_common() -> None:
+    both = [mention("rui silva", "porto", "leeds"), mention("tiago silva", "porto", "lyon")]
+    people = settle([*both, mention("silva", "porto", "lyon", node="n:silva@porto")])
+    assert people["n:silva@porto"] == "n:tiago silva"
+
+
 def test_a_name_goes_to_the_register_once_it_is_known() -> None:
     people = settle([mention("ada novello", "roma"), mention("ada novello", "lyon", node="Q1")])
     assert set(people.values()) == {"Q1"}

@@ -26,10 +26,12 @@ from mercato.extraction.phrases.cells import conversions
 from mercato.extraction.phrases.nodes import ClubMention, Mark, Node, PersonMention, Row
 from mercato.extraction.steps.event import Event
 from mercato.model import Link, LinkKind, Money
+from mercato.register import Club, NameKind
 
 _WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
 _MILLION = 1_000_000
 _SUMS_COMPARED = 12
+_MANY_CLUBS = 4  # in the top division; with fewer, as in Madrid, the best known is a fair guess
 _SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
 _PLACES = frozenset({ItemKind.CITY, ItemKind.COUNTRY, ItemKind.GROUND})
 _OBJECTS = frozenset({ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT, ItemKind.COMPETITION, ItemKind.DEMONYM})
@@ -215,12 +217,21 @@ class Trace:
                     yield Mention(item.start, item.end, item.end, compatriot, features)
             elif kind in _PLACES:
                 club = self.resolver.register.clubs.get(f"national:{value}" if kind is ItemKind.COUNTRY else str(value))
-                name = ClubName(club.name, club) if club is not None else None
+                name = ClubName(club.name, club) if club is not None and not self._is_guess(item, club) else None
                 yield Mention(item.start, item.end, item.end, name, self._of_club(name, kind.name))
         for item in reading.may_be_clubs:
             name, being = ClubName(self.text[item.start : item.end]), taken.get(item.start)
             if not isinstance(being, Being) or (being.name == name.name and being.age is None):
                 yield Mention(item.start, item.end, item.end, name, self._of_club(name, f"perhaps {item.kind.name}"))
+
+    def _is_guess(self, place: Item, club: Club) -> bool:
+        """Whether a place is a city of many big clubs, and the text names none of them: "is flying to London"."""
+        if place.kind is not ItemKind.CITY or club.id in self._allusions.named:
+            return False
+        register = self.resolver.register
+        there = {register.clubs[entry.id] for entry in place.names if entry.kind is NameKind.CITY}
+        leagues = (register.competitions.get(one.league) for one in there if one.gender == club.gender and one.shipped)
+        return sum(league is not None and league.tier == 1 for league in leagues) >= _MANY_CLUBS
 
     def _things(self, reading: Reading) -> Iterator[Mention]:
         """The sums, dates and sources of a sentence, and what else is told by its kind alone."""
