@@ -12,7 +12,7 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import ENDS, LADDER, ClaimKind, Span, Stage
 
-_BID = LADDER.index(Stage.BID)
+_BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
 
 
 class Vetoes:
@@ -38,6 +38,7 @@ class Vetoes:
         return (
             *self._unreached(candidate, heeded),
             *(ENDS if asked else self._left_behind(candidate)),
+            *self._too_far_for_all_that_is_told(candidate, heeded),
             *(LADDER[_BID:] if self._is_wanted_next(candidate, heeded) else ()),
         )
 
@@ -56,9 +57,23 @@ class Vetoes:
         affirmed = [LADDER.index(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
         return LADDER[max(least, max(affirmed, default=0) + 1) : last]
 
+    def _too_far_for_all_that_is_told(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
+        """Where one step not taken is all: who has yet to agree is not close, who has not renewed has not left."""
+        events = self._candidates.trace.sentences[heeded].events
+        if len(events) != 1 or events[0].unreached is None or not self._is_only_in(candidate, heeded):
+            return ()
+        (step,) = events
+        if candidate.kind is ClaimKind.EXIT:
+            return (Stage.DONE,) if step.frame == "renew" else ()
+        is_short = step.unreached is Stage.AGREED and step.stage in LADDER[:_ADVANCED]  # not "have all but agreed"
+        return LADDER[_ADVANCED:] if is_short else ()
+
+    def _is_only_in(self, candidate: Candidate, sentence: int) -> bool:
+        return all(mention.sentence == sentence for mention in self._candidates.mentions[candidate.being])
+
     def _is_all_in_doubt(self, candidate: Candidate, heeded: int) -> bool:
         """Whether a single clause speaks of the person, and is negated or asked. Who is no longer a club's has left."""
-        alone = all(mention.sentence == heeded for mention in self._candidates.mentions[candidate.being])
+        alone = self._is_only_in(candidate, heeded)
         return alone and candidate.kind is not ClaimKind.EXIT and self._candidates.trace.sentences[heeded].is_in_doubt
 
     def _is_wanted_next(self, candidate: Candidate, heeded: int) -> bool:

@@ -57,8 +57,10 @@ enabling: ["würde den weg", "könnte den weg"]
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["verband", "verbands", "verbandes", "fußballverband", "fußball-verband", "fussballverband", "fußball-bund"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["muss", "müssen", "wartet auf", "warten auf", "unklar ob", "fehlt", "fehlen"]
+pending: ["muss", "müssen", "wartet auf", "warten auf", "fehlt", "fehlen"]
 pending_behind: ["steht noch aus", "stehen noch aus", "in weiter ferne", "fehlt noch", "noch nicht offiziell"]
 nearly: ["fast", "beinahe", "so gut wie"]
+# The step behind one of these is in doubt altogether.
+doubting: ["unklar ob"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["warum", "wieso", "weshalb", "wie", "wer", "wen", "was", "wann", "wo", "wohin", "welcher", "welche", "welchen"]

@@ -79,9 +79,11 @@ enabling: ["could pave the way", "would pave the way", "may pave the way", "coul
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["football association", "football federation", "football confederation", "soccer federation", "federation", "fa", "national team job", "national job"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["must", "need to", "needs to", "still have to", "still has to", "waiting for", "waiting on", "await", "awaiting", "awaits", "before making", "before submitting", "before opening", "unclear whether", "unclear if", "not known whether", "not known if", "far from", "long way from", "struggling to", "would accept", "would consider"]
+pending: ["must", "need to", "needs to", "still have to", "still has to", "waiting for", "waiting on", "await", "awaiting", "awaits", "before making", "before submitting", "before opening", "far from", "long way from", "struggling to", "would accept", "would consider"]
 pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]
 nearly: ["almost", "nearly", "all but", "virtually", "practically"]
+# The step behind one of these is in doubt altogether.
+doubting: ["unclear whether", "unclear if", "not known whether", "not known if"]
 # A step in the present tense behind one of these lies ahead.
 until_then: ["before", "until"]
 # A question with one of these takes its steps for granted; any other leaves them open.

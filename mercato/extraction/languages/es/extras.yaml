@@ -58,8 +58,10 @@ enabling: ["abriría la puerta", "abriría las puertas", "abrir la puerta", "all
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["federación", "confederación"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["debe", "deben", "tiene que", "tienen que", "tendrá que", "falta", "faltan", "espera una", "esperan una", "espera la", "a la espera de", "antes de presentar", "antes de hacer", "no se sabe si", "difícilmente", "lejos de", "lejos del", "busca un", "buscan un"]
+pending: ["debe", "deben", "tiene que", "tienen que", "tendrá que", "falta", "faltan", "espera una", "esperan una", "espera la", "a la espera de", "antes de presentar", "antes de hacer", "lejos de", "lejos del", "busca un", "buscan un"]
 pending_behind: ["aún no es oficial", "todavía no es oficial", "no es oficial", "está lejos", "sigue lejos"]
 nearly: ["casi", "prácticamente"]
+# The step behind one of these is in doubt altogether.
+doubting: ["no se sabe si", "difícilmente"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["por qué", "cómo", "quién", "quiénes", "qué", "cuándo", "dónde", "cuál", "cuánto"]

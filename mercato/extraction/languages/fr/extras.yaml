@@ -58,8 +58,10 @@ enabling: ["ouvrirait la voie", "ouvrir la voie", "ouvrirait la porte", "ouvrir 
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["fédération", "confédération"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["doit", "doivent", "devra", "devront", "peine à", "peinent à", "cherche un", "cherchent un", "attend une", "attendent une", "dans l'attente d'", "avant de faire", "avant de formuler", "on ignore si", "loin d'un", "loin d'une", "difficilement"]
+pending: ["doit", "doivent", "devra", "devront", "peine à", "peinent à", "cherche un", "cherchent un", "attend une", "attendent une", "dans l'attente d'", "avant de faire", "avant de formuler", "loin d'un", "loin d'une", "difficilement"]
 pending_behind: ["n'est pas encore officiel", "n'est pas encore officielle", "n'est pas officiel", "n'est pas officielle", "est encore loin", "se fait attendre"]
 nearly: ["presque", "quasiment", "pratiquement"]
+# The step behind one of these is in doubt altogether.
+doubting: ["on ignore si"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["pourquoi", "comment", "qui", "quand", "où", "quel", "quelle", "quels", "combien"]

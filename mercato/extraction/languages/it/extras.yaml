@@ -58,8 +58,10 @@ enabling: ["aprirebbe le porte", "aprire le porte", "aprirebbe la strada", "apri
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["federazione", "federcalcio", "federazione calcistica"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["deve", "devono", "dovrà", "dovranno", "fatica a", "faticano a", "manca", "mancano", "aspetta", "aspettano", "attende", "attendono", "in attesa di", "in attesa dell'", "prima di presentare", "prima di formulare", "non si sa se", "chissà se", "difficilmente"]
+pending: ["deve", "devono", "dovrà", "dovranno", "fatica a", "faticano a", "manca", "mancano", "aspetta", "aspettano", "attende", "attendono", "in attesa di", "in attesa dell'", "prima di presentare", "prima di formulare"]
 pending_behind: ["è ancora lontano", "è ancora lontana", "resta lontano", "resta lontana", "non è ancora ufficiale", "non è ufficiale"]
 nearly: ["quasi", "praticamente"]
+# The step behind one of these is in doubt altogether.
+doubting: ["non si sa se", "chissà se", "difficilmente"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["perché", "come", "chi", "cosa", "quando", "dove", "quale", "quali", "quanto", "quanti"]

@@ -56,8 +56,10 @@ enabling: ["de weg vrijmaken"]
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["bond", "voetbalbond"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["moet", "moeten", "wacht op", "wachten op", "onduidelijk of"]
+pending: ["moet", "moeten", "wacht op", "wachten op"]
 pending_behind: ["is nog niet officieel", "is nog ver weg", "laat op zich wachten"]
 nearly: ["bijna", "zo goed als", "vrijwel", "nagenoeg"]
+# The step behind one of these is in doubt altogether.
+doubting: ["onduidelijk of"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]

@@ -58,8 +58,10 @@ enabling: ["abriria caminho", "abrir caminho", "abriria a porta", "abriria as po
 # Beside a nationality one of these stands for that country's team: "the Belgian FA".
 associations: ["federação", "confederação"]
 # The step behind one of these is still to be taken; so is the one before the next list's, and what is nearly done is not done.
-pending: ["tem de", "têm de", "tem que", "terá de", "precisa de", "precisa", "falta", "faltam", "aguarda", "aguardam", "à espera de", "antes de apresentar", "antes de fazer", "não se sabe se", "dificilmente", "longe de", "longe do"]
+pending: ["tem de", "têm de", "tem que", "terá de", "precisa de", "precisa", "falta", "faltam", "aguarda", "aguardam", "à espera de", "antes de apresentar", "antes de fazer", "longe de", "longe do"]
 pending_behind: ["ainda não é oficial", "não é oficial", "está longe", "continua longe"]
 nearly: ["quase", "praticamente"]
+# The step behind one of these is in doubt altogether.
+doubting: ["não se sabe se", "dificilmente"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["porquê", "por que", "como", "quem", "o que", "quando", "onde", "qual", "quais", "quanto"]
