@@ -199,3 +199,8 @@ def test_a_player_does_not_move_to_a_national_team() -> None:
 def test_a_city_of_many_big_clubs_stands_for_none_of_them() -> None:
     claims = steps("The London club are looking to make a move for Atalanta's Italian goalkeeper Ugo Ferri.")
     assert [(claim.kind, claim.to) for claim in claims] == [(ClaimKind.EXIT, None)]
+
+
+@pytest.mark.parametrize("name", ["Tom Harkin", "Will Harkin"])
+def test_the_verb_that_opens_a_question_is_no_first_name(name: str) -> None:
+    assert [claim.person.name for claim in steps(f"Will {name} join Arsenal?")] == [name]

@@ -233,7 +233,9 @@ class NameShapes:
 
     def _stands_before_name(self, text: str, items: list[Item], at: int, end: int) -> bool:
         """ "Rimpiazzerà Lucas Martinez": a word that has its capital anyway, and a whole name behind it."""
-        unnamed = (self.parts.nouns or opens(items, at)) and not self.parts.is_given_name(items[at].key)
+        key = items[at].key
+        asks = items[-1].key == "?" and key in self.words.get("question_openers", ())  # "Will Tom Harkin join?"
+        unnamed = (self.parts.nouns or opens(items, at)) and (asks or not self.parts.is_given_name(key))
         return end - at > 2 and unnamed and self._opens_full_name(text, items, at + 1)
 
     def _is_surname(self, text: str, items: list[Item], at: int) -> bool:
