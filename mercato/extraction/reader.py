@@ -79,7 +79,7 @@ class RuleReader:
         if self.judge is not None and ruled.trace is not None:
             claims = self.judge.judged(ruled.document, ruled.trace, claims)
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
-        claims = ruled.dating.dated([ruled.conditions.with_means(claim) for claim in sure])
+        claims = ruled.dating.dated([ruled.conditions.finished(claim) for claim in sure])
         return claims if ruled.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:

@@ -115,3 +115,38 @@ def test_a_condition_behind_a_conjunction_ends_where_its_consequence_begins() ->
 def test_what_is_added_behind_a_condition_is_a_claim() -> None:
     text = "Aston Villa will turn to Joao Felix if they miss out on Raphinha, who remains their first choice."
     assert hanging(text) == {"Felix": "Raphinha", "Raphinha": None}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Newcastle may turn to Chelsea's Tom Harkin if they fail to sign his compatriot Joe Marsh from Arsenal.",
+        "Newcastle want Tom Harkin when he leaves Chelsea if they cannot win the race to sign Arsenal's Joe Marsh.",
+        "If talks to sign Arsenal's Joe Marsh break down, Newcastle could turn to Chelsea's Tom Harkin.",
+    ],
+)
+def test_a_plan_b_hangs_on_the_same_club_missing_its_first_choice(text: str) -> None:
+    said = only_claim(text).condition
+    assert said is not None
+    assert (said.kind, said.negated) == (ClaimKind.MOVE, True)
+    assert (said.person and said.person.name, said.to and said.to.name) == ("Joe Marsh", "Newcastle United")
+
+
+def test_who_is_to_be_replaced_leaves() -> None:
+    said = only_claim("Tottenham want Julian Nagelsmann should they decide to replace Thomas Frank.").condition
+    assert said is not None
+    assert (said.kind, said.person and said.person.name) == (ClaimKind.EXIT, "Thomas Frank")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "if he wants to join them",
+        "if the left-back lowers his demands",
+        "if they secure Champions League qualification",
+    ],
+)
+def test_a_condition_that_is_nobodys_move_keeps_all_its_words_and_has_no_event(words: str) -> None:
+    said = only_claim(f"Burnley will bid for Lyon defender Tom Harkin {words}.").condition
+    assert said is not None
+    assert (said.text, said.kind) == (words, None)

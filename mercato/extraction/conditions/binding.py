@@ -19,7 +19,8 @@ from mercato.extraction.phrases.nodes import Mark, Node, Row
 from mercato.extraction.steps.event import Event
 from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Span
 
-_WORD = re.compile(r"[^\W\d_]+(?:'t)?")
+_WORD = re.compile(r"[^\W\d_]+(?:-\w+|'t)?")
+_REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
 _PART = re.compile(r"\w(?:[^,;:]{0,300}\w)?")  # of a sentence, between its commas
 # What a condition tells, by the frame of its step or the class of one of its words; of several the first.
 _KINDS = {
@@ -36,7 +37,7 @@ class ConditionReader:
 
     def __init__(self, text: str, language: Language) -> None:
         self.text = text
-        self.failing = language.words.get("failing", frozenset())
+        self.failing = any_of(language.words.get("failing", frozenset()))
         self.thesaurus = load_thesaurus(language.code)
         # Words by which what a clause tells has happened: "once X had been signed".
         self.behind = language.words.get("pluperfect", frozenset())
@@ -47,7 +48,8 @@ class ConditionReader:
     def mark(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> None:
         """Marks the events that stand in a conditional clause."""
         wanted = []
-        for span in conditional_spans(nodes, self.behind) if nodes.has("conditions") else ():
+        for found in conditional_spans(nodes, self.behind) if nodes.has("conditions") else ():
+            span = self._whole(found)
             clause = clause_of(span, nodes, events, sentence)
             if self._aims.is_aim(clause, nodes):
                 wanted.append(span)
@@ -65,7 +67,7 @@ class ConditionReader:
         """Every clause with a word that may make it a condition: for the learned step to weigh."""
         openers = enumerate(nodes) if nodes.has("conditions") else ()
         spans = [
-            (node.start, clause_end(nodes, at))
+            self._whole((node.start, clause_end(nodes, at)))
             for at, node in openers
             if node.has("conditions") and not node.has("conditions", "doubt")
         ]
@@ -181,13 +183,21 @@ class ConditionReader:
         known = set(being.positions) | {p.position for p in being.people}
         return any(position.split()[-1] in families for position in known if position)
 
-    def with_means(self, claim: Claim) -> Claim:
-        """A finished claim that is told as an aim, hanging on its means where that is somebody's move."""
-        means = self._aims.means_of(claim) if claim.stage in _OPEN and claim.condition is None else None
+    def finished(self, claim: Claim) -> Claim:
+        """A claim with its condition as only the whole claim tells it, whether the rules or the network found it."""
+        if claim.condition is not None:
+            return replace(claim, condition=_seen_from(claim, claim.condition))
+        means = self._aims.means_of(claim) if claim.stage in _OPEN else None
         if means is None or (condition := self.told(means)).kind is None or condition.span is None:
             return claim
         words = Evidence(EvidenceRole.CONDITION, condition.span)
         return replace(claim, condition=condition, evidence=(*claim.evidence, words))
+
+    def _whole(self, span: Range) -> Range:
+        """A clause with its last words, and without the mark that closes it."""
+        start, end = span
+        rest = _REST.match(self.text, end)
+        return start, rest.end() if rest else start + len(self.text[start:end].rstrip(".,"))
 
     def condition(self, span: Range | None) -> Condition | None:
         """The condition in the clause of these characters."""
@@ -200,24 +210,44 @@ class ConditionReader:
         text = " ".join(words.text.split())
         if clause.being is not None:  # whose future is in doubt may leave
             return Condition(text, words, ClaimKind.EXIT, clause.being.ref, from_=club_ref(clause.being.club))
-        plain = _WORD.findall(text.lower().replace("’", "'"))
-        event = next((e for e in clause.events if e.people), None)
-        being = event.people[0][0] if event else None
-        if clause.people and being not in clause.people:
-            being = clause.people[0]
-        # By the verb's own frame: the event's has a "not" worked in already.
-        kind = _KINDS.get(event.entry.get("frame"), ClaimKind.MOVE) if event else self._kind_of(plain)
+        kind, being, event = self._happening(clause, text)
         if being is None or kind is None:
             return Condition(text, words)
-        said = Condition(text, words, kind, being.ref, negated=sum(word in self.failing for word in plain) % 2 == 1)
+        said = Condition(text, words, kind, being.ref, negated=len(self.failing.findall(text)) % 2 == 1)
         if kind is ClaimKind.STAY:
             return replace(said, club=club_ref(being.club))
         if kind is ClaimKind.EXIT:
             return replace(said, from_=club_ref(event.sellers[0].name if event and event.sellers else being.club))
         goal = event.buyers[0].name if event and event.buyers else None
+        if goal and (being.is_at(goal) or (said.negated and goal.key not in clause.named)):
+            goal = None  # who "they" are that may miss out on him, the claim knows better
         return replace(said, to=club_ref(goal), from_=club_ref(being.club))
+
+    def _happening(self, clause: Clause, text: str) -> tuple[ClaimKind | None, Being | None, Event | None]:
+        """What a clause tells of whom, and by which step."""
+        event = next((e for e in clause.events if e.people or e.replaced), None)
+        if event is None:
+            words = _WORD.findall(text.lower().replace("’", "'"))
+            return self._kind_of(words), next(iter(clause.people), None), None
+        taking_part = [being for being, _ in event.people]
+        if event.replaced and set(taking_part).isdisjoint(clause.people):
+            return ClaimKind.EXIT, event.replaced[0][0], None  # "should they replace their coach"
+        named = [being for being in taking_part if being in clause.named]  # "sign his compatriot Joe Marsh"
+        spoken_of = [being for being in taking_part if being in clause.people]
+        being = (named or spoken_of or clause.people or taking_part)[0]
+        # By the verb's own frame: the event's has a "not" worked in already.
+        return _KINDS.get(event.entry.get("frame"), ClaimKind.MOVE), being, event
 
     def _kind_of(self, words: list[str]) -> ClaimKind | None:
         """ "in case Maignan goes": a word too plain to be a step elsewhere is one behind "if"."""
         classes = {name for word in words for name in self.thesaurus.classes(word)} if self.thesaurus else set()
         return next((kind for name, kind in _KINDS.items() if name in classes), None)
+
+
+def _seen_from(claim: Claim, condition: Condition) -> Condition:
+    """No move hangs on itself, and a plan B is that of the club that may miss out on its first choice."""
+    if condition.kind is not ClaimKind.MOVE or condition.person is None:
+        return condition
+    if condition.person.name == claim.person.name:
+        return Condition(condition.text, condition.span) if condition.to in (None, claim.to) else condition
+    return replace(condition, to=claim.to) if condition.negated and condition.to is None else condition

@@ -29,6 +29,8 @@ class Clause(msgspec.Struct, eq=False):
     being: Being | None = None
     # The people whom its own words speak of.
     people: list[Being] = []
+    # The people and the keys of the clubs that it calls by name.
+    named: list[Being | str] = []
     # What it tells in passing, which holds in any case.
     asides: list[Range] = []
     # Whether it only looks like a condition: "if they are to sign him".
@@ -139,8 +141,12 @@ def clause_of(span: Range, nodes: Row, events: list[Event], sentence: int) -> Cl
     """The clause of some characters of a sentence."""
     start, end = span
     people = [m.being for node in nodes.people for m in node.people if m.being and start <= m.start < end]
+    named: list[Being | str] = [
+        *(m.being for node in nodes.people for m in node.people if m.being and m.name and start <= m.start < end),
+        *(m.settled.key for node in nodes.clubs for m in node.clubs if m.settled and m.name and start <= m.start < end),
+    ]
     asides = [aside for aside in _asides(nodes) if start <= aside[0] and aside[1] < end]
     added = (one.start for one, then in pairwise(nodes) if one.key == "," and then.has("relatives"))
     last = [(at, end) for at in added if start < at < end and not any(a <= at < b for a, b in asides)][:1]
     inside = [e for e in events if start <= e.span[0] < end and not any(a <= e.span[0] < b for a, b in asides)]
-    return Clause(span, inside, sentence=sentence, people=people, asides=asides + last)
+    return Clause(span, inside, sentence=sentence, people=people, named=named, asides=asides + last)
