@@ -28,7 +28,5 @@ conditions:
   depends: ["hängt von|vom|davon", "abhängig von|vom|davon", "hängt .. ab von|vom", "hängt an", "hängt am", "knüpft an", "geknüpft an", "nur bei einem", "macht .. abhängig von|vom"]
   doubt: ["zukunft .. ungewiss", "zukunft .. offen", "zukunft .. unklar"]
 hedges: ["könnte", "könnten", "soll", "sollen", "angeblich", "offenbar", "möglicherweise", "vielleicht", "wohl", "wahrscheinlich", "eventuell", "vermutlich", "dem vernehmen nach", "dürfte"]
-question_marks: ["?"]
 list_continues: ["auch .. stehen auf der liste", "zudem stehen", "außerdem stehen", "ebenfalls auf der liste", "weitere kandidaten|namen|optionen sind", "als weitere kandidaten|optionen gelten", "auf der liste stehen|steht auch|zudem|außerdem", "zu den kandidaten zählen|gehören", "ebenso wie"]
 plural_people: ["spieler", "profis", "kandidaten", "namen", "talente", "neuzugänge", "verstärkungen", "stars", "optionen", "alternativen", "akteure", "zugänge", "youngster", "nationalspieler", "verteidiger", "leistungsträger", "stürmern", "spielern"]
-someone: []

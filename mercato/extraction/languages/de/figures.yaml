@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as German football news writes them.
 decimal: ","
-thousands: "."
 # "30 Millionen" in a German text are euros.
 default_currency: EUR
 currencies:

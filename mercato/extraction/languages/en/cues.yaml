@@ -40,9 +40,6 @@ conditions:
   not: ["even if", "as if", "what if", "if only", "asked if", "see if", "know if", "if you ask", "unclear if", "wonder if", "if not", "once again", "once more", "at once", "once upon", "once the", "once a", "once of", "once at", "once with", "once on", "once worth", "if reports are", "if reports in|from .. are", "if anything", "if any", "if need be", "if needs be", "if possible", "if necessary", "as long as possible"]
   depends: ["depends on", "will depend on", "depend on", "dependent on", "hinges on", "conditional on", "depending on", "is waiting for", "are waiting for"]
 hedges: ["reportedly", "allegedly", "apparently", "could", "may", "might", "possibly", "potentially", "rumoured", "understood", "thought", "believed", "said to be", "would"]
-question_marks: ["?"]
 # "The list includes A and B": the people named belong to the plural spoken of last.
 list_continues: ["shortlist|list also? carries|contains|has|includes|features|names", "shortlist|list of .. has|includes|contains|features", "the list .. includes|features|also", "list includes", "among them", "these include", "those include", "they include", "others include", "the names include", "his|their|its options include", "the shortlist includes|features", "targets include|includes", "list of .. targets|options|replacements|candidates .. includes|include", "also on the list|shortlist", "other names on the list"]
 plural_people: ["players", "stars", "names", "targets", "options", "candidates", "signings", "youngsters", "men", "internationals", "teammates", "pupils", "additions", "reinforcements", "recruits"]
-# People spoken of without a name.
-someone: ["a <position>", "new", "another"]

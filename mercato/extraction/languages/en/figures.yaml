@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as English football news writes them.
 decimal: "."
-thousands: ","
 default_currency: null
 currencies:
   GBP: ["£", "gbp", "pounds", "pound", "quid", "sterling"]

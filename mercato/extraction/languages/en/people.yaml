@@ -28,7 +28,5 @@ club_nouns: ["club", "side", "team", "outfit", "giants", "champions", "outfits",
 own_club_nouns: ["club", "side", "team", "current club", "parent club", "current side", "present club", "boyhood club", "present employers", "current employers", "employers"]
 former_club_nouns: ["former club", "old club", "former side", "old side", "former team", "former employers", "boyhood club", "ex-club", "first club", "previous club"]
 suitor_nouns: ["clubs", "sides", "several clubs", "number of clubs", "other clubs", "interest", "suitors", "teams", "offers", "unnamed club", "leagues"]
-directions:
-  ITA: []
 # What says of a player that the club behind it has him on loan.
 borrowed: ["on loan", "on-loan", "loan"]

@@ -25,7 +25,5 @@ conditions:
   not: ["si bien", "como si", "aun si", "incluso si", "ni siquiera si", "si no", "saber si", "ver si", "duda si", "por si", "una vez más", "decidir si", "preguntar si", "preguntado si", "si acaso", "en cuanto a|al", "más de una vez", "de una vez"]
   depends: ["{depender} de|del", "pendiente de|del la? salida|marcha|venta|fichaje", "condicionado|condicionada a|al", "supeditado|supeditada a|al", "a expensas de|del", "a la espera de|del la? salida|marcha|venta|fichaje"]
 hedges: ["podría", "podrían", "pudiera", "quizá", "quizás", "posiblemente", "al parecer", "supuestamente", "presuntamente", "tal vez", "se rumorea", "habría", "habrían", "estaría", "estarían", "sería", "serían"]
-question_marks: ["?"]
 list_continues: ["la lista incluye", "en la lista figuran|están|aparecen", "entre los nombres", "otros nombres son", "los nombres de", "también figuran|están|aparecen", "nombres como", "entre ellos"]
 plural_people: ["jugadores", "futbolistas", "nombres", "objetivos", "candidatos", "fichajes", "refuerzos", "jóvenes", "canteranos", "compañeros", "internacionales", "descartes"]
-someone: ["un <position>", "nuevo", "otro"]

@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as Spanish football news writes them.
 decimal: ","
-thousands: "."
 default_currency: EUR
 currencies:
   GBP: ["£", "gbp", "libras", "libra", "libras esterlinas"]

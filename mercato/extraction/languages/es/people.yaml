@@ -28,4 +28,3 @@ club_nouns: ["club", "equipo", "conjunto", "cuadro", "entidad", "escuadra", "gig
 own_club_nouns: ["su club", "su equipo", "su actual club", "su actual equipo", "club de origen", "club dueño de su pase", "su club de origen"]
 former_club_nouns: ["exequipo", "su exequipo", "su antiguo equipo", "su anterior equipo", "su anterior club", "su antiguo club", "club de su vida", "club de origen"]
 suitor_nouns: ["varios clubes", "varios equipos", "otros clubes", "otros equipos", "numerosos clubes", "pretendientes", "clubes", "equipos", "ofertas", "media europa", "grandes de europa", "grandes", "propuestas", "muchos equipos", "muchas novias", "algún club"]
-plural_players: []

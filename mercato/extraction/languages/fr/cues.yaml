@@ -31,7 +31,5 @@ conditions:
   # words that leave open whether somebody stays; his club's search for another hangs on it
   doubt: ["avenir .. incertain", "avenir .. en suspens", "avenir .. pointillés"]
 hedges: ["pourrait", "pourraient", "semble", "semblerait", "peut-être", "probablement", "éventuel", "éventuelle", "éventuellement", "serait", "seraient", "aurait", "auraient", "devrait", "devraient", "sans doute", "vraisemblablement", "possiblement"]
-question_marks: ["?"]
 list_continues: ["la liste comprend|compte", "figurent aussi|également", "sur la liste .. aussi|également", "parmi eux", "parmi les noms", "les autres noms", "les noms de", "les profils de", "d' autres noms", "il en va de même pour", "même constat|chose|scénario pour", "idem pour", "autres pistes"]
 plural_people: ["joueurs", "noms", "profils", "cibles", "talents", "recrues", "renforts", "éléments", "candidats", "défenseurs", "milieux", "attaquants", "gardiens", "ailiers", "latéraux", "coéquipiers", "pépites", "jeunes", "cadres", "indésirables", "internationaux", "pistes", "offensifs"]
-someone: []

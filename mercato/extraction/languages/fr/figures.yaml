@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as French football news writes them.
 decimal: ","
-thousands: " "
 # "15 millions" in a French text are euros.
 default_currency: EUR
 currencies:

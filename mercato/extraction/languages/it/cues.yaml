@@ -31,7 +31,5 @@ conditions:
   # words that leave open whether somebody stays; his club's search for another hangs on it
   doubt: ["futuro .. in dubbio", "futuro .. in bilico", "futuro .. incerto", "permanenza .. in dubbio"]
 hedges: ["potrebbe", "potrebbero", "pare", "sembra", "forse", "probabilmente", "eventuale", "eventualmente", "presunto", "si dice", "sarebbe", "sarebbero", "avrebbe", "avrebbero", "dovrebbe"]
-question_marks: ["?"]
 list_continues: ["la|nella lista .. anche|comprende|include", "tra questi", "tra loro", "fra questi", "gli altri nomi sono", "in lista anche", "nell' elenco", "gli altri obiettivi", "è successo a|ad|al|all'", "è accaduto a|ad|al", "è capitato a|ad|al", "lo stesso vale per", "vale anche per", "stesso discorso per"]
 plural_people: ["giocatori", "calciatori", "nomi", "profili", "obiettivi", "talenti", "ragazzi", "rinforzi", "innesti", "big", "giovani", "candidati", "difensori", "centrocampisti", "attaccanti", "portieri", "esterni", "compagni", "colleghi"]
-someone: []

@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as Italian football news writes them.
 decimal: ","
-thousands: "."
 # "15 milioni" in an Italian text are euros.
 default_currency: EUR
 currencies:

@@ -25,7 +25,5 @@ conditions:
   depends: ["hangt af van", "afhankelijk van"]
   doubt: ["toekomst .. onzeker", "toekomst .. ongewis"]
 hedges: ["zou", "zouden", "naar verluidt", "mogelijk", "misschien", "vermoedelijk", "waarschijnlijk", "wellicht", "lijkt"]
-question_marks: ["?"]
 list_continues: ["ook op het lijstje staan|staat", "op de lijst staan ook|verder", "andere namen|kandidaten|opties zijn"]
 plural_people: ["spelers", "namen", "kandidaten", "talenten", "versterkingen", "aanwinsten", "opties", "verdedigers", "middenvelders", "aanvallers", "internationals", "jongeren"]
-someone: []

@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as Dutch football news writes them.
 decimal: ","
-thousands: "."
 # "20 miljoen" in a Dutch text are euros.
 default_currency: EUR
 currencies:

@@ -27,7 +27,5 @@ conditions:
   not: ["se não", "como se", "mesmo se", "saber se", "ver se", "ver-se", "mais uma vez", "uma vez mais", "era uma vez", "outra vez", "uma vez que", "perceber se", "decidir se", "definir se", "se se", "é caso de", "caso contrário", "foi o caso", "era o caso", "é o caso", "casos de", "outra vez"]
   depends: ["{depender} de|do|da|dos", "dependente de|do|da", "condicionado|condicionada a|à|ao|pela|pelo", "à espera da|de|do saída|venda|decisão", "pendente de|da|do", "atrelado|atrelada a|à|ao"]
 hedges: ["poderia", "poderiam", "pode", "talvez", "possivelmente", "provavelmente", "alegadamente", "supostamente", "eventual", "eventualmente", "teria", "teriam", "estaria", "estariam", "seria", "terá", "terão", "deverá", "deve"]
-question_marks: ["?"]
 list_continues: ["a lista inclui|tem|conta", "na lista estão|estão|figuram|constam", "entre os nomes", "outros nomes são", "os nomes de", "também estão|constam|figuram", "nomes como", "entre eles", "o mesmo se passa com", "o mesmo acontece com", "outro nome é", "outro nome .. é"]
 plural_people: ["jogadores", "atletas", "nomes", "alvos", "reforços", "candidatos", "jovens", "companheiros", "internacionais", "talentos", "avançados", "médios", "defesas", "extremos", "atacantes", "zagueiros", "laterais", "goleiros", "opções", "joias", "craques", "medalhões"]
-someone: ["um <position>", "novo", "outro"]

@@ -1,6 +1,5 @@
 # Money, ages, dates and lengths of time as Portuguese and Brazilian football news writes them.
 decimal: ","
-thousands: "."
 # "15 milhões" are euros; reais are written with their sign or their name.
 default_currency: EUR
 currencies:
