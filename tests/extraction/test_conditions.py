@@ -150,3 +150,18 @@ def test_a_condition_that_is_nobodys_move_keeps_all_its_words_and_has_no_event(w
     said = only_claim(f"Burnley will bid for Lyon defender Tom Harkin {words}.").condition
     assert said is not None
     assert (said.text, said.kind) == (words, None)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("de", "Der VfB Stuttgart will Rui Valente holen, wenn Jan Keller geht.", ClaimKind.EXIT),
+        ("de", "Der VfB Stuttgart will Rui Valente holen, wenn Jan Keller zum FC Porto geht.", ClaimKind.MOVE),
+        ("fr", "Lille veut recruter Rui Valente si Jan Keller s'en allait.", ClaimKind.EXIT),
+        ("pt", "O Braga quer contratar Rui Valente se Jan Keller for embora.", ClaimKind.EXIT),
+    ],
+)
+def test_who_goes_and_is_given_no_destination_leaves(language: str, text: str, kind: ClaimKind) -> None:
+    said = only_claim(text, language).condition
+    assert said is not None
+    assert (said.kind, said.person and said.person.name) == (kind, "Jan Keller")

@@ -38,6 +38,7 @@ class ConditionReader:
     def __init__(self, text: str, language: Language) -> None:
         self.text = text
         self.failing = any_of(language.words.get("failing", frozenset()))
+        self._going = any_of(language.words.get("going", frozenset()))
         self.thesaurus = load_thesaurus(language.code)
         # Words by which what a clause tells has happened: "once X had been signed".
         self.behind = language.words.get("pluperfect", frozenset())
@@ -226,6 +227,9 @@ class ConditionReader:
     def _happening(self, clause: Clause, text: str) -> tuple[ClaimKind | None, Being | None, Event | None]:
         """What a clause tells of whom, and by which step."""
         event = next((e for e in clause.events if e.people or e.replaced), None)
+        bound_for = event and any(club.name.key in clause.named for club in event.buyers)
+        if clause.people and not bound_for and self._going.search(text):
+            return ClaimKind.EXIT, next((one for one in clause.named if isinstance(one, Being)), clause.people[0]), None
         if event is None:
             words = _WORD.findall(text.lower().replace("’", "'"))
             return self._kind_of(words), next(iter(clause.people), None), None

@@ -178,9 +178,9 @@ class Decisions:
         return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
 
     def _is_void(self, mention: Mention) -> bool:
-        """Whether it is an aim in the form of a condition, or a year gone by: no contract that is news ends then."""
+        """Whether it is an aim or a lone word for a condition, or a year gone by: no contract that is news ends then."""
         if isinstance(mention.value, Clause):
-            return mention.value.is_aim
+            return mention.value.is_aim or " " not in self.document.text[mention.start : mention.end]
         day = self.candidates.trace.resolver.day
         return isinstance(mention.value, str) and day is not None and mention.value < str(day.year)
 

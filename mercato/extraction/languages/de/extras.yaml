@@ -48,6 +48,8 @@ bounding: ["seit"]
 upon: ["wenn", "sobald"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["geht", "gehen muss", "gehen sollte", "gehen darf"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "erst dann", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "andernfalls", "ansonsten", "sonst", "scheitert", "platzt", "gelingt", "klappt", "bleibt es"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".

@@ -70,6 +70,8 @@ preceding: ["after", "following", "having", "despite"]
 apposing: ["a", "an"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "fall through", "collapse", "collapses", "break down", "breaks down", "refuses", "rejects"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["were to go"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "failing that", "otherwise"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".

@@ -49,6 +49,8 @@ bounding: ["desde"]
 upon: ["cuando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["se marcha", "se marchara", "se marche", "se fuera", "se va", "pierde a", "pierden a", "perdiera a"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["antes debe", "antes deben", "antes tiene que", "antes tienen que", "antes ha de", "antes hay que", "antes deberá", "antes tendrá", "antes necesita", "pero antes", "primero debe", "primero tiene que", "primero hay que", "debe salir", "tiene que salir", "solo cuando", "sólo cuando", "solo tras", "hasta que", "pasa por", "pasa porque", "de no", "de producirse", "de concretarse", "de salir", "la condición", "de lo contrario", "hacer hueco", "liberar"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".

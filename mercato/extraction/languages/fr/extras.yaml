@@ -49,6 +49,8 @@ bounding: ["depuis"]
 upon: ["quand", "lorsque"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["s'en va", "s'en allait", "s'en aille"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "sinon"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".

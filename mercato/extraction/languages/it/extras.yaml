@@ -49,6 +49,8 @@ bounding: ["dal", "dall'", "da", "oltre", "sino"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["se ne va", "se ne andasse", "se ne andrà"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["prima deve", "prima devono", "prima dovrà", "prima dovranno", "prima va", "prima vanno", "prima bisogna", "prima serve", "prima occorre", "prima però", "prima c'è", "ma prima", "deve prima", "devono prima", "dovrà prima", "dovranno prima", "serve prima", "bisogna prima", "solo dopo", "soltanto dopo", "solo quando", "soltanto quando", "non prima", "solo con", "solo in caso", "passa da", "passa dalla", "legato a", "legata a", "legato al", "legata al", "di fronte a un'offerta", "davanti a un'offerta", "senza la cessione", "con la partenza", "con la cessione", "altrimenti"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".

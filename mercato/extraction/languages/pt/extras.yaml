@@ -49,6 +49,8 @@ bounding: ["desde"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["embora", "ficar sem"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["precisa primeiro", "precisam primeiro", "tem primeiro", "terá primeiro", "primeiro precisa", "primeiro tem", "primeiro terá", "mas antes", "antes precisa", "antes terá", "só depois", "só após", "apenas depois", "apenas após", "só quando", "desde que", "passa pela", "passa por", "a condição", "precisa vender", "precisa de vender", "caso contrário", "senão"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
