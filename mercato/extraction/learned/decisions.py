@@ -178,7 +178,7 @@ class Decisions:
         return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
 
     def _is_void(self, mention: Mention) -> bool:
-        """Whether it is an aim or a lone word for a condition, or a year gone by: no contract that is news ends then."""
+        """Whether a condition is an aim or a lone word, or a year is gone by: no contract that is news ends then."""
         if isinstance(mention.value, Clause):
             return mention.value.is_aim or " " not in self.document.text[mention.start : mention.end]
         day = self.candidates.trace.resolver.day
