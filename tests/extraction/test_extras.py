@@ -139,3 +139,28 @@ def test_a_contract_told_without_a_source_is_a_fact() -> None:
         if c.kind is ClaimKind.CONTRACT
     ]
     assert [c.certainty for c in found] == [Certainty.FACT]
+
+
+@pytest.mark.parametrize(
+    ("text", "years"),
+    [
+        ("Chelsea striker Tom Harkin is on the verge of signing a two-year contract with AC Milan.", {"AC Milan": 2}),
+        ("Leeds defender Tom Harkin has been offered a three-year contract by Galatasaray.", {"Galatasaray": 3}),
+        (
+            "Bayern have agreed to sign Chelsea target Tom Harkin, with the defender set to sign a five-year deal.",
+            {"Bayern Munich": 5, "Chelsea": None},
+        ),
+        (
+            "Fulham want Leeds striker Tom Harkin. The 34-year-old joined on a two-year deal last summer.",
+            {"Fulham": None},
+        ),
+    ],
+)
+def test_a_length_goes_to_the_move_that_it_is_offered_for(text: str, years: dict[str, int | None]) -> None:
+    assert {claim.to.name: claim.terms.length_years for claim in steps(text) if claim.to} == years
+
+
+def test_a_fee_that_is_one_clubs_is_not_among_the_amounts_of_its_rival() -> None:
+    text = "Everton are interested in Burnley winger Tom Harkin in a deal worth £25m, but face competition from Fulham."
+    (rival,) = (claim for claim in steps(text) if claim.to and claim.to.name == "Fulham")
+    assert (rival.fee, rival.terms.amounts) == (None, ())

@@ -19,6 +19,7 @@ from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, STEP, Inputs
+from mercato.extraction.learned.pay import Pay
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.mentions.beings import Being
@@ -40,6 +41,7 @@ from mercato.model import (
     MoneyKind,
     Role,
     Stage,
+    Terms,
 )
 
 # All of these are log-odds, chosen on the texts that training keeps aside.
@@ -89,21 +91,29 @@ class Decisions:
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
 
     def claims(self) -> Iterator[Claim]:
-        """All claims that are worth telling, person by person. A mere condition is none, nor an old renewal."""
+        """All claims that are worth telling, those that are told by default first."""
         people = groupby(enumerate(self.candidates.all), key=lambda pair: pair[1].being)
-        found = [pair for _, numbered in people for pair in self._of_person(dict(numbered))]
+        found = list(self._unvetoed([pair for _, numbered in people for pair in self._of_person(dict(numbered))]))
+        yield from Pay(self.document, self.candidates, [pair for pair in found if self._is_told(pair[1])]).claims()
+        yield from (claim for _, claim in found if not self._is_told(claim))
+        yield from self.candidates.beyond
+
+    def _is_told(self, claim: Claim) -> bool:
+        return (claim.confidence or 0) >= self.record.threshold
+
+    def _unvetoed(self, found: list[tuple[Candidate, Claim]]) -> Iterator[tuple[Candidate, Claim]]:
+        """A mere condition is no claim, nor is an old renewal."""
         conditions = [
             (candidate.being, claim.condition.span)
             for candidate, claim in found
-            if claim.condition and claim.condition.span and (claim.confidence or 0) >= self.record.threshold
+            if claim.condition and claim.condition.span and self._is_told(claim)
         ]
         for candidate, claim in found:
             if claim.stage is Stage.DONE and self._vetoes.is_history(candidate):
                 continue
             of_others = [span for being, span in conditions if being is not candidate.being]
             if claim.kind in _FACTS or not self._vetoes.is_only_a_condition(candidate, of_others):
-                yield claim
-        yield from self.candidates.beyond
+                yield candidate, claim
 
     def _of_person(self, his: dict[int, Candidate]) -> Iterator[tuple[Candidate, Claim]]:
         """Nobody moves to his own club, no player from his country's team, and a move needs no exit beside it."""
@@ -117,7 +127,7 @@ class Decisions:
                 continue
             claim = self._claim(at, his[at], his[home].club if home is not None else None)
             if claim is not None:
-                moving = moving or (claim.stage not in ENDS and (claim.confidence or 0) >= self.record.threshold)
+                moving = moving or (claim.stage not in ENDS and self._is_told(claim))
                 yield his[at], claim
 
     def _home_among(self, his: dict[int, Candidate]) -> int | None:
@@ -160,7 +170,7 @@ class Decisions:
         role = self._role(at, candidate)
         if role is Role.PLAYER and self._vetoes.is_call_up(candidate):
             return None
-        base = self._conditioned(known or self._new(candidate, grounds, home), terms)
+        base = self._conditioned(known or self._new(candidate, grounds), terms)
         claim = replace(
             base,
             id=claim_id(self.document, kind, base.person, club_ref(candidate.club or home), READER_VERSION),
@@ -170,6 +180,7 @@ class Decisions:
             stage=stage,
             deal=deal or (Deal.PERMANENT if fee and leaves else None),
             fee=fee and or_usual(fee, kind, deal),
+            terms=_without_doubted_fee(base, fee),
             until=until,
             certainty=_certainty(base.certainty, stage),
             attribution=self._sources(being, terms, base.attribution.chain),
@@ -196,7 +207,7 @@ class Decisions:
         steps = (tie for tie in ties if self._sorts[tie] in (STEP, SENTENCE))
         return self._tokens[max(steps, key=lambda tie: self.scores.heeded[tie])]
 
-    def _new(self, candidate: Candidate, grounds: Grounds, home: ClubName | None) -> Claim:
+    def _new(self, candidate: Candidate, grounds: Grounds) -> Claim:
         """A claim that the rules have missed; how it is held is taken from one of theirs in the same sentence."""
         cited = self.candidates.trace.attribution.citations.get(grounds.number)
         claim = Claim(
@@ -209,8 +220,6 @@ class Decisions:
             certainty=Certainty.ASKED if grounds.sentence.row.is_question else Certainty.REPORTED,
             reader=READER_VERSION,
         )
-        if candidate.kind is ClaimKind.STAY:
-            return grounds.paid_as_offered(claim, home)
         return grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim
 
     def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
@@ -315,6 +324,18 @@ def _fee(sum_: Mention | None, known: Claim | None) -> Money | None:
     if theirs and theirs.low <= sum_.value.high <= theirs.high:
         return theirs
     return sum_.value
+
+
+def _without_doubted_fee(base: Claim, fee: Money | None) -> Terms:
+    """The terms without a fee that only the rules saw in them: it may be another club's, or a wage."""
+    theirs = base.fee
+    if (
+        theirs is None
+        or theirs.kind is not MoneyKind.FEE
+        or (fee and fee.low <= theirs.high and theirs.low <= fee.high)
+    ):
+        return base.terms
+    return replace(base.terms, amounts=tuple(amount for amount in base.terms.amounts if amount != theirs))
 
 
 def _loan_fee(sum_: Mention | None, terms: dict[int, Mention]) -> Mention | None:

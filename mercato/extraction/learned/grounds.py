@@ -12,10 +12,9 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.steps.event import Event
-from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Stage, Terms
+from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Stage
 
 Words = Mention | Mark | Node | Sentence
-_PAY = frozenset({EvidenceRole.WAGE, EvidenceRole.LENGTH})
 _MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.HEDGE})
 
 
@@ -42,14 +41,6 @@ class Grounds:
                 words = tuple(evidence for evidence in known.evidence if evidence.role in _MANNER)
                 return replace(claim, condition=known.condition, certainty=known.certainty, evidence=words)
         return claim
-
-    def paid_as_offered(self, stay: Claim, home: ClubName | None) -> Claim:
-        """A stay with the wage and the length of what the rules took for a move to his own club."""
-        for other in self.candidates.all:
-            if other.being is self.candidate.being and home and other.club is home and (known := other.proposed):
-                terms = Terms(wage=known.terms.wage, length_years=known.terms.length_years)
-                return replace(stay, terms=terms, evidence=tuple(e for e in known.evidence if e.role in _PAY))
-        return stay
 
     def evidence(
         self, claim: Claim, base: Claim, home: ClubName | None, sum_: Mention | None, date: Mention | None

@@ -75,6 +75,7 @@ class Trace:
         self.resolver = rules.resolver
         self.attribution = rules.attribution
         self.conditions = rules.conditions
+        self.extras = rules.extras
         self.sentences = read
         self.tokens: list[Features] = []
         self.mentions: list[Mention] = []

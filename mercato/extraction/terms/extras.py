@@ -5,10 +5,11 @@ Each is bound to the step of a transfer that stands nearest to its words; a step
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 
-from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.drafts.draft import LOANS, Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import figure_in
@@ -22,7 +23,6 @@ from mercato.model import (
     Certainty,
     ClaimKind,
     EvidenceRole,
-    Money,
     MoneyKind,
     Stage,
     Terms,
@@ -176,40 +176,43 @@ class ExtrasReader:
             start -= len(before) - before.rstrip().rfind(words[-1])
 
     def _wages(self, said: Said, steps: list[Draft]) -> None:
-        for at, item in enumerate(said.items):
-            figure = item.value
-            if item.kind is not ItemKind.MONEY or not isinstance(figure, Figure) or figure.word in ("", OTHER):
-                continue
-            mark = next((m for m in said.group("wages") if m.start <= item.start < m.end), None)
-            span = (item.start, max(mark.end, item.end) if mark else item.end)
-            near = {i.key for i in said.items[max(at - 1, 0) : at + 2]} | set(self.text[item.start : item.end].split())
-            net = True if near & self.net else False if near & self.gross else None
+        for span, wage in self.wages(said.items, said.marks):
             for draft in self._owners(said, span, steps):
-                if draft.terms.wage is None and figure.money is not None:
-                    money: Money = figure.money
-                    wage = Wage(money.low, money.high, money.currency, figure.word, net)
+                if draft.terms.wage is None:
                     draft.terms = replace(draft.terms, wage=wage)
                     draft.spans.append((EvidenceRole.WAGE, span))
+
+    def wages(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Range, Wage]]:
+        """The pay that a sentence tells, whoever's it is."""
+        for at, item in enumerate(items):
+            figure = item.value
+            if not isinstance(figure, Figure) or figure.money is None or figure.word in ("", OTHER):
+                continue
+            mark = next((m for m in marks if m.entry.category == "wages" and m.start <= item.start < m.end), None)
+            span = (item.start, max(mark.end, item.end) if mark else item.end)
+            near = {i.key for i in items[max(at - 1, 0) : at + 2]} | set(self.text[item.start : item.end].split())
+            net = True if near & self.net else False if near & self.gross else None
+            yield span, Wage(figure.money.low, figure.money.high, figure.money.currency, figure.word, net)
 
     # Length and share
 
     def _lengths(self, said: Said, steps: list[Draft]) -> None:
-        running = [
-            *said.group("lengths_running"),
-            *(mark for mark in said.group("contracts") if mark.entry.get("left")),
-        ]
-        for mark in said.group("lengths"):
-            figure = figure_in(said.items, mark.start, mark.end, ItemKind.LENGTH)
+        for span, years in self.lengths(said.items, said.marks):
+            for draft in self._owners(said, span, steps):
+                if draft.kind is not ClaimKind.EXIT and draft.deal not in LOANS and draft.terms.length_years is None:
+                    draft.terms = replace(draft.terms, length_years=years)
+                    draft.spans.append((EvidenceRole.LENGTH, span))
+
+    def lengths(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Range, float]]:
+        """The lengths in years of the contracts that a sentence tells, but for those that are running."""
+        running = [m for m in marks if m.entry.category == "lengths_running" or m.entry.get("left")]
+        for mark in (m for m in marks if m.entry.category == "lengths"):
+            figure = figure_in(items, mark.start, mark.end, ItemKind.LENGTH)
             years = mark.entry.get("years")
             if figure is not None and figure.number:
                 years = figure.number if figure.word == "year" else round(figure.number / 12, 2)
-            if years is None or any(m.start <= mark.start < m.end for m in running):
-                continue
-            for draft in self._owners(said, (mark.start, mark.end), steps):
-                borrowed = draft.deal is not None and draft.deal.value.startswith("loan")
-                if draft.kind is not ClaimKind.EXIT and not borrowed and draft.terms.length_years is None:
-                    draft.terms = replace(draft.terms, length_years=years)
-                    draft.spans.append((EvidenceRole.LENGTH, (mark.start, mark.end)))
+            if years is not None and not any(m.start <= mark.start < m.end for m in running):
+                yield (mark.start, mark.end), years
 
     def _sell_on(self, said: Said, steps: list[Draft]) -> None:
         for mark in said.group("sell_on"):
