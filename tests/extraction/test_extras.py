@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from mercato.model import Certainty, Claim, ClaimKind, EvidenceRole, MoneyKind, Wage
-from tests.extraction.reading import steps
+from mercato.extraction import RuleReader
+from mercato.model import Certainty, Claim, ClaimKind, EvidenceRole, MoneyKind, Stage, Wage
+from tests.extraction.reading import document, reader, steps
 
 
 def move(text: str, day: str | None = "2021-06-15") -> Claim:
@@ -164,3 +165,17 @@ def test_a_fee_that_is_one_clubs_is_not_among_the_amounts_of_its_rival() -> None
     text = "Everton are interested in Burnley winger Tom Harkin in a deal worth £25m, but face competition from Fulham."
     (rival,) = (claim for claim in steps(text) if claim.to and claim.to.name == "Fulham")
     assert (rival.fee, rival.terms.amounts) == (None, ())
+
+
+def test_what_only_the_network_finds_is_hedged_and_described_like_any_claim() -> None:
+    text = "Leeds defender Ugo Ferri, 25, could be offered a three-year contract by Galatasaray."
+    assert RuleReader(reader().register, judge=False).read(document(text)) == []
+    (claim,) = steps(text)
+    assert claim.certainty is Certainty.SPECULATED
+    assert claim.person_facts is not None
+    assert claim.person_facts.age == 25
+
+
+def test_a_move_that_is_not_done_after_all_is_no_fact() -> None:
+    (claim,) = steps("Bournemouth's Tom Harkin has passed a medical before the keeper's proposed move to Everton.")
+    assert (claim.stage, claim.certainty) == (Stage.AGREED, Certainty.REPORTED)

@@ -94,12 +94,27 @@ class Decisions:
         """All claims that are worth telling, those that are told by default first."""
         people = groupby(enumerate(self.candidates.all), key=lambda pair: pair[1].being)
         found = list(self._unvetoed([pair for _, numbered in people for pair in self._of_person(dict(numbered))]))
-        yield from Pay(self.document, self.candidates, [pair for pair in found if self._is_told(pair[1])]).claims()
+        told = list(self._with_person_facts([pair for pair in found if self._is_told(pair[1])]))
+        yield from Pay(self.document, self.candidates, told).claims()
         yield from (claim for _, claim in found if not self._is_told(claim))
         yield from self.candidates.beyond
 
     def _is_told(self, claim: Claim) -> bool:
         return (claim.confidence or 0) >= self.record.threshold
+
+    def _with_person_facts(self, told: list[tuple[Candidate, Claim]]) -> Iterator[tuple[Candidate, Claim]]:
+        """Age and the like stand on one claim of a person: that of the rules may be gone, or there was none."""
+        ruled = {
+            c.being: c.proposed.person_facts for c in self.candidates.all if c.proposed and c.proposed.person_facts
+        }
+        done = {candidate.being for candidate, claim in told if claim.person_facts}
+        for candidate, claim in told:
+            if candidate.being in done:
+                yield candidate, claim
+            else:
+                done.add(candidate.being)
+                facts = ruled.get(candidate.being) or self.candidates.trace.careers.person_facts(candidate.being)
+                yield candidate, replace(claim, person_facts=facts)
 
     def _unvetoed(self, found: list[tuple[Candidate, Claim]]) -> Iterator[tuple[Candidate, Claim]]:
         """A mere condition is no claim, nor is an old renewal."""
@@ -182,11 +197,11 @@ class Decisions:
             fee=fee and or_usual(fee, kind, deal),
             terms=_without_doubted_fee(base, fee),
             until=until,
-            certainty=_certainty(base.certainty, stage),
             attribution=self._sources(being, terms, base.attribution.chain),
             confidence=round(self.record.chance(self._claimed[at]), 4),
         )
-        return replace(claim, evidence=grounds.evidence(claim, base, home, sum_, date) + add_ons)
+        evidence = grounds.evidence(claim, base, home, sum_, date) + add_ons
+        return replace(claim, certainty=_certainty(claim), evidence=evidence)
 
     def _is_void(self, mention: Mention) -> bool:
         """Whether a condition is an aim or a lone word, or a year is gone by: no contract that is news ends then."""
@@ -220,7 +235,9 @@ class Decisions:
             certainty=Certainty.ASKED if grounds.sentence.row.is_question else Certainty.REPORTED,
             reader=READER_VERSION,
         )
-        return grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim
+        if candidate.kind in _FACTS:
+            return claim
+        return grounds.hedged(grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim)
 
     def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
         """The claim with the rules' condition, unless the network is against it; else with the network's own."""
@@ -348,7 +365,11 @@ def _loan_fee(sum_: Mention | None, terms: dict[int, Mention]) -> Mention | None
     return sum_
 
 
-def _certainty(known: Certainty, stage: Stage | None) -> Certainty:
-    if stage is Stage.DENIED:
+def _certainty(claim: Claim) -> Certainty:
+    """How a claim is held now that its stage and sources are settled; it comes with the certainty of the rules."""
+    if claim.stage is Stage.DENIED:
         return Certainty.DENIED
-    return Certainty.REPORTED if known is Certainty.DENIED else known
+    if claim.certainty is Certainty.ASKED or (claim.certainty is Certainty.SPECULATED and not claim.attribution.chain):
+        return claim.certainty
+    settled = claim.kind is ClaimKind.CONTRACT or (claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE)
+    return Certainty.FACT if settled and not claim.attribution.chain else Certainty.REPORTED

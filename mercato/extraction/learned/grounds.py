@@ -12,7 +12,8 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.steps.event import Event
-from mercato.model import Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Stage
+from mercato.extraction.terms.extras import hedges
+from mercato.model import Certainty, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Stage
 
 Words = Mention | Mark | Node | Sentence
 _MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.HEDGE})
@@ -41,6 +42,17 @@ class Grounds:
                 words = tuple(evidence for evidence in known.evidence if evidence.role in _MANNER)
                 return replace(claim, condition=known.condition, certainty=known.certainty, evidence=words)
         return claim
+
+    def hedged(self, claim: Claim) -> Claim:
+        """A step that the text only supposes, with the word that says so: "could join"."""
+        step, sentence = self._step(self.token), self.sentence
+        if claim.certainty is not Certainty.REPORTED or step is sentence.row:
+            return claim
+        found = hedges(sentence.marks, sentence.events, (step.start, step.end))
+        if (mark := next((mark for mark in found if mark.entry.category == "speculation"), None)) is None:
+            return claim
+        words = Evidence(EvidenceRole.HEDGE, self.document.span(mark.start, mark.end))
+        return replace(claim, certainty=Certainty.SPECULATED, evidence=(*claim.evidence, words))
 
     def evidence(
         self, claim: Claim, base: Claim, home: ClubName | None, sum_: Mention | None, date: Mention | None

@@ -76,6 +76,7 @@ class Trace:
         self.attribution = rules.attribution
         self.conditions = rules.conditions
         self.extras = rules.extras
+        self.careers = rules.careers
         self.sentences = read
         self.tokens: list[Features] = []
         self.mentions: list[Mention] = []

@@ -230,20 +230,13 @@ class ExtrasReader:
     # How sure
 
     def _hedges(self, said: Said, steps: list[Draft]) -> None:
-        for mark in said.group("speculation", "reporting"):
-            for draft in steps:
-                assert draft.event is not None
-                start, end = draft.event.span
-                if not start - HEDGE_REACH <= mark.start < end or self._parted(said, mark.end, start):
-                    continue
+        for draft in steps:
+            assert draft.event is not None
+            for mark in hedges(said.marks, said.events, draft.event.span):
                 if (EvidenceRole.HEDGE, (mark.start, mark.end)) not in draft.spans:
                     draft.spans.append((EvidenceRole.HEDGE, (mark.start, mark.end)))
                 if mark.entry.category == "speculation" and draft.certainty is Certainty.REPORTED:
                     draft.certainty = Certainty.SPECULATED
-
-    def _parted(self, said: Said, low: int, high: int) -> bool:
-        """Whether another step stands between."""
-        return any(low <= e.span[0] and e.span[1] <= high for e in said.events)
 
     def settle(self, drafts: list[Draft]) -> None:
         """How sure each draft is, now that its sources are known: a named source makes a supposition a report."""
@@ -263,6 +256,15 @@ class ExtrasReader:
             for move in drafts:
                 if move.kind is ClaimKind.MOVE and move.being is exit_.being:
                     take_terms(move, exit_)
+
+
+def hedges(marks: list[Mark], events: list[Event], step: Range) -> Iterator[Mark]:
+    """The words of a sentence by which a step is supposed or passed on; no other step stands between."""
+    start, end = step
+    for mark in marks:
+        near = mark.entry.category in ("speculation", "reporting") and start - HEDGE_REACH <= mark.start < end
+        if near and not any(mark.end <= event.span[0] and event.span[1] <= start for event in events):
+            yield mark
 
 
 def take_terms(first: Draft, later: Draft) -> None:
