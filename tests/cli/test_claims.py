@@ -91,6 +91,16 @@ def test_an_empty_answer_says_why(capsys: pytest.CaptureFixture[str]) -> None:
     assert "2 match today" in capsys.readouterr().err
 
 
+@pytest.mark.parametrize(
+    "command", [["chain", "Perin"], ["club", "Juventus"], ["person", "Perin"], ["changes", "--since", "2019-01-01"]]
+)
+def test_a_view_of_a_time_before_any_reading_says_so(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+    main([*command, "--as-of", "2020-01-01"])
+    assert "--as-published" in capsys.readouterr().err
+    main([*command, "--as-of", "2025-07-01"])
+    assert "--as-published" not in capsys.readouterr().err
+
+
 def test_no_ledger_is_a_failure_with_a_next_step(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["claims", "--ledger", str(tmp_path / "none")]) == 1
     assert "mercato read" in capsys.readouterr().err

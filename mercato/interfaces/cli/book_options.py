@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from mercato.rumours.store import Due
 
 F = TypeVar("F", bound=Callable[..., Any])
+AS_PUBLISHED = "It goes by the moment it saw a text: read archives with `mercato read --as-published`."
 
 
 def as_of_option(function: F) -> F:
@@ -48,6 +49,12 @@ def open_book(
         if joined and as_of is None:
             catch_up(book)
         yield book
+
+
+def say_if_nothing_was_seen(book: RumourBook) -> None:
+    """Tell why a view is empty whose moment lies before the first reading, as with an archive read in later."""
+    if book.moment is not None and not book.ledger.as_of(book.moment).counts().documents:
+        say(f"The ledger had seen nothing by {book.moment:%Y-%m-%d %H:%M} UTC. {AS_PUBLISHED}")
 
 
 def catch_up(book: RumourBook) -> None:

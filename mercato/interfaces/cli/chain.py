@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from mercato.interfaces.cli.book_options import as_of_option, open_book
+from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 
@@ -28,6 +28,7 @@ def chain(name: str, ledger_file: Path | str | None, as_json: bool, as_of: datet
     import msgspec
 
     with open_book(ledger_file, as_of) as book:
+        say_if_nothing_was_seen(book)
         found = book.chains(name)
     if as_json:
         for each in found:

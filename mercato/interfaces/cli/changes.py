@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 
-from mercato.interfaces.cli.book_options import as_of_option, open_book, since_moment
+from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen, since_moment
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 
@@ -30,6 +30,7 @@ def changes(
     from mercato.interfaces.wording.rumours import what
 
     with open_book(ledger_file, as_of) as book:
+        say_if_nothing_was_seen(book)
         found = book.changes(since)[:limit]
     if as_json:
         for change in found:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.book_options import doubts_about, open_book
+from mercato.interfaces.cli.book_options import AS_PUBLISHED, doubts_about, open_book
 from mercato.interfaces.cli.options import day, json_option, language, ledger_option, moment
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, money
@@ -103,10 +103,7 @@ def _nothing(book: RumourBook, asked: ClaimFilter, ledger_file: Path | str | Non
     if held.claims == 0:
         return f"No claims yet in {ledger.place}. `mercato read ARTICLE` adds some."
     if as_of is not None and (later := _matching_today(ledger_file, book.register, asked)):
-        return (
-            f"No such claim had been seen by {as_of:%Y-%m-%d %H:%M} UTC; {later:,} match today. The ledger goes by the "
-            "moment it saw an article: read archives with `mercato read --as-published`."
-        )
+        return f"The ledger had seen no such claim by {as_of:%Y-%m-%d %H:%M} UTC; {later:,} match today. {AS_PUBLISHED}"
     advice = " ".join(doubts_about(book, asked.club, ()) if asked.club else ()) or "Fewer filters find more."
     return f"None of the {held.claims:,} claims in {ledger.place} matches. {advice}"
 

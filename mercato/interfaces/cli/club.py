@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.interfaces.cli.book_options import as_of_option, doubts_about, open_book
+from mercato.interfaces.cli.book_options import as_of_option, doubts_about, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 
@@ -33,6 +33,7 @@ def club(
 ) -> None:
     """Show a club's business: ins, outs, stays, contracts said to run, positions it is said to look for."""
     with open_book(ledger_file, as_of) as book:
+        say_if_nothing_was_seen(book)
         show(book, name, window, everything, as_json)
 
 

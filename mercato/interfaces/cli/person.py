@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.book_options import as_of_option, open_book
+from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_lines, say
 
@@ -30,6 +30,7 @@ def person(name: str, ledger_file: Path | str | None, as_json: bool, as_of: date
     if not name.strip():
         raise Misused("NAME is empty. Give words of a name, or an id; `mercato rumours` lists everybody.")
     with open_book(ledger_file, as_of) as book:
+        say_if_nothing_was_seen(book)
         show(book, name, as_json)
 
 

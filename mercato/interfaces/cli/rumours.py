@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from mercato.interfaces.cli.book_options import as_of_option, doubts_about, open_book, since_moment
+from mercato.interfaces.cli.book_options import AS_PUBLISHED, as_of_option, doubts_about, open_book, since_moment
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.model import ClaimKind, Stage
@@ -92,10 +92,8 @@ def _nothing(ledger_file: Path | str | None, asked: RumourFilter, as_of: datetim
         with open_book(ledger_file) as today:
             later = len(today.rumours(replace(asked, limit=None)))
         if later:
-            return (
-                f"No such rumour had been seen by {as_of:%Y-%m-%d %H:%M} UTC; {later:,} match today. The ledger goes "
-                "by the moment it saw a text: read archives with `mercato read --as-published`."
-            )
+            unseen = f"The ledger had seen no such rumour by {as_of:%Y-%m-%d %H:%M} UTC"
+            return f"{unseen}; {later:,} match today. {AS_PUBLISHED}"
     return "No rumour matches. Fewer filters find more; `mercato claims` lists what they are made of."
 
 
