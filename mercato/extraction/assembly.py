@@ -59,7 +59,7 @@ class Assembler:
         self.register = register
         day = resolver.day
         self.terms = TermReader(language, resolver, day, document.text)
-        self.conditions = ConditionReader(document.text, language)
+        self.conditions = ConditionReader(document.text, language, resolver)
         self.attribution = AttributionReader(language, register, document.text, document.outlet)
         self.extras = ExtrasReader(language, day, document.text)
         self.careers = CareerReader(language, resolver, day, document)

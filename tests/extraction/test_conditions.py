@@ -165,3 +165,10 @@ def test_who_goes_and_is_given_no_destination_leaves(language: str, text: str, k
     said = only_claim(text, language).condition
     assert said is not None
     assert (said.kind, said.person and said.person.name) == (kind, "Jan Keller")
+
+
+def test_a_guess_at_who_sells_gives_way_to_the_register() -> None:
+    text = "Arsenal want Inter striker Ugo Ferri, with Tottenham also in the running should they sell Harry Kane."
+    (said,) = {claim.condition for claim in steps(text, "2021-07-31") if claim.condition}
+    assert said.kind is ClaimKind.EXIT
+    assert said.from_ is None or said.from_.name == "Tottenham Hotspur"

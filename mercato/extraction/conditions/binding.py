@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from mercato.extraction.conditions.aims import Aims
 from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
+from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.thesaurus import load_thesaurus
@@ -17,7 +18,7 @@ from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Span
+from mercato.model import LADDER, Claim, ClaimKind, ClubRef, Condition, Evidence, EvidenceRole, Span
 
 _WORD = re.compile(r"[^\W\d_]+(?:-\w+|'t)?")
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
@@ -35,8 +36,9 @@ HEIRS_REACH = 8  # sentences after the one in which a club is said to look for w
 class ConditionReader:
     """Binds conditional clauses to the drafts that hang on them."""
 
-    def __init__(self, text: str, language: Language) -> None:
+    def __init__(self, text: str, language: Language, facts: RegisterFacts) -> None:
         self.text = text
+        self._facts = facts
         self.failing = any_of(language.words.get("failing", frozenset()))
         self._going = any_of(language.words.get("going", frozenset()))
         self.thesaurus = load_thesaurus(language.code)
@@ -216,13 +218,21 @@ class ConditionReader:
             return Condition(text, words)
         said = Condition(text, words, kind, being.ref, negated=len(self.failing.findall(text)) % 2 == 1)
         if kind is ClaimKind.STAY:
-            return replace(said, club=club_ref(being.club))
+            return replace(said, club=self._home(being, being.club, clause))
         if kind is ClaimKind.EXIT:
-            return replace(said, from_=club_ref(event.sellers[0].name if event and event.sellers else being.club))
+            seller = event.sellers[0].name if event and event.sellers else being.club
+            return replace(said, from_=self._home(being, seller, clause))
         goal = event.buyers[0].name if event and event.buyers else None
         if goal and (being.is_at(goal) or (said.negated and goal.key not in clause.named)):
             goal = None  # who "they" are that may miss out on him, the claim knows better
         return replace(said, to=club_ref(goal), from_=club_ref(being.club))
+
+    def _home(self, being: Being, club: ClubName | None, clause: Clause) -> ClubRef | None:
+        """His club, unless it is a guess at who "they" are, and the register has him elsewhere."""
+        guessed = club is not None and club.key not in clause.named and club is not being.employer
+        if club and guessed and being.person and being.person.spells and not self._facts.was_at(being, club):
+            return None
+        return club_ref(club)
 
     def _happening(self, clause: Clause, text: str) -> tuple[ClaimKind | None, Being | None, Event | None]:
         """What a clause tells of whom, and by which step."""
