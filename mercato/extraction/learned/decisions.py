@@ -372,4 +372,5 @@ def _certainty(claim: Claim) -> Certainty:
     if claim.certainty is Certainty.ASKED or (claim.certainty is Certainty.SPECULATED and not claim.attribution.chain):
         return claim.certainty
     settled = claim.kind is ClaimKind.CONTRACT or (claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE)
-    return Certainty.FACT if settled and not claim.attribution.chain else Certainty.REPORTED
+    on_own_word = claim.certainty is Certainty.FACT or not claim.attribution.chain
+    return Certainty.FACT if settled and on_own_word else Certainty.REPORTED
