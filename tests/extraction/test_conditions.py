@@ -172,3 +172,9 @@ def test_a_guess_at_who_sells_gives_way_to_the_register() -> None:
     (said,) = {claim.condition for claim in steps(text, "2021-07-31") if claim.condition}
     assert said.kind is ClaimKind.EXIT
     assert said.from_ is None or said.from_.name == "Tottenham Hotspur"
+
+
+def test_the_club_that_a_condition_names_holds_against_the_register() -> None:
+    said = only_claim("Everton will move for Ugo Ferri if Leeds striker Harry Kane leaves.").condition
+    assert said is not None
+    assert (said.from_ and said.from_.name) == "Leeds United"

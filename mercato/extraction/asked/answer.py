@@ -17,6 +17,7 @@ from mercato.extraction.drafts.draft import claim_id
 from mercato.extraction.grammar.figures import FigureReader
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
@@ -222,7 +223,8 @@ class AnswerReader:
             return None
         span = found[1]
         events, people = found_in(self.trace, span, Event), found_in(self.trace, span, Being)
-        return self.trace.conditions.told(Clause((span.start, span.end), events, people=people)), span
+        named: list[Being | str] = [*people, *(club.key for club in found_in(self.trace, span, ClubName))]
+        return self.trace.conditions.told(Clause((span.start, span.end), events, people=people, named=named)), span
 
     def _sources(self, rows: object, near: int | None) -> list[Link]:
         """The chain as the rules would write it: a journalist and his outlet are one link."""

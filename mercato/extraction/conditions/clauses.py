@@ -140,9 +140,11 @@ def _is_citation(nodes: list[Node], at: int) -> bool:
 def clause_of(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:
     """The clause of some characters of a sentence."""
     start, end = span
-    people = [m.being for node in nodes.people for m in node.people if m.being and start <= m.start < end]
+    persons = [m for node in nodes.people for m in node.people if start <= m.start < end]
+    people = [m.being for m in persons if m.being]
     named: list[Being | str] = [
-        *(m.being for node in nodes.people for m in node.people if m.being and m.name and start <= m.start < end),
+        *(m.being for m in persons if m.being and m.name),
+        *(club.key for m in persons for club, _ in m.clubs),
         *(m.settled.key for node in nodes.clubs for m in node.clubs if m.settled and m.name and start <= m.start < end),
     ]
     asides = [aside for aside in _asides(nodes) if start <= aside[0] and aside[1] < end]
