@@ -104,7 +104,6 @@ class RuleReader:
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
         namer.name(text, rows)
         outlets.name(text, rows)
-        at_club = language.words.get("at_club_roles", _AT_CLUB)
         resolver = self._resolver(document, language, rows)
         elliptic = resolver.elliptic
         reader = EventReader(language, resolver)
@@ -121,12 +120,7 @@ class RuleReader:
                 opening = _opening_club(nodes)
                 if opening is not None or opened:
                     resolver.section, opened = opening, opening is not None
-            if nodes.people and nodes.clubs:
-                _place_in_brackets(nodes)
-                headline = row.kind is BlockKind.HEADLINE  # "João Neves no PSG" tells where he goes
-                _place_by_preposition(nodes, at_club - {"place"} if headline and elliptic else at_club)
-            if nodes.people and nodes.has("be"):
-                _place_by_predicate(nodes, language.negations)
+            _place_people(nodes, language, terse=elliptic and row.kind is BlockKind.HEADLINE)
             events = reader.read(nodes, number)
             pending.mark(text, row, events)
             assembler.conditions.mark(row, nodes, events, number)
@@ -226,6 +220,16 @@ def _continued(nodes: Row) -> list[tuple[Being, tuple[int, int]]]:
     return [
         (b, (m.start, m.end)) for n in people for m in n.people if (b := m.being) is not None and m.name is not None
     ]
+
+
+def _place_people(nodes: Row, language: Language, terse: bool) -> None:
+    """Notes at which clubs a sentence puts its people; a `terse` headline's "João Neves no PSG" tells where he goes."""
+    if nodes.people and nodes.clubs:
+        _place_in_brackets(nodes)
+        at_club = language.words.get("at_club_roles", _AT_CLUB)
+        _place_by_preposition(nodes, at_club - {"place"} if terse else at_club)
+    if nodes.people and nodes.has("be"):
+        _place_by_predicate(nodes, language.negations)
 
 
 def _place_in_brackets(nodes: Row) -> None:
