@@ -164,7 +164,8 @@ def _join_surnames(groups: _Groups, mentions: Sequence[Mention]) -> None:
         word = name_words(next(iter(single.names)))[-1]
         fitting = [m for m in full if m.clubs & single.clubs and any(word in name_words(n) for n in m.names)]
         roots = {groups.root(m.node) for m in fitting}
-        if closest := fitting[0] if len(roots) == 1 else _closest(single, fitting):
+        closest = fitting[0] if len(roots) == 1 else _closest(single, fitting)
+        if closest is not None:
             groups.join(closest.node, single.node)
     for place, one in enumerate(singles):
         for other in singles[place + 1 :]:

@@ -61,7 +61,8 @@ class Pay:
             for at, (candidate, claim) in enumerate(self._told)
             if last is not None and candidate.being is last.value and claim.kind in _SIGNED
         }
-        first = [at for at, rank in ranks.items() if rank == max(ranks.values())]
+        best = max(ranks.values(), default=None)
+        first = [at for at, rank in ranks.items() if rank == best]
         return first[0] if len(first) == 1 else None
 
     def _rank(self, candidate: Candidate, claim: Claim, sentence: int, place: int) -> tuple[bool, int, int]:

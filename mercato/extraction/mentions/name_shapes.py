@@ -233,10 +233,11 @@ class NameShapes:
 
     def _stands_before_name(self, text: str, items: list[Item], at: int, end: int) -> bool:
         """ "Rimpiazzerà Lucas Martinez": a word that has its capital anyway, and a whole name behind it."""
+        if end - at <= 2 or not (self.parts.nouns or opens(items, at)):
+            return False
         key = items[at].key
-        asks = items[-1].key == "?" and key in self.language.words["question_openers"]  # "Will Tom Harkin go?"
-        unnamed = (self.parts.nouns or opens(items, at)) and (asks or not self.parts.is_given_name(key))
-        return end - at > 2 and unnamed and self._opens_full_name(text, items, at + 1)
+        asks = items[-1].key == "?" and key in self.language.words.get("question_openers", ())  # "Will Tom Harkin go?"
+        return (asks or not self.parts.is_given_name(key)) and self._opens_full_name(text, items, at + 1)
 
     def _is_surname(self, text: str, items: list[Item], at: int) -> bool:
         """ "João Pereira": a town, club, ground or month behind a first name that people in the register have."""

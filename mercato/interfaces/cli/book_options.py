@@ -53,7 +53,7 @@ def open_book(
 
 def say_if_nothing_was_seen(book: RumourBook) -> None:
     """Tell why a view is empty whose moment lies before the first reading, as with an archive read in later."""
-    if book.moment is not None and not book.ledger.as_of(book.moment).counts().documents:
+    if book.moment is not None and not book.view.counts().documents:
         say(f"The ledger had seen nothing by {book.moment:%Y-%m-%d %H:%M} UTC. {AS_PUBLISHED}")
 
 
