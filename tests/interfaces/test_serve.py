@@ -46,6 +46,8 @@ def first_answer(served: subprocess.Popen[bytes], address: str) -> Any:
 
 @pytest.mark.skipif(not Path("/proc/self/stat").exists(), reason="no /proc here to measure by")
 def test_it_is_up_within_two_seconds(ledger_file: Path) -> None:
+    # Joining what waits comes on top, and whether anything waits in the shared ledger depends on the tests before.
+    assert main(["ledger", "upgrade", "--ledger", str(ledger_file)]) == 0
     port = free_port()
     command = [sys.executable, "-m", "mercato.interfaces.cli.main", "serve", "--port", str(port)]
     served = subprocess.Popen([*command, "--ledger", str(ledger_file)], cwd=ROOT, stderr=subprocess.DEVNULL)
