@@ -33,6 +33,7 @@ SETS = {
     "held_out/articles": "corpus, articles",
     "held_out/sentences": "corpus, sentences",
     "held_out/stages": "corpus, stages",
+    "held_out/chains": "corpus, chains",
     "held_out/other": "corpus, other news",
 }
 FIGURES = {

@@ -19,12 +19,13 @@ import torch
 from torch import nn
 from torch.nn import functional
 
-from mercato.evaluation.network_loss import loss
-from mercato.extraction.learned.layers import FEATURE_WIDTH, WIDTH, Array
+from mercato.evaluation.network_loss import Batch, discord, read
+from mercato.extraction.learned.layers import FEATURE_WIDTH, WIDTH, Array, Scores
 from mercato.extraction.learned.layout import Inputs, Ints
 from mercato.extraction.learned.network import feature_rows
 
 _BAGS = ("feature.id", "trait.id")
+_UNKNOWN = -1  # the feature that stands for all without weights
 _THREADS = 2  # on any machine: the weights depend on it
 
 
@@ -38,12 +39,14 @@ class Settings:
     batch: int = 4500  # tokens
     dropout: float = 0.15
     features_lost: float = 0.18  # share that is hidden at each look
+    words_lost: float = 0.15  # share that is hidden whole: with one of its features left a word is still known
     fewest: int = 4  # a feature that fewer texts have gets no weights
     seed: int = 1
     agreement: float = 1.0  # weight of two readings of a text agreeing
+    push: float = 0.12  # share of its length by which a word's vector is moved in the second, on average
 
 
-FINE_TUNING = Settings(epochs=16, rate=2.2e-3, dropout=0.2, features_lost=0.25)
+FINE_TUNING = Settings(epochs=16, rate=2e-3, dropout=0.2, features_lost=0.25)
 
 
 class Model:
@@ -55,6 +58,8 @@ class Model:
         self.vectors = (0.05 * torch.randn(len(vocabulary), FEATURE_WIDTH)).requires_grad_()
         self.steps = nn.ModuleDict()
         self.dice: torch.Generator | None = None  # without them nothing is hidden
+        self.words: Array = None  # the vectors of the tokens that were read last
+        self.pushes: Array = None  # where to move them, in units of their lengths
 
     def learner(self, rows: Ints, seed: int) -> Model:
         """The model for one thread: the same steps, dice of its own, and a copy of the vectors that it will need."""
@@ -143,6 +148,17 @@ class Model:
         masks = (torch.rand(128, x.shape[1], generator=self.dice) < share) / share  # drawing all takes long
         return x * masks.index_select(0, torch.randint(len(masks), (len(x),), generator=self.dice))
 
+    def shaken(self, x: Array) -> Array:
+        """See `Steps`."""
+        self.words = x
+        return x if self.pushes is None else x + self.pushes * x.detach().norm(dim=1, keepdim=True)
+
+    def blurred(self, batch: Batch) -> Batch:
+        """A batch with some tokens hidden whole, none of them a person or a club."""
+        plain = batch["party.number"][batch["token.party"]] == 0
+        lost = plain & (torch.rand(len(plain), generator=self.dice) < self.settings.words_lost)
+        return {**batch, "feature.id": batch["feature.id"].masked_fill(lost[batch["feature.token"]], _UNKNOWN)}
+
     def weights(self) -> dict[str, Array]:
         """As `Network` takes them, in half precision: it reads the same with them."""
         named = [("vectors", self.vectors), *self.steps.named_parameters()]
@@ -167,14 +183,14 @@ def batch_of(examples: Sequence[Inputs]) -> dict[str, Array]:
 def _vocabulary(examples: Sequence[Inputs], fewest: int) -> Ints:
     """The features that get weights, in order; the first stands for all others."""
     texts = Counter(id_ for example in examples for name in _BAGS for id_ in set(example[name].tolist()))
-    return np.array([-1, *sorted(id_ for id_, count in texts.items() if count >= fewest)])
+    return np.array([_UNKNOWN, *sorted(id_ for id_, count in texts.items() if count >= fewest)])
 
 
 def _first_model(examples: Sequence[Inputs], settings: Settings, start: Mapping[str, Array] | None) -> Model:
     """The model that training begins with: drawn at random, or with fitted weights and zeros for new features."""
     vocabulary = _vocabulary(examples, settings.fewest)
     model = Model(vocabulary if start is None else np.union1d(vocabulary, start["vocabulary"]), settings)
-    loss(model, batch_of(examples[:1]))  # makes the weights
+    read(model, batch_of(examples[:1]))  # makes the weights
     if start is not None:
         model.steps.load_state_dict({name: torch.from_numpy(start[name]) for name in model.steps.state_dict()})
         known = feature_rows(start["vocabulary"], model.vocabulary)
@@ -203,7 +219,7 @@ def train(
     with ThreadPoolExecutor(_THREADS, initializer=torch.set_flush_denormal, initargs=(True,)) as threads:
         for epoch in range(settings.epochs):
             early = start is None and 3 * epoch < settings.epochs  # nothing is learned by heart yet
-            total, learn = 0.0, partial(_gradients, model, 0.0 if early else settings.agreement)
+            total, learn = 0.0, partial(_gradients, model, not early)
             for some in np.array_split(random.permutation(len(examples)), batches):
                 seeds = random.integers(2**32, size=_THREADS).tolist()
                 found = list(threads.map(learn, _shares([examples[at] for at in some]), seeds))
@@ -250,14 +266,31 @@ class _Gradients(NamedTuple):
     steps: Sequence[Array]
 
 
-def _gradients(model: Model, agreement: float, examples: Sequence[Inputs], seed: int) -> _Gradients:
+def _gradients(model: Model, twice: bool, examples: Sequence[Inputs], seed: int) -> _Gradients:
+    """Reads some texts, and `twice` again with other things hidden and the words pushed the way that misleads most.
+
+    The second reading is asked for the answers, and to agree with the first (adversarial training: Miyato, Dai and
+    Goodfellow, 2017; R-Drop: Liang and others, 2021). What hangs on a single word is then not learned by heart.
+    """
     batch = batch_of(examples)
     features = np.unique(np.concatenate([batch[name].numpy() for name in _BAGS]))
     rows = np.union1d([0], feature_rows(model.vocabulary, features))
     learner = model.learner(rows, seed)
-    lost = loss(learner, batch, agreement)
-    vectors, *steps = torch.autograd.grad(lost, [learner.vectors, *learner.steps.parameters()])
-    return _Gradients(lost.item(), rows, vectors, steps)
+    weights = [learner.vectors, *learner.steps.parameters()]
+    first, lost = read(learner, learner.blurred(batch))
+    *gradients, of_words = torch.autograd.grad(lost, [*weights, learner.words])
+    if twice:
+        learner.pushes = model.settings.push * by_text(of_words, batch["token.text"])
+        second, lost_again = read(learner, learner.blurred(batch))
+        lost_again += model.settings.agreement * discord(Scores(*(part.detach() for part in first)), second, batch)
+        gradients = [(a + b) / 2 for a, b in zip(gradients, torch.autograd.grad(lost_again, weights), strict=True)]
+    return _Gradients(lost.item(), rows, gradients[0], gradients[1:])
+
+
+def by_text(rows: Array, texts: Array) -> Array:
+    """The rows scaled so that in each text the mean of their squared lengths is one."""
+    squares = torch.zeros(int(texts[-1]) + 1).index_add(0, texts, (rows * rows).sum(1)) / torch.bincount(texts)
+    return rows / (squares.sqrt()[texts, None] + 1e-12)
 
 
 def _descend(model: Model, optimizer: torch.optim.Optimizer, shares: Sequence[_Gradients]) -> None:

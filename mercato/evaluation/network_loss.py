@@ -22,20 +22,8 @@ Batch = Mapping[str, Array]
 _RARE = 2.5  # log-odds against a single row at the start: of many, few tell anything
 
 
-def loss(model: Steps, batch: Batch, agreement: float = 0.0) -> Array:
-    """The weighed sum of the log losses of a batch.
-
-    With `agreement` the texts are read twice, each time with other things hidden, and the two readings are asked to
-    agree, with that weight (R-Drop: Liang and others, 2021). What hangs on a single word is then not learned by heart.
-    """
-    found, lost = _read(model, batch)
-    if not agreement:
-        return lost
-    again, lost_again = _read(model, batch)
-    return (lost + lost_again + agreement * _of_discord(found, again, batch)) / 2
-
-
-def _read(model: Steps, batch: Batch) -> tuple[Scores, Array]:
+def read(model: Steps, batch: Batch) -> tuple[Scores, Array]:
+    """The scores of a batch, and the weighed sum of their log losses."""
     found, workings = scores(model, batch)
     return found, (
         _of_answers(found, batch)
@@ -45,7 +33,7 @@ def _read(model: Steps, batch: Batch) -> tuple[Scores, Array]:
     )
 
 
-def _of_discord(one: Scores, other: Scores, batch: Batch) -> Array:
+def discord(one: Scores, other: Scores, batch: Batch) -> Array:
     """How far two readings lie apart: on each candidate, and on the fields of those that are claimed."""
     claimed, asked = batch["candidate.claimed"] == 1, batch["tie.belongs"] != NOT_ASKED
     return (

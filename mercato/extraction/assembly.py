@@ -9,7 +9,7 @@ from mercato.extraction.citations.attribution import AttributionReader
 from mercato.extraction.conditions.binding import ConditionReader
 from mercato.extraction.confidence import Confidence, Setting, traits
 from mercato.extraction.coreference.resolver import Resolver
-from mercato.extraction.drafts.draft import LOANS, Draft, DraftKey, claim_id
+from mercato.extraction.drafts.draft import LOANS, Draft, DraftKey, claim_id, held
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.beings import Being
@@ -151,7 +151,8 @@ class Assembler:
         drafts = self._without_conditional(drafts)
         self.conditions.bind(drafts)
         self.attribution.bind(drafts, self.rows)
-        self.extras.settle(drafts)
+        for draft in drafts:
+            draft.certainty = held(draft.certainty, draft.kind, draft.stage, cited=bool(draft.chain))
         merged: dict[DraftKey, Draft] = {}
         self.times = Counter(draft.key for draft in drafts)
         for draft in drafts:
@@ -371,7 +372,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.12.0")
+READER_VERSION = ReaderVersion("rules", "0.13.0")
 
 
 def _is_player(being: Being) -> bool:

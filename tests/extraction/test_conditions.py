@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from mercato.model import Claim, ClaimKind, EvidenceRole
-from tests.extraction.reading import read, steps
+from mercato.model import Claim, ClaimKind, EvidenceRole, Stage
+from tests.extraction.reading import document, read, reader, steps
 
 
 def only_claim(text: str, language: str = "en") -> Claim:
@@ -183,3 +183,68 @@ def test_the_club_that_a_condition_names_holds_against_the_register() -> None:
     said = only_claim("Everton will move for Ugo Ferri if Leeds striker Harry Kane leaves.").condition
     assert said is not None
     assert (said.from_ and said.from_.name) == "Leeds United"
+
+
+@pytest.mark.parametrize(
+    ("language", "words", "rest"),
+    [
+        ("it", "Se parte Jan Keller", " il Torino punterà su Rui Valente del Porto."),
+        ("it", "Se parte Jan Keller", " arriva Rui Valente al Torino."),
+        ("es", "Si se marcha Jan Keller", " el Betis irá a por Rui Valente."),
+        ("fr", "Si Jan Keller part", " le PSG foncera sur Rui Valente."),
+        ("pt", "Se Jan Keller sair", " o Braga avança para Rui Valente, do Lille."),
+        ("de", "Geht Jan Keller", ", kommt Rui Valente zum VfB Stuttgart."),
+        ("de", "Verlässt Jan Keller den Klub", ", dann will der VfB Stuttgart Rui Valente holen."),
+        ("de", "Sollte Jan Keller gehen", ", will der VfB Stuttgart Rui Valente holen."),
+        ("nl", "Vertrekt Jan Keller", ", dan wil Feyenoord de Portugees Rui Valente halen."),
+        ("it", "Partendo Jan Keller", ", il Torino prenderebbe Rui Valente dal Porto."),
+        ("pt", "Saindo Jan Keller", ", o Braga tenta a contratação de Rui Valente."),
+    ],
+)
+def test_a_condition_needs_neither_a_comma_nor_an_if(language: str, words: str, rest: str) -> None:
+    claim = only_claim(words + rest, language)
+    assert (claim.person.name, claim.stage) == ("Rui Valente", Stage.INTEREST)
+    assert claim.condition is not None
+    assert (claim.condition.text, claim.condition.kind) == (words, ClaimKind.EXIT)
+
+
+def test_a_club_inside_a_condition_does_not_end_it() -> None:
+    said = only_claim("If Burnley let Leeds sign Tom Harkin, Burnley will move for Stoke's Joe Marsh.").condition
+    assert (said and said.text) == "If Burnley let Leeds sign Tom Harkin"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Sein Berater verhandelt über einen Wechsel von Rui Valente zum VfB Stuttgart, sagt aber nichts dazu.",
+        "Verhandelt wird über einen Wechsel von Rui Valente zum VfB Stuttgart, sagte der Sportchef.",
+        "Wechselt Rui Valente zum VfB Stuttgart, fragen sich die Fans?",
+    ],
+)
+def test_not_every_verb_at_the_head_of_a_sentence_opens_a_condition(text: str) -> None:
+    _, trace = reader().proposed(document(text, language="de"))
+    assert trace is not None
+    assert not trace.conditions.clauses
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Leeds could sell Tom Harkin this month. In that case they would move for Porto defender Rui Valente."),
+        ("it", "Il Torino potrebbe cedere Tom Harkin. In quel caso i granata punterebbero su Rui Valente del Porto."),
+        ("es", "Tom Harkin podría dejar el Betis. En ese caso, el club iría a por Rui Valente, del Oporto."),
+        ("de", "Tom Harkin könnte den VfB Stuttgart verlassen. In diesem Fall will der VfB Rui Valente verpflichten."),
+        ("fr", "Tom Harkin pourrait quitter Lille. Dans ce cas, le LOSC se tournerait vers Rui Valente."),
+        ("pt", "Tom Harkin pode deixar o Braga. Nesse caso, o Braga avança para Rui Valente, do Lille."),
+    ],
+)
+def test_in_that_case_hangs_on_the_step_before_which_is_news_of_its_own(language: str, text: str) -> None:
+    assert hanging(text, language) == {"Harkin": None, "Valente": "Harkin"}
+
+
+def test_otherwise_hangs_on_the_step_before_failing() -> None:
+    first, second = steps("Leeds have bid for Burnley's Tom Harkin. Failing that, they will turn to Stoke's Joe Marsh.")
+    assert first.condition is None
+    said = second.condition
+    assert said is not None
+    assert (said.kind, said.person and said.person.name, said.negated) == (ClaimKind.MOVE, "Tom Harkin", True)

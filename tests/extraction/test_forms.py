@@ -89,8 +89,10 @@ def test_capitals_change_nothing_in_any_language(language: str) -> None:
 
 @pytest.mark.parametrize("language", TEXTS)
 def test_accents_may_be_left_out(language: str) -> None:
-    bare = unicodedata.normalize("NFD", TEXTS[language]).encode("ascii", "ignore").decode()
-    assert said(bare, language) == said(TEXTS[language], language)
+    # Without its accent "è" is another word, and can't be restored.
+    text = TEXTS[language].replace("è dell'", "passerà all'")
+    bare = unicodedata.normalize("NFD", text).encode("ascii", "ignore").decode()
+    assert said(bare, language) == said(text, language)
 
 
 def test_an_apostrophe_may_stand_for_an_accent() -> None:

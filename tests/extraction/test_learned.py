@@ -250,14 +250,28 @@ def test_fine_tuning_learns_the_new_and_keeps_the_old() -> None:
 def test_two_readings_cost_more_only_where_they_differ() -> None:
     pytest.importorskip("torch", reason="only training needs PyTorch")
     from mercato.evaluation.network_fit import Settings, batch_of, train
-    from mercato.evaluation.network_loss import loss
+    from mercato.evaluation.network_loss import discord, read
 
     given = [example(candidates(TEXT), [{"kind": "move", "person": "Perin", "to": "Leeds", "stage": "talks"}])]
     model, batch = train(given, Settings(epochs=1, fewest=1), lambda *_: None), batch_of(given)
-    assert loss(model, batch, 5.0).item() == pytest.approx(loss(model, batch).item())
-    rows = np.arange(len(model.vocabulary))
-    lightly, heavily = (loss(model.learner(rows, seed=1), batch, weight).item() for weight in (1.0, 5.0))
-    assert heavily > lightly
+    assert discord(read(model, batch)[0], read(model, batch)[0], batch).item() == 0
+    learner = model.learner(np.arange(len(model.vocabulary)), seed=1)
+    assert discord(read(learner, batch)[0], read(learner, batch)[0], batch).item() > 0
+
+
+def test_words_are_pushed_the_way_that_misleads_and_names_are_never_hidden() -> None:
+    torch = pytest.importorskip("torch", reason="only training needs PyTorch")
+    from mercato.evaluation.network_fit import Settings, batch_of, by_text, train
+    from mercato.evaluation.network_loss import read
+
+    given = [example(candidates(TEXT), [{"kind": "move", "person": "Perin", "to": "Leeds", "stage": "talks"}])]
+    model, batch = train(given, Settings(epochs=3, fewest=1, words_lost=1.0), lambda *_: None), batch_of(given)
+    _, lost = read(model, batch)
+    model.pushes = 0.05 * by_text(torch.autograd.grad(lost, model.words)[0], batch["token.text"])
+    assert read(model, batch)[1] > lost
+    named = (batch["party.number"][batch["token.party"]] > 0)[batch["feature.token"]]
+    assert named.any()
+    assert (model.blurred(batch)["feature.id"] >= 0).tolist() == named.tolist()
 
 
 def test_a_goal_is_no_move_but_a_scorer_may_be_wanted() -> None:

@@ -19,7 +19,7 @@ from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
-from mercato.model import Certainty, ClaimKind, Link, LinkKind, Span
+from mercato.model import Link, LinkKind, Span
 from mercato.model.folding import fold
 from mercato.register import Journalist, NameKind, Outlet, Register
 
@@ -245,14 +245,6 @@ class AttributionReader:
             if not links:
                 links = self._nearby(draft, rows, short) or self._carried(draft, rows, told)
             draft.chain = links
-            if (
-                draft.certainty is Certainty.REPORTED
-                and not links
-                and draft.kind is ClaimKind.MOVE
-                and draft.stage == "done"
-            ):
-                draft.certainty = Certainty.FACT
-
         for draft, citation in self.covered:
             draft.chain = draft.chain or list(citation.links)
 

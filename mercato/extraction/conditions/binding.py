@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from bisect import bisect_right
+from collections.abc import Iterable
 from dataclasses import replace
 
 from mercato.extraction.conditions.aims import Aims
 from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
+from mercato.extraction.conditions.hints import Hints
+from mercato.extraction.conditions.verb_first import VerbFirst
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.language import Language
@@ -16,19 +19,20 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.beings import Being, is_alike
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.phrases.nodes import Mark, Node, Row
+from mercato.extraction.phrases.nodes import Mark, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, Claim, ClaimKind, ClubRef, Condition, Evidence, EvidenceRole, Span
+from mercato.model import LADDER, Claim, ClaimKind, ClubRef, Condition, Evidence, EvidenceRole, Span, Stage
 
 _WORD = re.compile(r"[^\W\d_]+(?:-\w+|'t)?")
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
-_PART = re.compile(r"\w(?:[^,;:]{0,300}\w)?")  # of a sentence, between its commas
 # What a condition tells, by the frame of its step or the class of one of its words; of several the first.
 _KINDS = {
     **dict.fromkeys(("leave", "sell", "dismiss"), ClaimKind.EXIT),
     **dict.fromkeys(("stay", "keep", "renew", "offer_contract"), ClaimKind.STAY),
     **dict.fromkeys(("sign", "arrive", "collapse", "lose_race"), ClaimKind.MOVE),
 }
+_OWN = (EvidenceRole.TRIGGER, EvidenceRole.PERSON, EvidenceRole.TO)
+_REFUSALS = frozenset({"reject", "withdraw", "collapse"})
 _OPEN = LADDER[:-1]  # what is done waits for nothing
 HEIRS_REACH = 8  # sentences after the one in which a club is said to look for who may follow somebody
 
@@ -39,27 +43,29 @@ class ConditionReader:
     def __init__(self, text: str, language: Language, facts: RegisterFacts) -> None:
         self.text = text
         self._facts = facts
-        self.failing = any_of(language.words.get("failing", frozenset()))
+        self.failing = any_of(language.words.get("failing", frozenset()) | language.words.get("otherwise", frozenset()))
         self._going = any_of(language.words.get("going", frozenset()))
         self.thesaurus = load_thesaurus(language.code)
         # Words by which what a clause tells has happened: "once X had been signed".
         self.behind = language.words.get("pluperfect", frozenset())
-        self.prerequisite = any_of(language.words.get("prerequisites", frozenset()))
         self.clauses: list[Clause] = []
+        self._sentences: list[tuple[Sentence, Row, list[Event]]] = []
         self._aims = Aims(text, language)
+        self._hints = Hints(text, language)
+        self._verb_first = VerbFirst(text, language)
 
     def mark(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> None:
         """Marks the events that stand in a conditional clause."""
+        self._sentences.append((row, nodes, events))
         wanted = []
-        for found in conditional_spans(nodes, self.behind) if nodes.has("conditions") else ():
-            span = self._whole(found)
-            clause = clause_of(span, nodes, events, sentence)
-            if self._aims.is_aim(clause, nodes):
-                wanted.append(span)
+        opened = conditional_spans(nodes, self.behind) if nodes.has("conditions") else ()
+        for clause in self._clauses(opened, row, nodes, events, sentence):
+            if clause.is_aim:
+                wanted.append(clause.span)
                 continue
             for event in clause.events:
                 event.conditional = True
-            clause.needs, clause.club = self._needs(nodes, span)
+            clause.needs, clause.club = self._needs(nodes, clause.span)
             self.clauses.append(clause)
         self._aims.note(row, nodes, events, sentence, wanted)
         for node in nodes if nodes.has("conditions") else ():
@@ -69,24 +75,26 @@ class ConditionReader:
     def possible(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> list[Clause]:
         """Every clause with a word that may make it a condition: for the learned step to weigh."""
         openers = enumerate(nodes) if nodes.has("conditions") else ()
-        spans = [
-            self._whole((node.start, clause_end(nodes, at)))
+        opened = [
+            (node.start, clause_end(nodes, at))
             for at, node in openers
             if node.has("conditions") and not node.has("conditions", "doubt")
         ]
-        clauses = [clause_of(span, nodes, events, sentence) for span in spans or self._prerequisites(row, events)]
-        for clause in clauses if spans else ():
+        read = row, nodes, events, sentence
+        cases = self._hints.case(*read)
+        recalling = {case.recalled_by[0] for case in cases if case.recalled_by}  # "if that happens" tells no step
+        clauses = self._clauses(opened, *read) or self._hints.parts(*read)
+        return [*(clause for clause in clauses if clause.people or clause.span[0] not in recalling), *cases]
+
+    def _clauses(
+        self, opened: Iterable[Range], row: Sentence, nodes: Row, events: list[Event], sentence: int
+    ) -> list[Clause]:
+        """The clauses that a word has `opened`, and the one that begins with its verb."""
+        spans = dict(self._verb_first.spans(row)) | dict(map(self._whole, opened))  # "Sollte ..." is both
+        clauses = [clause_of(span, nodes, events, sentence) for span in spans.items()]
+        for clause in clauses:
             clause.is_aim = self._aims.is_aim(clause, nodes)
         return clauses
-
-    def _prerequisites(self, row: Sentence, events: list[Event]) -> Iterator[Range]:
-        """What must come first, from comma to comma; a step before its words is what waits: "can join only after"."""
-        if not self.prerequisite.search(self.text, row.start, row.end):
-            return
-        for part in _PART.finditer(self.text, row.start, row.end):
-            if words := self.prerequisite.search(self.text, *part.span()):
-                waits = any(part.start() <= event.span[0] and event.span[1] <= words.start() for event in events)
-                yield (words if waits else part).start(), part.end()
 
     def _note_doubt(self, nodes: list[Node], doubt: Node, sentence: int) -> None:
         """ "Maignan's future is in doubt": his club's search for one of his position hangs on that."""
@@ -133,6 +141,8 @@ class ConditionReader:
                 for draft in main:
                     if draft.event is not None and self._shares(draft, nearest):
                         draft.condition = draft.condition or clause.span
+                        if draft.stage is Stage.DONE and draft.event.entry.form == "third":
+                            draft.stage = Stage.INTEREST  # "se parte Maignan, arriva Perin" tells no arrival
                 clause.used = True
                 self._bind_heirs(drafts, clause, main)
             elif clause.needs and clause.club is not None:
@@ -188,6 +198,7 @@ class ConditionReader:
 
     def finished(self, claim: Claim) -> Claim:
         """A claim with its condition as only the whole claim tells it, whether the rules or the network found it."""
+        claim = self._apart(claim)
         if claim.condition is not None:
             return replace(claim, condition=_seen_from(claim, claim.condition))
         means = self._aims.means_of(claim) if claim.stage in _OPEN else None
@@ -195,6 +206,23 @@ class ConditionReader:
             return claim
         words = Evidence(EvidenceRole.CONDITION, condition.span)
         return replace(claim, condition=condition, evidence=(*claim.evidence, words))
+
+    def _apart(self, claim: Claim) -> Claim:
+        """A condition that no comma ends stops where its claim begins: "In caso di salvezza il Lecce terrà Falcone"."""
+        span = claim.condition.span if claim.condition else None
+        own = {e.role: e.span.start for e in claim.evidence if span and span.start < e.span.start < span.end}
+        if span is None or EvidenceRole.TRIGGER not in own or EvidenceRole.PERSON not in own:
+            return claim
+        others = tuple(e for e in claim.evidence if e.role is not EvidenceRole.CONDITION)
+        number = bisect_right(self._sentences, span.start, key=lambda read: read[0].start) - 1
+        row, nodes, events = self._sentences[number]
+        for begins in sorted(own[role] for role in _OWN if role in own) if span.end <= row.end else ():
+            kept = [n.end for n in nodes if span.start <= n.start and n.end <= begins and not _is_small(n)]
+            if len(kept) > 1:
+                condition = self.told(clause_of((span.start, max(kept)), nodes, events, number))
+                words = Evidence(EvidenceRole.CONDITION, Span(span.start, max(kept), self.text[span.start : max(kept)]))
+                return replace(claim, condition=condition, evidence=(*others, words))
+        return replace(claim, condition=None, evidence=others)
 
     def _whole(self, span: Range) -> Range:
         """A clause with its last words, and without the mark that closes it."""
@@ -216,7 +244,7 @@ class ConditionReader:
         kind, being, event = self._happening(clause, text)
         if being is None or kind is None:
             return Condition(text, words)
-        said = Condition(text, words, kind, being.ref, negated=len(self.failing.findall(text)) % 2 == 1)
+        said = Condition(text, words, kind, being.ref, negated=self._is_negated(clause, event))
         if kind is ClaimKind.STAY:
             return replace(said, club=self._home(being, being.club, clause))
         if kind is ClaimKind.EXIT:
@@ -226,6 +254,13 @@ class ConditionReader:
         if goal and (being.is_at(goal) or (said.negated and goal.key not in clause.named)):
             goal = None  # who "they" are that may miss out on him, the claim knows better
         return replace(said, to=club_ref(goal), from_=club_ref(being.club))
+
+    def _is_negated(self, clause: Clause, event: Event | None) -> bool:
+        """Whether a claim hangs on the step's failing; of a step that is looked back on only "otherwise" says so."""
+        turns = len(self.failing.findall(self.text, *(clause.recalled_by or clause.span)))
+        if not turns and not clause.recalled_by:
+            return event is not None and event.entry.get("frame") in _REFUSALS
+        return turns % 2 == 1
 
     def _home(self, being: Being, club: ClubName | None, clause: Clause) -> ClubRef | None:
         """His club, unless it is a guess at who "they" are, and the register has him elsewhere."""
@@ -265,3 +300,8 @@ def _seen_from(claim: Claim, condition: Condition) -> Condition:
     if condition.person.name == claim.person.name:
         return Condition(condition.text, condition.span) if condition.to in (None, claim.to) else condition
     return replace(condition, to=claim.to) if condition.negated and condition.to is None else condition
+
+
+def _is_small(node: Node) -> bool:
+    """Whether it can't be a clause's last word."""
+    return node.kind is NodeKind.MARK or any(map(node.has, ("articles", "conjunctions", "prep", "be", "have")))

@@ -15,6 +15,8 @@ from mercato.extraction.steps.event import Event
 
 Range = tuple[int, int]
 _DASHES = frozenset("-–—")
+_PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
+_MAIN_VERBS = frozenset({"third", "future", "cond"})
 
 
 class Clause(msgspec.Struct, eq=False):
@@ -35,6 +37,8 @@ class Clause(msgspec.Struct, eq=False):
     asides: list[Range] = []
     # Whether it only looks like a condition: "if they are to sign him".
     is_aim: bool = False
+    # The words by which a step that is news of its own becomes a condition: "in that case".
+    recalled_by: Range | None = None
 
 
 def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Range]:
@@ -60,10 +64,10 @@ def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -
 
 def _is_inverted(nodes: list[Node], at: int) -> bool:
     """ "should Tah depart": the opener stands before its subject and behind none of its own."""
-    if at + 1 >= len(nodes) or nodes[at + 1].kind not in (NodeKind.PERSON, NodeKind.CLUB):
+    if at + 1 >= len(nodes) or nodes[at + 1].kind not in _PARTIES:
         return False
     before = nodes[at - 1] if at else None
-    return before is None or before.kind not in (NodeKind.PERSON, NodeKind.CLUB) or before.role is not None
+    return before is None or before.kind not in _PARTIES or before.role is not None
 
 
 def clause_end(nodes: list[Node], at: int) -> int:
@@ -79,6 +83,8 @@ def clause_end(nodes: list[Node], at: int) -> int:
         if node.has("background") and not opens:
             return _last_end(nodes, at, index)
         if (opens or nodes[at - 1].has("conjunctions")) and _starts_under_if(nodes, at, index):
+            return _last_end(nodes, at, index)
+        if opens and _runs_on(nodes, at, index):
             return _last_end(nodes, at, index)
         if node.key == "," and (opens or _starts_main_clause(nodes, index + 1) or _is_citation(nodes, index + 1)):
             return _last_end(nodes, at, index)
@@ -114,10 +120,27 @@ def _last_end(nodes: list[Node], low: int, high: int) -> int:
 
 def _starts_under_if(nodes: list[Node], at: int, index: int) -> bool:
     """ "If Chelsea sign Hakimi they could sell": a subject with a modal, and no comma before it."""
-    if nodes[index].kind not in (NodeKind.PERSON, NodeKind.CLUB) or nodes[index].role or index + 1 >= len(nodes):
+    if nodes[index].kind not in _PARTIES or nodes[index].role or index + 1 >= len(nodes):
         return False
     modal = any(e.get("governs") in ("can", "sure") for e in nodes[index + 1].entries)
     return modal and any(n.kind is NodeKind.EVENT for n in nodes[at + 1 : index])
+
+
+def _runs_on(nodes: list[Node], at: int, index: int) -> bool:
+    """Whether the main clause begins right behind a whole step, with no comma to tell.
+
+    It does with its subject ("Se parte Maignan il Milan punta su Perin") or its verb ("Se parte Maignan arriva Perin").
+    """
+    node, kinds = nodes[index], [node.kind for node in nodes[at + 1 : index]]
+    if NodeKind.EVENT not in kinds or kinds[-1] not in (NodeKind.EVENT, *_PARTIES):
+        return False
+    if any(one.key == "," and then.kind in _PARTIES for one, then in pairwise(nodes[index:])):
+        return False  # "If Burnley let Leeds sign him, they will": there it begins
+    if node.kind is NodeKind.CLUB and not node.role:
+        behind = (then for then in nodes[index + 1 :] if not (then.has("have") or then.has("be")))
+        return next(behind, node).kind is NodeKind.EVENT
+    finite = node.kind is NodeKind.EVENT and any(entry.form in _MAIN_VERBS for entry in node.entries)
+    return finite and kinds == [NodeKind.EVENT, NodeKind.PERSON]
 
 
 def _clause_start(nodes: list[Node], at: int) -> int:
@@ -128,13 +151,13 @@ def _clause_start(nodes: list[Node], at: int) -> int:
 def _starts_main_clause(nodes: list[Node], at: int) -> bool:
     if at >= len(nodes) or not (nodes[at].has("conjunctions") or nodes[at].has("amid")):
         return nodes[at].kind is NodeKind.CLUB if at < len(nodes) else False
-    return at + 1 < len(nodes) and nodes[at + 1].kind in (NodeKind.CLUB, NodeKind.PERSON)
+    return at + 1 < len(nodes) and nodes[at + 1].kind in _PARTIES
 
 
 def _is_citation(nodes: list[Node], at: int) -> bool:
     """ ", according to Marca": a source stands before the next comma, and no person or club."""
     kinds = {node.kind for node in takewhile(lambda node: node.key != ",", nodes[at:])}
-    return NodeKind.OUTLET in kinds and kinds.isdisjoint((NodeKind.PERSON, NodeKind.CLUB))
+    return NodeKind.OUTLET in kinds and kinds.isdisjoint(_PARTIES)
 
 
 def clause_of(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:

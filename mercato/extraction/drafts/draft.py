@@ -82,3 +82,16 @@ def claim_id(
     """The id of a claim: the same words read by the same reader give the same one. `more` tells equals apart."""
     parts = (document.id, kind, person.name, club and club.name, *more, f"{reader.name}-{reader.version}")
     return hashlib.sha256("|".join(map(str, parts)).encode()).hexdigest()[:24]
+
+
+def held(worded: Certainty, kind: ClaimKind, stage: Stage | None, *, cited: bool) -> Certainty:
+    """How a claim is held once its stage and sources are settled; `worded` is how its own words put it.
+
+    A named source makes a supposition a report. A contract or a completed move on the text's own word is a fact.
+    """
+    if stage is Stage.DENIED:
+        return Certainty.DENIED
+    if worded is Certainty.ASKED or (worded is Certainty.SPECULATED and not cited):
+        return worded
+    settled = kind is ClaimKind.CONTRACT or (kind is ClaimKind.MOVE and stage is Stage.DONE)
+    return Certainty.FACT if settled and (worded is Certainty.FACT or not cited) else Certainty.REPORTED

@@ -37,6 +37,7 @@ EVENT_KEYS = frozenset(
             "affirms",
             "implied",
             "wins",
+            "usurps",
             "near",
             "needs",
             "alone",

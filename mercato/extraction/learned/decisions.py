@@ -13,7 +13,7 @@ import numpy as np
 from mercato.extraction.assembly import READER_VERSION
 from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.conditions.clauses import Clause
-from mercato.extraction.drafts.draft import LOANS, claim_id
+from mercato.extraction.drafts.draft import LOANS, claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.grounds import Grounds
@@ -48,8 +48,8 @@ from mercato.model import (
 _WORTH_TELLING = -2.5  # of a claim that the rules don't have; what is told by default is far above
 _AT_HOME = -1.5
 _BELONGS = -1.0
-_HANGS = 0.0  # of a condition that the rules don't have
-_STILL_HANGS = -1.0  # of one that they have
+_HANGS = -1.0  # of a condition that the rules don't have
+_STILL_HANGS = -2.0  # of one that they have
 _CITED = 0.0
 _CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is told as a whole
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
@@ -117,14 +117,18 @@ class Decisions:
                 yield candidate, replace(claim, person_facts=facts)
 
     def _unvetoed(self, found: list[tuple[Candidate, Claim]]) -> Iterator[tuple[Candidate, Claim]]:
-        """A mere condition is no claim, nor is an old renewal."""
+        """A mere condition is no claim, nor is an old renewal, nor an exit that only tells whose post is free."""
         conditions = [
             (candidate.being, claim.condition.span)
             for candidate, claim in found
             if claim.condition and claim.condition.span and self._is_told(claim)
         ]
+        hiring = [claim.to for _, claim in found if claim.role is Role.COACH and claim.to and self._is_told(claim)]
         for candidate, claim in found:
             if claim.stage is Stage.DONE and self._vetoes.is_history(candidate):
+                continue
+            is_replaced = claim.kind is ClaimKind.EXIT and claim.stage is Stage.DONE and claim.from_ in hiring
+            if is_replaced and self._vetoes.is_told_in_passing(candidate):
                 continue
             of_others = [span for being, span in conditions if being is not candidate.being]
             if claim.kind in _FACTS or not self._vetoes.is_only_a_condition(candidate, of_others):
@@ -201,12 +205,13 @@ class Decisions:
             confidence=round(self.record.chance(self._claimed[at]), 4),
         )
         evidence = grounds.evidence(claim, base, home, sum_, date) + add_ons
-        return replace(claim, certainty=_certainty(claim), evidence=evidence)
+        certainty = held(claim.certainty, kind, stage, cited=bool(claim.attribution.chain))
+        return replace(claim, certainty=certainty, evidence=evidence)
 
     def _is_void(self, mention: Mention) -> bool:
         """Whether a condition is an aim or a lone word, or a year is gone by: no contract that is news ends then."""
         if isinstance(mention.value, Clause):
-            return mention.value.is_aim or " " not in self.document.text[mention.start : mention.end]
+            return mention.value.is_aim or " " not in self.document.text[slice(*mention.value.span)]
         day = self.candidates.trace.resolver.day
         return isinstance(mention.value, str) and day is not None and mention.value < str(day.year)
 
@@ -241,17 +246,19 @@ class Decisions:
 
     def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
         """The claim with the rules' condition, unless the network is against it; else with the network's own."""
+        said = None
         if claim.condition is not None:
             begins = {e.span.start for e in claim.evidence if e.role is EvidenceRole.CONDITION}
             theirs = {tie: m for tie, m in terms.items() if isinstance(m.value, Clause) and m.start in begins}
-            if not theirs or self._term(theirs, Clause, _STILL_HANGS):
-                return claim
+            said = self._term(theirs, Clause, _STILL_HANGS)
+            if not theirs or (said and isinstance(said.value, Clause) and not said.value.recalled_by):
+                return claim  # else "if that fails" gets the step that it looks back on
             others = tuple(e for e in claim.evidence if e.role is not EvidenceRole.CONDITION)
             claim = replace(claim, condition=None, evidence=others)
-        said = self._term(terms, Clause, _HANGS)
+        said = said or self._term(terms, Clause, _HANGS)
         if said is None or not isinstance(said.value, Clause):
             return claim
-        words = Evidence(EvidenceRole.CONDITION, self.document.span(said.start, said.end))
+        words = Evidence(EvidenceRole.CONDITION, self.document.span(*said.value.span))
         condition = self.candidates.trace.conditions.told(said.value)
         return replace(claim, condition=condition, evidence=(*claim.evidence, words))
 
@@ -363,14 +370,3 @@ def _loan_fee(sum_: Mention | None, terms: dict[int, Mention]) -> Mention | None
     if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
         return before[-1][0]
     return sum_
-
-
-def _certainty(claim: Claim) -> Certainty:
-    """How a claim is held now that its stage and sources are settled; it comes with the certainty of the rules."""
-    if claim.stage is Stage.DENIED:
-        return Certainty.DENIED
-    if claim.certainty is Certainty.ASKED or (claim.certainty is Certainty.SPECULATED and not claim.attribution.chain):
-        return claim.certainty
-    settled = claim.kind is ClaimKind.CONTRACT or (claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE)
-    on_own_word = claim.certainty is Certainty.FACT or not claim.attribution.chain
-    return Certainty.FACT if settled and on_own_word else Certainty.REPORTED

@@ -71,6 +71,9 @@ class Steps(Protocol):
     def dropout(self, x: Array) -> Array:
         """In training some values are hidden at random."""
 
+    def shaken(self, x: Array) -> Array:
+        """In training the rows are at times pushed the way that misleads most."""
+
 
 class Scores(NamedTuple):
     """What the network makes of a document, as log-odds.
@@ -106,7 +109,7 @@ class Workings(NamedTuple):
 
 def scores(do: Steps, given: Mapping[str, Array]) -> tuple[Scores, Workings]:
     """Scores all candidates and ties of `Candidates.inputs`."""
-    words = do.norm(do.bags(given["feature.id"], given["feature.token"]))
+    words = do.norm(do.shaken(do.bags(given["feature.id"], given["feature.token"])))
     tokens = _tokens(do, do.dropout(words), given)
     sentences = do.norm(do.pool(tokens, given["token.sentence"], len(given["sentence.token"])))
     parties = _parties(do, tokens, given)

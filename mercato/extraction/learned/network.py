@@ -143,6 +143,10 @@ class Network:
         """See `Steps`."""
         return x
 
+    def shaken(self, x: Array) -> Array:
+        """See `Steps`."""
+        return x
+
 
 def _side_by_side(sizes: Ints) -> Iterator[tuple[Ints, Ints]]:
     """Groups of about one size, each with a column of its rows' places; a smaller one repeats its last row.

@@ -110,7 +110,7 @@ class Trace:
         mentions += self._employers(mentions)
         mentions += [*_steps_and_deals(reading), *self._ends(reading)]
         clauses = self.conditions.possible(reading.row, reading.nodes, reading.events, len(self.ends))
-        mentions += [Mention(*clause.span, clause.span[0], clause, named("if")) for clause in clauses]
+        mentions += map(_of_clause, clauses)
         mentions.sort(key=lambda mention: mention.start)
         reached = reading.row.start
         for mention in mentions:
@@ -336,3 +336,9 @@ def _notes(reading: Reading) -> dict[int, Features]:
             for _, span in people:
                 notes[span[0]] += named(part)
     return notes
+
+
+def _of_clause(clause: Clause) -> Mention:
+    """A condition stands where it begins, or where the text looks back on it; it hides no word."""
+    start, end = clause.recalled_by or clause.span
+    return Mention(start, end, start, clause, named("if", "if so") if clause.recalled_by else named("if"))

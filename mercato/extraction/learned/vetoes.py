@@ -13,6 +13,7 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.model import ENDS, LADDER, ClaimKind, Span, Stage
 
 _BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
+_RELATIVE = 3  # the nodes of "who have sacked"
 
 
 class Vetoes:
@@ -21,7 +22,9 @@ class Vetoes:
     def __init__(self, candidates: Candidates) -> None:
         self._candidates = candidates
         trace = candidates.trace
-        self._clauses = [m.value for m in trace.mentions if isinstance(m.value, Clause)]
+        clauses = [m.value for m in trace.mentions if isinstance(m.value, Clause)]
+        self._clauses = [clause for clause in clauses if not clause.recalled_by]
+        self._news = {clause.span for clause in clauses if clause.recalled_by}
         self._drafts: dict[DraftKey, list[Draft]] = defaultdict(list)
         self._persists: dict[Being, bool] = {}
         for sentence in trace.sentences:
@@ -60,9 +63,11 @@ class Vetoes:
     def _too_far_for_all_that_is_told(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """Where one step not taken is all: who has yet to agree is not close, who has not renewed has not left."""
         events = self._candidates.trace.sentences[heeded].events
-        if len(events) != 1 or events[0].unreached is None or not self._is_only_in(candidate, heeded):
+        if len(events) != 1 or not self._is_only_in(candidate, heeded):
             return ()
         (step,) = events
+        if step.unreached is None:
+            return LADDER[_BID:] if step.frame == "deny" and candidate.kind is ClaimKind.MOVE else ()
         if candidate.kind is ClaimKind.EXIT:
             return (Stage.DONE,) if step.frame == "renew" else ()
         is_short = step.unreached is Stage.AGREED and step.stage in LADDER[:_ADVANCED]  # not "have all but agreed"
@@ -107,6 +112,7 @@ class Vetoes:
     def is_only_a_condition(self, candidate: Candidate, conditions: Sequence[Span]) -> bool:
         """Whether its person is named nowhere but in these conditions, and nothing is told of him in passing."""
         mentions = self._candidates.mentions[candidate.being]
+        conditions = [span for span in conditions if (span.start, span.end) not in self._news]
         if not all(any(span.start <= mention.start < span.end for span in conditions) for mention in mentions):
             return False
         asides = [aside for clause in self._clauses for aside in clause.asides]
@@ -122,6 +128,12 @@ class Vetoes:
             return False
         events = (event for sentence in self._candidates.trace.sentences for event in sentence.events)
         return any(e.history and e.frame == "renew" and candidate.being in dict(e.people) for e in events)
+
+    def is_told_in_passing(self, candidate: Candidate) -> bool:
+        """Whether its person is named once, as the object of a relative clause: "Wolves, who sacked Y"."""
+        (first, *more) = self._candidates.mentions[candidate.being]
+        before = [node for node in self._candidates.trace.sentences[first.sentence].nodes if node.end <= first.start]
+        return not more and any(node.has("relatives") for node in before[-_RELATIVE:-1])
 
     def is_call_up(self, candidate: Candidate) -> bool:
         """Whether somebody who is known to play would move to a national team."""

@@ -50,3 +50,14 @@ def _is_won(nodes: list[Node], race: Event, prize: Event) -> bool:
     if prize.frame != "acquire" or not any(node.has("prep", "goal") for node in nodes[prize.at - 2 : prize.at]):
         return False
     return race.entry.form in ("past", "pp") or nodes[race.at - 1] is race.subject
+
+
+def usurp(hijack: Event, pursuit: Event) -> None:
+    """ "have hijacked Arsenal's move for X": it is about him too, and where it has worked the other club has lost."""
+    rivals = {club.name.key for club in pursuit.buyers}
+    if hijack.people or pursuit.subject is None or not pursuit.subject.owner or not rivals:
+        return
+    hijack.people = list(pursuit.people)
+    hijack.buyers = [club for club in hijack.buyers if club.name.key not in rivals]
+    if hijack.stage is Stage.ADVANCED and not (hijack.governors or hijack.negated):
+        hijack.prevails, pursuit.stage = True, Stage.WITHDRAWN

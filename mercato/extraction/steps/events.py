@@ -8,7 +8,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.stages import govern
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind, Row
 from mercato.extraction.steps.chains import Chains
-from mercato.extraction.steps.choices import prevail, prevailing
+from mercato.extraction.steps.choices import prevail, prevailing, usurp
 from mercato.extraction.steps.event import (
     FINITE,
     Chain,
@@ -51,6 +51,8 @@ class EventReader(Chains, Parts, Verbless):
                 event.stage = govern("sure", event.stage or Stage.INTEREST)
             if events and (stage := prevailing(nodes, events[-1], event, chain.purposive)):
                 prevail(events[-1], event, stage)
+            elif events and events[-1].entry.get("usurps"):
+                usurp(events[-1], event)
             elif events and chain.purposive:
                 self._serve(events[-1], event)
             if event.frame == "renew" and events and events[-1].frame == "put_up" and not event.people:

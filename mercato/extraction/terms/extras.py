@@ -24,7 +24,6 @@ from mercato.model import (
     ClaimKind,
     EvidenceRole,
     MoneyKind,
-    Stage,
     Terms,
     Wage,
 )
@@ -237,16 +236,6 @@ class ExtrasReader:
                     draft.spans.append((EvidenceRole.HEDGE, (mark.start, mark.end)))
                 if mark.entry.category == "speculation" and draft.certainty is Certainty.REPORTED:
                     draft.certainty = Certainty.SPECULATED
-
-    def settle(self, drafts: list[Draft]) -> None:
-        """How sure each draft is, now that its sources are known: a named source makes a supposition a report."""
-        for draft in drafts:
-            if draft.stage is Stage.DENIED:
-                draft.certainty = Certainty.DENIED
-            elif draft.certainty is Certainty.SPECULATED and draft.chain:
-                draft.certainty = Certainty.REPORTED
-            elif draft.kind is ClaimKind.CONTRACT and draft.certainty is Certainty.REPORTED and not draft.chain:
-                draft.certainty = Certainty.FACT
 
     def hand_down(self, drafts: list[Draft]) -> None:
         """A sale told without its buyer gives what it costs to the moves of the same person."""

@@ -30,8 +30,8 @@ cost_links: ["oder", "und", "für", "eine", "einer", "vielleicht", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
 other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden von|über|beträgt|betragen rund|etwa|knapp? <money>", "handgeld|provision|beraterhonorar|beraterprovision|gehalt in höhe von rund|etwa|knapp? <money>", "er verdient|verdiente rund|etwa|knapp? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>"]
 wages:
-  week: ["<money> pro woche", "<money> netto|brutto pro woche"]
-  month: ["<money> pro monat", "<money> netto|brutto pro monat"]
+  week: ["<money> pro woche", "<money> netto|brutto pro woche", "wochengehalt von <money>"]
+  month: ["<money> pro monat", "<money> netto|brutto pro monat", "monatsgehalt von <money>"]
   year: ["<money> pro jahr", "<money> netto|brutto pro jahr", "<money> jährlich", "<money> im jahr", "jahresgehalt von <money>", "jahresgehalt liegt|lag bei <money>", "jahresgehalt beträgt <money>"]
   season: ["<money> pro saison", "<money> netto|brutto pro saison", "<money> gehalt"]
 net: ["netto"]
@@ -47,11 +47,16 @@ no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will",
 bounding: ["seit"]
 upon: ["wenn", "sobald"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt"]
+failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt", "absage", "nein", "ablehnen", "scheiterte"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["geht", "gehen muss", "gehen sollte", "gehen darf"]
+going: ["geht", "gehen", "ginge"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "erst dann", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "andernfalls", "ansonsten", "sonst", "scheitert", "platzt", "gelingt", "klappt", "bleibt es"]
+prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "scheitert", "platzt", "gelingt", "klappt", "bleibt es", "unter dem vorbehalt", "unter vorbehalt", "vorbehaltlich", "zuerst müssen", "erst müssen", "vorher müssen", "müsste zunächst", "müsste erst", "müsste zuerst", "gekoppelt", "geknüpft", "davon abhängig", "im abstiegsfall", "im aufstiegsfall", "bei einem nein", "bei einer absage", "bei einem verkauf", "bei einem abgang", "bei einem wechsel", "bei einer niederlage", "bei einer weiteren", "bei klassenerhalt", "bei abstieg", "bei aufstieg", "nur nach", "nur mit", "nur über", "solange", "je nachdem", "für den fall", "verkauft werden"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["ohne", "bevor", "außer", "bei einem", "bei einer"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["in diesem fall", "in dem fall", "für diesen fall", "in diesem szenario", "erst dann", "nur dann", "wäre dann", "würde dann", "könnte dann", "dann wäre", "dann würde", "dann könnte", "dann käme", "dann müsste", "käme dann", "stünde dann", "käme es dazu", "kommt es dazu", "kommt es so"]
+otherwise: ["andernfalls", "ansonsten", "sonst", "anderenfalls"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["will", "wollen", "möchte", "möchten"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

@@ -62,6 +62,10 @@ relative_articles: ["der", "die", "das", "den", "dem", "denen", "dessen", "deren
 relative_subjects: ["der", "welcher", "wer", "was"]
 # Words that open a clause with its verb at the end.
 subordinators: ["dass", "weil", "wenn", "falls", "ob", "während", "nachdem", "bevor", "ehe", "obwohl", "sodass", "damit", "sobald", "solange", "sofern", "da", "als", "wie", "wonach", "weshalb", "warum", "wohin", "wann", "seitdem", "indem", "wobei", "zumal", "inwiefern", "insofern", "nachdem", "wodurch", "worüber", "wenngleich", "sollten", "bis"]
+# They may open what follows from a condition that begins with its verb: "Geht Kobel, dann kommt Atubolu".
+consequents: ["dann", "so"]
+# At the head of a sentence these are only spelt like verbs.
+no_verbs: ["sein", "einige", "einigen"]
 # Pronouns that tell nothing: "sich einigen" is read "einigen".
 reflexives: ["sich"]
 infinitive_markers: ["zu"]

@@ -13,6 +13,7 @@
 #   aside     true: the words for a clause; what stands behind them belongs to the step before
 #   caps      true: what the text says in the present is settled and not yet done ("here we go")
 #   wins      true: its subject outdoes the clubs behind it ("beat Arsenal to the signing of X")
+#   usurps    true: its subject takes the place of the buyer of the step behind it ("hijack Arsenal's move for X")
 #   behind    words one of which must stand behind it ("send X out on loan")
 - name: sign
   frame: acquire
@@ -32,7 +33,6 @@
     - "{lure}"
     - "{entice}"
     - "{borrow}"
-    - "{hijack}"
     - "{steal} .. from under"
     - "{unveil}"
     - "{pick} up"
@@ -828,7 +828,7 @@
   patterns: ["buy clause|option", "sell-on clause|fee", "option|obligation|right|opportunity to buy", "release|buyout|exit|termination clause", "buy-back clause|option"]
 - name: idle
   frame: none
-  patterns: ["left on his|her|their contract|deal", "<length> left", "year|years|months|month|week|weeks left", "left to run", "in the loop", "interested in how|what|whether|seeing|who", "{take} place|part", "{make} .. debut|appearance|appearances|start|starts", "{play} in|against", "{spend} .. season|year|months|time on loan at|with", "{keep} .. in the loop", "{get} .. chance|opportunity", "{leave} out", "{take} time", "{come} in", "{get} back", "{take} .. to court", "{hold} .. press conference", "{make} .. clear", "{take} .. blow|hit|knock", "{want} .. <money>", "{want} .. <money> for", "{demand} .. <money> for", "{rule} out for|with|of|until", "{be} ruled out for|with|of|until", "in|of his|her|their|the plans", "{discuss} .. future", "a good|great|big deal of", "a good|great deal on", "a good|great deal", "days|hours|minutes left", "left to settle|play|do|go|agree", "{take} time|long|longer|place|part|charge|over|care", "{take} the job|lead|field", "{get} here|there", "{take} apart", "taken apart", "be welcome", "{get} it|there", "{get} into", "{hope}|{want}|{expect} to receive|get|earn|raise|recoup|make .. <money>", "{hope}|{want}|{expect} to receive|get|earn|raise|recoup|make .. <money> for", "{keep} performing|scoring|playing|improving|winning|going", "{keep} .. sell-on|clause|percentage|share", "first|latest|next|another|massive|excellent|big|record|ideal|top|great|new signing for", "add-ons|bonuses|clause|option|clauses included", "{include} add-ons|bonuses", "asked whether|if he|she|they", "asked whether|if he|she might|could|would|will leave|go|stay|join|move|sign", "{take} him|her|them off|apart|on|aside|away|down", "{bring} him|her|them on|off|down|out", "{keep} going|playing|scoring|performing|quiet|calm|fit", "{keep} him|her|them out|fit|waiting|busy", "{go} on", "go|goes|went down|up|wide|close|ahead", "{take} .. place of|in", "wear|wears the number", "{leave} .. to wait|do|prove|play", "place left for", "room left for", "{keep} .. up to date", "{ask} for .. <money>", "{ask} for .. <money> for", "{leave} no|little|nobody|nothing|some room|doubt|one|choice", "{leave} no room for", "{leave} no doubt", "{take} .. <money>", "{take} a bid|offer|fee of <money>", "{take} charge of training|the session|proceedings|the match|the game", "is|are|'s off to a|an", "is|are|'s off to the <competition>"]
+  patterns: ["medical scan|scans|staff|team|department|treatment", "{have}|{undergo} .. medical scan|scans|treatment", "left on his|her|their contract|deal", "<length> left", "year|years|months|month|week|weeks left", "left to run", "in the loop", "interested in how|what|whether|seeing|who", "{take} place|part", "{make} .. debut|appearance|appearances|start|starts", "{play} in|against", "{spend} .. season|year|months|time on loan at|with", "{keep} .. in the loop", "{get} .. chance|opportunity", "{leave} out", "{take} time", "{come} in", "{get} back", "{take} .. to court", "{hold} .. press conference", "{make} .. clear", "{take} .. blow|hit|knock", "{want} .. <money>", "{want} .. <money> for", "{demand} .. <money> for", "{rule} out for|with|of|until", "{be} ruled out for|with|of|until", "in|of his|her|their|the plans", "{discuss} .. future", "a good|great|big deal of", "a good|great deal on", "a good|great deal", "days|hours|minutes left", "left to settle|play|do|go|agree", "{take} time|long|longer|place|part|charge|over|care", "{take} the job|lead|field", "{get} here|there", "{take} apart", "taken apart", "be welcome", "{get} it|there", "{get} into", "{hope}|{want}|{expect} to receive|get|earn|raise|recoup|make .. <money>", "{hope}|{want}|{expect} to receive|get|earn|raise|recoup|make .. <money> for", "{keep} performing|scoring|playing|improving|winning|going", "{keep} .. sell-on|clause|percentage|share", "first|latest|next|another|massive|excellent|big|record|ideal|top|great|new signing for", "add-ons|bonuses|clause|option|clauses included", "{include} add-ons|bonuses", "asked whether|if he|she|they", "asked whether|if he|she might|could|would|will leave|go|stay|join|move|sign", "{take} him|her|them off|apart|on|aside|away|down", "{bring} him|her|them on|off|down|out", "{keep} going|playing|scoring|performing|quiet|calm|fit", "{keep} him|her|them out|fit|waiting|busy", "{go} on", "go|goes|went down|up|wide|close|ahead", "{take} .. place of|in", "wear|wears the number", "{leave} .. to wait|do|prove|play", "place left for", "room left for", "{keep} .. up to date", "{ask} for .. <money>", "{ask} for .. <money> for", "{leave} no|little|nobody|nothing|some room|doubt|one|choice", "{leave} no room for", "{leave} no doubt", "{take} .. <money>", "{take} a bid|offer|fee of <money>", "{take} charge of training|the session|proceedings|the match|the game", "is|are|'s off to a|an", "is|are|'s off to the <competition>"]
 - name: keep
   frame: keep
   core: interest
@@ -1083,6 +1083,12 @@
   core: interest
   implied: step
   patterns: ["{challenge}", "{overtake}", "{battle} with|against?", "{battle}", "{join}", "{lead}", "ahead of", "{compete} with|against", "from under the nose|noses of", "under the nose|noses of"]
+- name: hijack
+  frame: acquire
+  core: advanced
+  bare: interest
+  usurps: true
+  patterns: ["{hijack}"]
 - name: outdo
   frame: rival
   core: interest

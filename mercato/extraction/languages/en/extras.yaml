@@ -37,9 +37,9 @@ cost_links: ["or", "either", "and", "for", "a", "an", "the", "maybe", "perhaps",
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
 other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus of|worth around|about|over? <money>", "agent|agents 's|' fee|fees of|worth around|about|over? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|losses|turnover|revenue|gap|difference of|is|worth around|about|over? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "<money> apart|short|shy", "offer|bid|price|valuation|demands by <money>", "earns|earning around|about|over? <money>", "<length> contract worth around|about|over? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>"]
 wages:
-  week: ["<money> net|gross a|per week"]
-  month: ["<money> net|gross a|per month"]
-  year: ["<money> net|gross a|per year", "<money> net|gross per annum"]
+  week: ["<money> net|gross a|per week", "weekly salary|wage|wages|pay of <money>", "<money> weekly salary|wage|wages|pay"]
+  month: ["<money> net|gross a|per month", "monthly salary|wage|wages|pay of <money>", "<money> monthly salary|wage|wages|pay"]
+  year: ["<money> net|gross a|per year", "<money> net|gross per annum", "annual|yearly salary|wage|wages|pay of <money>", "<money> annual|yearly salary|wage|wages|pay"]
   season: ["<money> net|gross a|per season", "<money> net|gross plus .. a|per season"]
 net: ["net", "after tax"]
 gross: ["gross", "before tax"]
@@ -69,11 +69,16 @@ preceding: ["after", "following", "having", "despite"]
 # Behind a comma one of these begins what has a time of its own: "Harkin, a summer target for Leeds, is in talks".
 apposing: ["a", "an"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "fall through", "collapse", "collapses", "break down", "breaks down", "refuses", "rejects"]
+failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "fall through", "collapse", "collapses", "break down", "breaks down", "refuses", "rejects", "says no", "say no", "nowhere", "to nothing", "turns down", "reject", "refuse", "lose out", "loses out", "failure"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["were to go"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "failing that", "otherwise"]
+prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "pending", "barring", "in the absence of", "without first", "as soon as", "nothing can happen", "cannot happen", "can't happen", "cannot go ahead", "would require", "requires", "one condition", "the condition", "a condition", "rides on", "ride on", "stands or falls", "presupposes", "conditional on", "conditional upon", "subject to", "has to leave", "have to leave", "needs to leave", "must leave", "before it can", "before they have", "before they find", "relegation would", "promotion would", "failure to", "a sale would", "a sale of", "defeat would", "whose exit would", "until a", "until the club", "in the event"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["suppose", "supposing", "failing", "without", "miss out on", "lose", "sell", "relegation", "promotion", "survival", "qualification"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["in that case", "in that event", "in which case", "in that scenario", "in that instance", "in such a case", "in such a scenario", "if so", "if that happens", "should that happen", "were that to happen", "only then", "would then", "could then", "at that point", "that would", "this would", "which would", "should he do so"]
+otherwise: ["failing that", "otherwise", "if not", "should that fail", "if that fails", "if that falls through", "should that fall through"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["are to", "is to", "want to", "wants to", "hope to", "hopes to", "wish to", "wishes to"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".
@@ -85,7 +90,7 @@ pending: ["must", "need to", "needs to", "still have to", "still has to", "waiti
 pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]
 nearly: ["almost", "nearly", "all but", "virtually", "practically"]
 # The step behind one of these is in doubt altogether.
-doubting: ["unclear whether", "unclear if", "not known whether", "not known if"]
+doubting: ["unclear whether", "unclear if", "not known whether", "not known if", "to be seen whether", "to be seen if"]
 # A step in the present tense behind one of these lies ahead.
 until_then: ["before", "until"]
 # A question with one of these takes its steps for granted; any other leaves them open.

@@ -48,11 +48,16 @@ expiring: ["acaba", "termina", "vence", "expira", "libre"]
 bounding: ["desde"]
 upon: ["cuando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza"]
+failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza", "negativa", "imposible", "escapa", "escape", "escapara", "caerse"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["se marcha", "se marchara", "se marche", "se fuera", "se va", "pierde a", "pierden a", "perdiera a"]
+going: ["sale", "salga", "saliera", "se marcha", "se marchara", "se marche", "se fuera", "se va", "pierde a", "pierden a", "perdiera a"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["antes debe", "antes deben", "antes tiene que", "antes tienen que", "antes ha de", "antes hay que", "antes deberá", "antes tendrá", "antes necesita", "pero antes", "primero debe", "primero tiene que", "primero hay que", "debe salir", "tiene que salir", "solo cuando", "sólo cuando", "solo tras", "hasta que", "pasa por", "pasa porque", "de no", "de producirse", "de concretarse", "de salir", "la condición", "de lo contrario", "hacer hueco", "liberar"]
+prerequisites: ["antes debe", "antes deben", "antes tiene que", "antes tienen que", "antes ha de", "antes hay que", "antes deberá", "antes tendrá", "antes necesita", "pero antes", "primero debe", "primero tiene que", "primero hay que", "debe salir", "tiene que salir", "solo cuando", "sólo cuando", "solo tras", "hasta que", "pasa por", "pasa porque", "de no", "de producirse", "de concretarse", "de salir", "la condición", "hacer hueco", "liberar", "eventual", "hipotética", "hipotético", "una condición", "una sola condición", "un requisito", "requisito", "condiciona", "condicionado", "condicionada", "sujeto a", "sujeta a", "subordinado", "subordinada", "supeditado", "supeditada", "pendiente de que", "con tal de", "mientras no", "a menos que", "a no ser que", "previa salida", "previa venta", "sin una venta", "sin la salida", "sin su salida", "sin la venta", "basta con que", "suponiendo", "el supuesto de", "en la medida en que", "necesita vender", "vender antes", "salir antes", "sin antes", "hasta haber", "recién cuando", "todo pasa", "pasa por que", "depende", "solo con", "sólo con", "únicamente"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["de -ar", "de -er", "de -ir", "de -arse", "de -erse", "de -irse", "de ser", "de irse", "-ando", "-iendo", "-ándose", "-éndose", "sin", "como se", "como no"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["en ese caso", "en este caso", "en tal caso", "en cuyo caso", "en ese supuesto", "en tal supuesto", "en ese escenario", "llegado el caso", "de ser así", "si es así", "de darse", "solo entonces", "sólo entonces", "sería entonces", "solo así", "sólo así", "para ello", "para eso", "si eso ocurre", "si esto ocurre", "si eso sucede", "si se concreta"]
+otherwise: ["de lo contrario", "en caso contrario", "de no ser así", "en su defecto"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["quiere", "quieren", "quisiera", "pretende"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

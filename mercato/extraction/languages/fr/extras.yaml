@@ -48,11 +48,16 @@ expiring: ["expire", "libre"]
 bounding: ["depuis"]
 upon: ["quand", "lorsque"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse"]
+failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse", "refus", "faute de", "faute d'", "à défaut"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["s'en va", "s'en allait", "s'en aille"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "sinon"]
+prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "éventuel", "éventuelle", "faute d'", "à moins d'", "à moins qu'", "pourvu qu'", "pour autant que", "du moment que", "pour le cas où", "moyennant", "préalable", "pas avant", "au prix d'", "conditionne", "conditionné", "conditionnée", "soumis à", "soumise à", "suppose", "il faudrait", "doit être vendu", "doit vendre", "devra vendre", "doit partir", "d'avoir d'abord", "lié à", "liée à", "sans le départ", "sans un départ", "sauf départ", "dans l'impossibilité", "selon que", "admettons"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["en -ant", "sans", "sauf", "privé de", "privée de", "qu'il", "qu'elle"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["dans ce cas", "auquel cas", "dans cette hypothèse", "dans ce scénario", "dans cette optique", "le cas échéant", "si tel est le cas", "si c'est le cas", "si tel était le cas", "alors seulement", "pourrait alors", "serait alors", "aurait alors", "pourraient alors", "devrait alors", "se tournerait alors", "passerait alors", "si cela arrive", "si cela se confirme"]
+otherwise: ["sinon", "dans le cas contraire", "faute de quoi"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["veut", "veulent", "souhaite", "souhaitent"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

@@ -48,11 +48,16 @@ expiring: ["scade", "scadrà", "scadenza", "svincola", "libero"]
 bounding: ["dal", "dall'", "da", "oltre", "sino"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare"]
+failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare", "rifiuto", "rifiutasse", "rifiuterà", "dicesse di no", "dire di no", "fumata nera", "in mancanza"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["se ne va", "se ne andasse", "se ne andrà"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["prima deve", "prima devono", "prima dovrà", "prima dovranno", "prima va", "prima vanno", "prima bisogna", "prima serve", "prima occorre", "prima però", "prima c'è", "ma prima", "deve prima", "devono prima", "dovrà prima", "dovranno prima", "serve prima", "bisogna prima", "solo dopo", "soltanto dopo", "solo quando", "soltanto quando", "non prima", "solo con", "solo in caso", "passa da", "passa dalla", "legato a", "legata a", "legato al", "legata al", "di fronte a un'offerta", "davanti a un'offerta", "senza la cessione", "con la partenza", "con la cessione", "altrimenti"]
+prerequisites: ["prima deve", "prima devono", "prima dovrà", "prima dovranno", "prima va", "prima vanno", "prima bisogna", "prima serve", "prima occorre", "prima però", "prima c'è", "ma prima", "deve prima", "devono prima", "dovrà prima", "dovranno prima", "serve prima", "bisogna prima", "solo dopo", "soltanto dopo", "solo quando", "soltanto quando", "non prima", "solo con", "solo in caso", "passa da", "passa dalla", "legato a", "legata a", "legato al", "legata al", "di fronte a un'offerta", "davanti a un'offerta", "senza la cessione", "con la partenza", "con la cessione", "eventuale", "eventuali", "eventualmente", "una condizione", "la condizione", "una sola condizione", "condizionato", "condizionata", "vincolata", "vincolato", "subordinata", "subordinato", "finché", "fino a quando", "fin quando", "sempreché", "previo", "previa", "permettendo", "a meno di", "in mancanza", "a fronte della", "a fronte di", "ove mai", "per il caso", "nel caso", "deve partire", "dovrà partire", "deve uscire", "deve cedere", "dovrà cedere", "passa dall'", "passa dal", "soltanto con", "solo vendendo", "solo cedendo", "con riserva", "salvo", "con la retrocessione", "con la promozione", "in assenza"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["-ando", "-endo", "-asse", "-esse", "-isse", "-assero", "-essero", "-issero", "fosse", "fossero", "non -asse", "non -esse", "non -isse", "si -asse", "si -esse", "senza", "male che vada"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["in quel caso", "in questo caso", "in tal caso", "nel qual caso", "in tale eventualità", "in quell'eventualità", "in questo scenario", "in quello scenario", "a quel punto", "solo allora", "soltanto allora", "se così fosse", "uno scenario che", "se ciò accadesse", "se dovesse accadere"]
+otherwise: ["altrimenti", "in caso contrario", "diversamente", "in alternativa", "se così non fosse"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["vuole", "vorrà", "vogliono", "vorranno", "volesse"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

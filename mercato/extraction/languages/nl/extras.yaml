@@ -31,7 +31,7 @@ other_sums: ["tekengeld|commissie|salaris|jaarsalaris|budget|schuld van <money>"
 wages:
   week: ["<money> per week"]
   month: ["<money> per maand"]
-  year: ["<money> per jaar"]
+  year: ["<money> per jaar", "jaarsalaris van <money>"]
   season: ["<money> per seizoen"]
 net: ["netto"]
 gross: ["bruto"]
@@ -46,9 +46,14 @@ no_hindsight: ["is", "zijn", "heeft", "gaat", "kan", "wil"]
 bounding: ["sinds"]
 upon: ["wanneer", "zodra"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["niet", "geen", "tenzij", "mislukt", "afketst"]
+failing: ["niet", "geen", "tenzij", "mislukt", "afketst", "afhaakt", "misloopt"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["moet eerst", "moeten eerst", "eerst moet", "eerst moeten", "pas na", "pas wanneer", "voorwaarde", "anders"]
+prerequisites: ["moet eerst", "moeten eerst", "eerst moet", "eerst moeten", "pas na", "pas wanneer", "voorwaarde", "onder voorbehoud", "voor het geval", "alleen bij", "bij promotie", "bij degradatie", "dan moet", "eventueel", "eventuele", "zolang"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["zonder"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["in dat geval", "alleen dan", "pas dan", "dan pas"]
+otherwise: ["anders", "zo niet"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["wil", "willen"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

@@ -32,8 +32,8 @@ cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
 other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas de <money>", "prémio|prêmio de assinatura de <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>"]
 wages:
   week: ["<money> limpos|brutos por semana"]
-  month: ["<money> mensais", "<money> por mês"]
-  year: ["<money> limpos|brutos por ano", "<money> por ano"]
+  month: ["<money> mensais", "<money> por mês", "salário|ordenado|vencimento mensal de <money>"]
+  year: ["<money> limpos|brutos por ano", "<money> por ano", "salário|ordenado|vencimento anual de <money>"]
   season: ["<money> limpos|brutos por época|temporada", "<money> por época|temporada"]
 net: ["limpos", "líquidos"]
 gross: ["brutos"]
@@ -48,11 +48,16 @@ expiring: ["acaba", "termina", "vence", "expira", "livre"]
 bounding: ["desde"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar"]
+failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar", "recusa", "negativa", "fracasso", "impossibilidade"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["embora", "ficar sem"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
-prerequisites: ["precisa primeiro", "precisam primeiro", "tem primeiro", "terá primeiro", "primeiro precisa", "primeiro tem", "primeiro terá", "mas antes", "antes precisa", "antes terá", "só depois", "só após", "apenas depois", "apenas após", "só quando", "desde que", "passa pela", "passa por", "a condição", "precisa vender", "precisa de vender", "caso contrário", "senão"]
+prerequisites: ["precisa primeiro", "precisam primeiro", "tem primeiro", "terá primeiro", "primeiro precisa", "primeiro tem", "primeiro terá", "mas antes", "antes precisa", "antes terá", "só depois", "só após", "apenas depois", "apenas após", "só quando", "desde que", "passa pela", "passa por", "a condição", "precisa vender", "precisa de vender", "eventual", "possível venda", "possível saída", "na eventualidade", "no pressuposto", "na impossibilidade", "para o caso de", "uma condição", "uma única condição", "é condição", "sujeito a", "sujeita a", "sujeita à", "sujeito à", "sujeito ao", "sujeita ao", "contanto que", "sem que", "sem antes", "basta que", "enquanto não", "faz depender", "tem de sair", "precisa sair", "sair primeiro", "só com", "apenas com", "não antes", "sem a venda", "sem a saída"]
+# At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
+supposing: ["-ando", "-endo", "-indo", "-ando-se", "-endo-se", "-indo-se", "não -ando", "não -endo", "não -indo", "a -ar", "a -er", "a -ir", "a -ar-se", "a não", "sem", "enquanto"]
+# They look back on a step, and what follows hangs on its happening, or on its failing.
+in_that_case: ["nesse caso", "neste caso", "nesse cenário", "neste cenário", "assim sendo", "a ser assim", "se assim for", "se isso acontecer", "só então", "só assim", "só aí", "para isso", "isso abriria", "se tal acontecer", "caso isso aconteça"]
+otherwise: ["caso contrário", "senão", "em alternativa", "não dando"]
 # With one of these an "if" tells an aim and no condition: "must sell A if they are to sign B".
 aiming: ["quiser", "quiserem", "quer", "pretender"]
 # What follows one of these waits for what stands before: "selling A could pave the way for B".

@@ -1,0 +1,51 @@
+"""Two steps in one breath: each has its own person, and its own club."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.model import ENDS, Stage
+from tests.extraction.reading import document, reader, steps
+
+
+def stages(text: str) -> dict[str, Stage | None]:
+    return {claim.to.name: claim.stage for claim in steps(text) if claim.to}
+
+
+def test_a_hijack_that_has_worked_ends_the_other_clubs_move_alone() -> None:
+    found = stages("Chelsea have hijacked Arsenal's move for Brighton winger Tom Harkin.")
+    assert found["Arsenal"] is Stage.WITHDRAWN
+    assert found["Chelsea"] not in ENDS
+
+
+def test_a_hijack_that_is_planned_ends_nothing() -> None:
+    found = stages("Chelsea want to hijack Arsenal's move for Brighton winger Tom Harkin.")
+    assert found == {"Chelsea": Stage.INTEREST, "Arsenal": Stage.INTEREST}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("it", "Parte Jan Keller, arriva Rui Valente al Torino."),
+        ("es", "Se va Jan Keller y llega Rui Valente al Betis."),
+        ("pt", "Sai Jan Keller e chega Rui Valente ao Braga."),
+    ],
+)
+def test_who_stands_behind_his_verb_is_not_the_subject_of_the_next(language: str, text: str) -> None:
+    _, trace = reader().proposed(document(text, language=language))
+    assert trace is not None
+    taking_part = {event.frame: [being.name for being, _ in event.people] for event in trace.sentences[0].events}
+    assert taking_part == {"leave": ["Jan Keller"], "join": ["Rui Valente"]}
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "gone"),
+    [
+        ("en", "Jan Keller is close to becoming manager of West Ham, who dismissed Rui Valente on Monday.", set()),
+        ("it", "Jan Keller è vicino alla panchina del Torino, che ha esonerato Rui Valente domenica.", set()),
+        ("en", "West Ham have sacked manager Rui Valente and are in talks with Jan Keller.", {"Rui Valente"}),
+    ],
+)
+def test_a_sacking_that_only_tells_whose_post_is_free_is_no_claim(language: str, text: str, gone: set[str]) -> None:
+    found = {claim.person.name for claim in reader().read(document(text, language=language))}
+    assert found == {"Jan Keller", *gone}
