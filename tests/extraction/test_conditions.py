@@ -248,3 +248,9 @@ def test_otherwise_hangs_on_the_step_before_failing() -> None:
     said = second.condition
     assert said is not None
     assert (said.kind, said.person and said.person.name, said.negated) == (ClaimKind.MOVE, "Tom Harkin", True)
+
+
+def test_a_condition_ends_at_the_dash_before_other_news() -> None:
+    text = "Leeds will move for Celtic's Tom Harkin if Jan Keller leaves - with Chelsea having shown interest."
+    (condition,) = (claim.condition for claim in steps(text) if claim.condition)
+    assert condition.text == "if Jan Keller leaves"

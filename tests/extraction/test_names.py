@@ -20,6 +20,8 @@ from tests.extraction.reading import document, reader
         ("de", "Bayern will Ronald #Araújo im Winter.", ["Bayern Munich", "Ronald Araújo"]),
         ("en", "He stays at #RealMadrid. #Transfers", ["Real Madrid"]),
         ("fr", "La Roma était sur les rangs.", ["Roma"]),
+        ("pt", "O Man. United quer Tom Harkin.", ["Manchester United", "Tom Harkin"]),
+        ("en", "Fulham like Croydon-born Tom Harkin.", ["Fulham", "Tom Harkin"]),
         ("it", "Lo scrive il Times.", ["The Times"]),
         ("en", "Fulham like Kyle Walker-Peters.", ["Fulham", "Kyle Walker-Peters"]),
         ("es", "El club quiere a Sebastián Villa.", ["Sebastián Villa"]),

@@ -80,7 +80,7 @@ def clause_end(nodes: list[Node], at: int) -> int:
             continue
         if node.key in (";", ":", ".", "”", '"') or node.has("contrasts"):
             return _last_end(nodes, at, index)
-        if node.has("background") and not opens:
+        if (node.has("background") or _is_set_off(nodes, index)) and not opens:
             return _last_end(nodes, at, index)
         if (opens or nodes[at - 1].has("conjunctions")) and _starts_under_if(nodes, at, index):
             return _last_end(nodes, at, index)
@@ -89,6 +89,12 @@ def clause_end(nodes: list[Node], at: int) -> int:
         if node.key == "," and (opens or _starts_main_clause(nodes, index + 1) or _is_citation(nodes, index + 1)):
             return _last_end(nodes, at, index)
     return _last_end(nodes, at, len(nodes) - (nodes[-1].key in (".", "!", "?")))
+
+
+def _is_set_off(nodes: list[Node], at: int) -> bool:
+    """ "if Silva leaves - with Chelsea keen on him": a dash before what is told besides."""
+    behind = nodes[at + 1 : at + 2]
+    return nodes[at].key in _DASHES and any(node.has("amid") or node.has("conjunctions") for node in behind)
 
 
 def _asides(nodes: list[Node]) -> Iterator[Range]:

@@ -29,6 +29,7 @@ class NameShapes:
         self.places = language.words.get("site_words", frozenset())
         self.suffixes = language.words.get("club_suffixes", frozenset())
         self.capitals = language.words.get("capital_words", frozenset())
+        self._place_endings = tuple(language.words.get("place_endings", ()))
         self.parts = WordParts(register, language)
         self.vocabulary = language.word_keys.vocabulary
         self.titles: frozenset[str] = (
@@ -125,7 +126,7 @@ class NameShapes:
     def _is_name_word(self, text: str, items: list[Item], at: int) -> bool:
         """Whether the item is a capitalised word that is no common word of the language."""
         item = items[at]
-        if item.kind is not ItemKind.WORD or not text[item.start].isupper():
+        if item.kind is not ItemKind.WORD or not text[item.start].isupper() or item.key.endswith(self._place_endings):
             return False
         if self._is_of_full_name(text, items, at) or self._follows_particle(text, items, at):
             return True
