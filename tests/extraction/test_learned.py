@@ -37,6 +37,22 @@ def candidates(text: str) -> Candidates:
     return Candidates(trace, claims)
 
 
+def cued(text: str) -> set[tuple[str, str]]:
+    """Each person with the words of the clubs, sums and dates that the network may tie to him."""
+    found = candidates(text)
+    given = found.inputs()
+    cues = zip(given["cue.party"].tolist(), given["cue.token"].tolist(), strict=True)
+    return {(found.people[who - 1].name, text[m.start : m.end]) for who, token in cues if (m := found.at.get(token))}
+
+
+def test_a_report_goes_on_about_its_main_person_without_naming_him() -> None:
+    pause = "The weather was bad. The pitch was heavy. Few came. " * 3
+    text = f"Leeds want Tom Harkin.\n\nJan Keller scored. {pause} Everton also asked. Rui Valente left for £9m."
+    ties = cued(text)
+    assert {("Tom Harkin", "Everton"), ("Tom Harkin", "£9m")} <= ties
+    assert {("Jan Keller", "Everton"), ("Jan Keller", "£9m")}.isdisjoint(ties)
+
+
 def test_a_word_has_the_classes_of_its_spelling_or_its_longest_stem() -> None:
     words = Thesaurus(["want: eye, admir*", "talk: eye", "rate: admirab*"], "test")
     assert words.classes("eye") == {"want", "talk"}

@@ -3,6 +3,9 @@
 A *candidate* is a claim that may be made: a move of a person to each club near him, and his exit, stay, contract and
 price. A *cue* is a person with a token near him: a club, a step, a deal, a sum, a date, a source, a condition, or the
 end of a sentence, which stands for that sentence. A *tie* is a candidate with a cue of its person.
+
+A report may go on about its *main people* without naming them again: whatever is not about another player is near them,
+and any sum or date of the text may be theirs.
 """
 
 from __future__ import annotations
@@ -36,7 +39,7 @@ from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
-from mercato.model import BlockKind, Claim, ClaimKind, EvidenceRole, Stage
+from mercato.model import BlockKind, Claim, ClaimKind, EvidenceRole, Money, Stage
 
 OWN_KINDS = (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT, ClaimKind.PRICE)
 KINDS = (ClaimKind.MOVE, *OWN_KINDS)
@@ -50,6 +53,7 @@ _CUES = {
 _HEEDS = np.array([[sort in _CUES[kind] for sort in SORTS] for kind in KINDS])
 _BEFORE, _AFTER = 1, 2  # sentences around one that speaks of a person in which his cues are looked for
 _LINGERS = 5  # and so many behind it while no other player is spoken of
+_HEADLINED = 2  # so many of the first sentence are main people, beside the one who is told of most
 _MOST_CUES, _MOST_TIES = 10_000, 400_000  # bound time and memory; an article has some hundreds and some thousands
 _LEADING = 2  # the clubs named most, and those named first, are candidates for everybody
 _STAGES = {stage: 2 + at for at, stage in enumerate((None, *Stage))}
@@ -90,9 +94,12 @@ class Candidates:
         self._told = {party: {mention.sentence for mention in some} for party, some in self.mentions.items()}
         peopled = {told for being in self.people if trace.resolver.is_player(being) for told in self._told[being]}
         self._near = {being: _near(self._told[being], peopled, len(trace.ends)) for being in self.people}
+        self._lead = max(self.people, key=lambda being: len(self._told[being]), default=None)
+        self._main = self._main_people()
+        for being in self._main:
+            self._near[being] |= set(range(len(trace.ends))) - peopled
         self._ranked = sorted(self.clubs, key=lambda key: -len(self.mentions[key]))
         self._headings = [at for at, reading in enumerate(trace.sentences) if reading.row.kind is BlockKind.HEADING]
-        self._lead = max(self.people, key=lambda being: len(self._told[being]), default=None)
         self._proposed = {(claim.kind, claim.person.name, _destination(claim)): claim for claim in claims}
         # Moves to a club that the text never names ("Guardiola wants"): the network has no token to weigh them by.
         self.beyond = [claim for claim in claims if claim.to and _destination(claim) not in self.clubs]
@@ -102,11 +109,21 @@ class Candidates:
             for being in self.people:
                 self._add(being)
 
+    def _main_people(self) -> list[Being]:
+        """The one who is told of most, and the players of the first sentence, or whoever else stands there."""
+        first = [being for being in self.people if 0 in self._told[being]]
+        headlined = (list(filter(self.trace.resolver.is_player, first)) or first)[:_HEADLINED]
+        return [being for being in self.people if being is self._lead or being in headlined]
+
     def _is_crowded(self) -> bool:
         """Whether the text is a table of names and no prose: ties grow with the square of what is near a person."""
         mentions = Counter(mention.sentence for mention in self.trace.mentions)
         sources = sum(len(reading.cited) for reading in self.trace.sentences)
-        cues = [sources + sum(1 + mentions[sentence] for sentence in near) for near in self._near.values()]
+        figures = sum(isinstance(mention.value, Money | str) for mention in self.trace.mentions)
+        cues = [
+            sources + figures * (being in self._main) + sum(1 + mentions[sentence] for sentence in near)
+            for being, near in self._near.items()
+        ]
         ties = sum(count * min(count, len(self.clubs) + len(OWN_KINDS)) for count in cues)
         return sum(cues) > _MOST_CUES or ties > _MOST_TIES
 
@@ -154,7 +171,9 @@ class Candidates:
         for number, being in enumerate(self.people, 1):
             near[number, list(self._near[being])] = True
         sort = layout.sort  # a source may answer for the whole text
-        cue_person, cue_token = np.nonzero((near[1:, layout.sentence] & (sort != WORD)) | (sort == SOURCE))
+        cued = (near[1:, layout.sentence] & (sort != WORD)) | (sort == SOURCE)
+        cued[[numbers[being] - 1 for being in self._main]] |= (sort == SUM) | (sort == DATE)
+        cue_person, cue_token = np.nonzero(cued)
         cue_person += 1
         candidate, cue = _pairs(person, cue_person)
         cue_sort, cue_club = sort[cue_token], np.where(sort == CLUB, layout.party, -1)[cue_token]
