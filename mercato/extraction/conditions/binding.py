@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from mercato.extraction.conditions.aims import Aims
 from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
-from mercato.extraction.conditions.hints import Hints
+from mercato.extraction.conditions.hints import Hints, Parsed
 from mercato.extraction.conditions.verb_first import VerbFirst
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
@@ -49,7 +49,7 @@ class ConditionReader:
         # Words by which what a clause tells has happened: "once X had been signed".
         self.behind = language.words.get("pluperfect", frozenset())
         self.clauses: list[Clause] = []
-        self._sentences: list[tuple[Sentence, Row, list[Event]]] = []
+        self._sentences: list[Parsed] = []
         self._aims = Aims(text, language)
         self._hints = Hints(text, language)
         self._verb_first = VerbFirst(text, language)
@@ -81,7 +81,7 @@ class ConditionReader:
             if node.has("conditions") and not node.has("conditions", "doubt")
         ]
         read = row, nodes, events, sentence
-        cases = self._hints.case(*read)
+        cases = self._hints.case(*read, before=self._sentences[sentence - 1] if sentence else None)
         recalling = {case.recalled_by[0] for case in cases if case.recalled_by}  # "if that happens" tells no step
         clauses = self._clauses(opened, *read) or self._hints.parts(*read)
         return [*(clause for clause in clauses if clause.people or clause.span[0] not in recalling), *cases]
@@ -202,10 +202,9 @@ class ConditionReader:
         if claim.condition is not None:
             return replace(claim, condition=_seen_from(claim, claim.condition))
         means = self._aims.means_of(claim) if claim.stage in _OPEN else None
-        if means is None or (condition := self.told(means)).kind is None or condition.span is None:
+        if means is None or (condition := self.told(means)).kind is None:
             return claim
-        words = Evidence(EvidenceRole.CONDITION, condition.span)
-        return replace(claim, condition=condition, evidence=(*claim.evidence, words))
+        return with_condition(claim, condition)
 
     def _apart(self, claim: Claim) -> Claim:
         """A condition that no comma ends stops where its claim begins: "In caso di salvezza il Lecce terrà Falcone"."""
@@ -213,16 +212,13 @@ class ConditionReader:
         own = {e.role: e.span.start for e in claim.evidence if span and span.start < e.span.start < span.end}
         if span is None or EvidenceRole.TRIGGER not in own or EvidenceRole.PERSON not in own:
             return claim
-        others = tuple(e for e in claim.evidence if e.role is not EvidenceRole.CONDITION)
         number = bisect_right(self._sentences, span.start, key=lambda read: read[0].start) - 1
         row, nodes, events = self._sentences[number]
         for begins in sorted(own[role] for role in _OWN if role in own) if span.end <= row.end else ():
             kept = [n.end for n in nodes if span.start <= n.start and n.end <= begins and not _is_small(n)]
             if len(kept) > 1:
-                condition = self.told(clause_of((span.start, max(kept)), nodes, events, number))
-                words = Evidence(EvidenceRole.CONDITION, Span(span.start, max(kept), self.text[span.start : max(kept)]))
-                return replace(claim, condition=condition, evidence=(*others, words))
-        return replace(claim, condition=None, evidence=others)
+                return with_condition(claim, self.told(clause_of((span.start, max(kept)), nodes, events, number)))
+        return with_condition(claim, None)
 
     def _whole(self, span: Range) -> Range:
         """A clause with its last words, and without the mark that closes it."""
@@ -291,6 +287,14 @@ class ConditionReader:
         """ "in case Maignan goes": a word too plain to be a step elsewhere is one behind "if"."""
         classes = {name for word in words for name in self.thesaurus.classes(word)} if self.thesaurus else set()
         return next((kind for name, kind in _KINDS.items() if name in classes), None)
+
+
+def with_condition(claim: Claim, condition: Condition | None) -> Claim:
+    """The claim with this condition and its words, in the place of any that it had."""
+    evidence = [e for e in claim.evidence if e.role is not EvidenceRole.CONDITION]
+    if condition and condition.span:
+        evidence.append(Evidence(EvidenceRole.CONDITION, condition.span))
+    return replace(claim, condition=condition, evidence=tuple(evidence))
 
 
 def _seen_from(claim: Claim, condition: Condition) -> Condition:

@@ -10,12 +10,11 @@ import msgspec
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.extraction.phrases.nodes import Node, NodeKind, Row
+from mercato.extraction.phrases.nodes import PARTIES, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
 
 Range = tuple[int, int]
 _DASHES = frozenset("-–—")
-_PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
 _MAIN_VERBS = frozenset({"third", "future", "cond"})
 
 
@@ -64,10 +63,10 @@ def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -
 
 def _is_inverted(nodes: list[Node], at: int) -> bool:
     """ "should Tah depart": the opener stands before its subject and behind none of its own."""
-    if at + 1 >= len(nodes) or nodes[at + 1].kind not in _PARTIES:
+    if at + 1 >= len(nodes) or nodes[at + 1].kind not in PARTIES:
         return False
     before = nodes[at - 1] if at else None
-    return before is None or before.kind not in _PARTIES or before.role is not None
+    return before is None or before.kind not in PARTIES or before.role is not None
 
 
 def clause_end(nodes: list[Node], at: int) -> int:
@@ -126,7 +125,7 @@ def _last_end(nodes: list[Node], low: int, high: int) -> int:
 
 def _starts_under_if(nodes: list[Node], at: int, index: int) -> bool:
     """ "If Chelsea sign Hakimi they could sell": a subject with a modal, and no comma before it."""
-    if nodes[index].kind not in _PARTIES or nodes[index].role or index + 1 >= len(nodes):
+    if nodes[index].kind not in PARTIES or nodes[index].role or index + 1 >= len(nodes):
         return False
     modal = any(e.get("governs") in ("can", "sure") for e in nodes[index + 1].entries)
     return modal and any(n.kind is NodeKind.EVENT for n in nodes[at + 1 : index])
@@ -138,9 +137,9 @@ def _runs_on(nodes: list[Node], at: int, index: int) -> bool:
     It does with its subject ("Se parte Maignan il Milan punta su Perin") or its verb ("Se parte Maignan arriva Perin").
     """
     node, kinds = nodes[index], [node.kind for node in nodes[at + 1 : index]]
-    if NodeKind.EVENT not in kinds or kinds[-1] not in (NodeKind.EVENT, *_PARTIES):
+    if NodeKind.EVENT not in kinds or kinds[-1] not in (NodeKind.EVENT, *PARTIES):
         return False
-    if any(one.key == "," and then.kind in _PARTIES for one, then in pairwise(nodes[index:])):
+    if any(one.key == "," and then.kind in PARTIES for one, then in pairwise(nodes[index:])):
         return False  # "If Burnley let Leeds sign him, they will": there it begins
     if node.kind is NodeKind.CLUB and not node.role:
         behind = (then for then in nodes[index + 1 :] if not (then.has("have") or then.has("be")))
@@ -157,13 +156,13 @@ def _clause_start(nodes: list[Node], at: int) -> int:
 def _starts_main_clause(nodes: list[Node], at: int) -> bool:
     if at >= len(nodes) or not (nodes[at].has("conjunctions") or nodes[at].has("amid")):
         return nodes[at].kind is NodeKind.CLUB if at < len(nodes) else False
-    return at + 1 < len(nodes) and nodes[at + 1].kind in _PARTIES
+    return at + 1 < len(nodes) and nodes[at + 1].kind in PARTIES
 
 
 def _is_citation(nodes: list[Node], at: int) -> bool:
     """ ", according to Marca": a source stands before the next comma, and no person or club."""
     kinds = {node.kind for node in takewhile(lambda node: node.key != ",", nodes[at:])}
-    return NodeKind.OUTLET in kinds and kinds.isdisjoint(_PARTIES)
+    return NodeKind.OUTLET in kinds and kinds.isdisjoint(PARTIES)
 
 
 def clause_of(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:

@@ -13,12 +13,14 @@ from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Row
 from mercato.extraction.steps.event import Event
 
+Parsed = tuple[Sentence, Row, list[Event]]
+"""A sentence with its nodes and its steps."""
 _PART = re.compile(r"\w(?:[^,;:]{0,300}\w)?")  # of a sentence, between its commas
 _LONGEST_CASE = 400  # characters of what "in that case" looks back on
 
 
 class Hints:
-    """Finds them in the sentences of one document, which it is given in order."""
+    """Finds them in the sentences of one document."""
 
     def __init__(self, text: str, language: Language) -> None:
         none: frozenset[str] = frozenset()
@@ -26,7 +28,6 @@ class Hints:
         self._prerequisite = any_of(language.words.get("prerequisites", none))
         self._supposing = _openings(language.words.get("supposing", none))
         self._then = any_of(language.words.get("in_that_case", none) | language.words.get("otherwise", none))
-        self._before: tuple[Sentence, Row, list[Event]] | None = None
 
     def parts(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> list[Clause]:
         """What must come first or is supposed: "but must first sell Harkin", "Partendo Sensi, ..."."""
@@ -41,9 +42,10 @@ class Hints:
             elif self._supposing.match(self._text, *part.span()):
                 yield part.span()
 
-    def case(self, row: Sentence, nodes: Row, events: list[Event], sentence: int) -> list[Clause]:
+    def case(
+        self, row: Sentence, nodes: Row, events: list[Event], sentence: int, before: Parsed | None
+    ) -> list[Clause]:
         """ "Harkin may leave. In that case": the words that look back, with the step that they look back on."""
-        before, self._before = self._before, (row, nodes, events)
         words = self._then.search(self._text, row.start, row.end)
         if words is None:
             return []

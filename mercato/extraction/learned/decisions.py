@@ -12,6 +12,7 @@ import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
 from mercato.extraction.citations.attribution import ends_in_brackets
+from mercato.extraction.conditions.binding import with_condition
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import LOANS, claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
@@ -253,14 +254,11 @@ class Decisions:
             said = self._term(theirs, Clause, _STILL_HANGS)
             if not theirs or (said and isinstance(said.value, Clause) and not said.value.recalled_by):
                 return claim  # else "if that fails" gets the step that it looks back on
-            others = tuple(e for e in claim.evidence if e.role is not EvidenceRole.CONDITION)
-            claim = replace(claim, condition=None, evidence=others)
+            claim = with_condition(claim, None)
         said = said or self._term(terms, Clause, _HANGS)
         if said is None or not isinstance(said.value, Clause):
             return claim
-        words = Evidence(EvidenceRole.CONDITION, self.document.span(*said.value.span))
-        condition = self.candidates.trace.conditions.told(said.value)
-        return replace(claim, condition=condition, evidence=(*claim.evidence, words))
+        return with_condition(claim, self.candidates.trace.conditions.told(said.value))
 
     def _role(self, at: int, candidate: Candidate) -> Role:
         proposed = candidate.proposed is not None and candidate.proposed.role is Role.COACH

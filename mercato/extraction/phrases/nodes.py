@@ -28,6 +28,10 @@ class NodeKind(Kind):
     FIGURE: ClassVar[NodeKind]
 
 
+PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
+"""The kinds of node that may take part in a step."""
+
+
 class PersonMention(msgspec.Struct, eq=False):
     """A person as a phrase speaks of them. `name` is None for "the 24-year-old" until it is settled.
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 from mercato.extraction.grammar.stages import NEGATED
-from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind
+from mercato.extraction.phrases.nodes import CLAUSE_WORDS, PARTIES, Node, NodeKind
 from mercato.extraction.steps.event import Chain, Event
 from mercato.extraction.steps.step_tools import StepTools
 from mercato.model import Stage
@@ -15,7 +15,6 @@ _STOPS = (",", ".", ";")
 # In other frames a negation inside the words is what they are made of: "not for sale".
 _NEGATED_INSIDE = frozenset({*NEGATED, "bid", "agree", "offer_contract", "settled"})
 _TWO_SIDED = frozenset({"leave", "stay", "keep", "sell"})
-_PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
 
 
 def negate(event: Event, chain: Chain) -> None:
@@ -71,7 +70,7 @@ class Negation(StepTools):
             node = nodes[low]
             if node.key in self.language.negations:
                 return True
-            if node.kind in _PARTIES:
+            if node.kind in PARTIES:
                 return low > 0 and self._is_neither(nodes[low - 1], node)
             words += not (participle and (node.has("be") or node.has("have")))
             if words == _REACH or node.kind is NodeKind.EVENT or node.key in _STOPS or node.has("background"):
