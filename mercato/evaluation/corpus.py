@@ -164,9 +164,9 @@ def _places(kind: ClaimKind, field: str, wrong: Callable[[str], DataFileError]) 
         if not mark or not left or not to or to == "?":
             raise wrong("a move needs `from > to`, with ? for a club that the text doesn't tell")
         return {"from": None if left == "?" else left, "to": to}
-    if ">" in field or not field or field == "?":
-        raise wrong(f"a {kind} needs one club")
-    return {"from" if kind is ClaimKind.EXIT else "club": field}
+    if ">" in field or not field:
+        raise wrong(f"a {kind} needs one club, or ? where the text doesn't tell it")
+    return {"from" if kind is ClaimKind.EXIT else "club": None if field == "?" else field}
 
 
 def _field(field: str, wrong: Callable[[str], DataFileError]) -> tuple[str, Any]:
