@@ -41,6 +41,7 @@ SAMPLES = (
     ("seventh sample", "joins_seventh.csv", "same"),
     ("eighth sample", "joins_eighth.csv", "same"),
     ("ninth sample", "joins_ninth.csv", "same"),
+    ("tenth sample", "joins_tenth.csv", "same"),
 )
 BALANCED = 150  # pairs of each sort
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"

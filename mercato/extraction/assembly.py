@@ -35,6 +35,7 @@ from mercato.model import (
 )
 from mercato.register import Register
 
+_WITH_ANY_CLUB = ("talks", "agree", "offer_contract")  # frames of steps that a player takes with his own club too
 _WISHES = ENDS | {Stage.INTEREST, Stage.TALKS, Stage.BID}
 _SETTLED = frozenset({Stage.ADVANCED, Stage.AGREED, Stage.DONE})
 _UNDERWAY = frozenset({Stage.TALKS, Stage.BID, Stage.ADVANCED, Stage.AGREED})
@@ -168,13 +169,15 @@ class Assembler:
         return [*(self._claim(draft) for draft in kept), *self.careers.claims(READER_VERSION)]
 
     def _place_by_the_only_club(self, drafts: list[Draft]) -> None:
-        """Who may leave or stay and whose club is not told: the one club that the text names."""
+        """Who may leave or stay and whose club is not told: the one club of the text, unless it courts him."""
         clubs = {club.key: club for club in self.resolver.recent_clubs}
         if len(clubs) != 1:
             return
         (club,) = clubs.values()
         span = self.resolver.first_spans.get(club.key)
-        for draft in drafts:
+        moves = (d for d in drafts if d.kind is ClaimKind.MOVE and d.club)
+        courted = {d.being for d in moves if d.event and d.event.frame not in _WITH_ANY_CLUB}
+        for draft in (d for d in drafts if d.being not in courted):
             if draft.kind in (ClaimKind.EXIT, ClaimKind.STAY) and draft.club is None and span is not None:
                 draft.being.at(club, span)
                 draft.club = club
@@ -372,7 +375,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.14.0")
+READER_VERSION = ReaderVersion("rules", "0.15.0")
 
 
 def _is_player(being: Being) -> bool:

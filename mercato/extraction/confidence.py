@@ -18,6 +18,7 @@ from mercato.errors import DataFileError, Misused
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.terms.term_tools import gap
 from mercato.model import ClaimKind, EvidenceRole
 
 SHIPPED = "confidence.json"
@@ -120,7 +121,7 @@ _CLUB_ROLES = (EvidenceRole.TO, EvidenceRole.FROM, EvidenceRole.CLUB)
 
 
 def _gap(one: tuple[int, int], other: tuple[int, int]) -> float:
-    return min(max(one[0] - other[1], other[0] - one[1], 0), _FAR) / _FAR
+    return min(gap(one, other), _FAR) / _FAR
 
 
 def _names(draft: Draft, setting: Setting) -> Iterator[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
@@ -15,15 +16,15 @@ import torch
 from mercato.errors import Misused
 from mercato.evaluation.network.descent import batches, by_text, first_model, train
 from mercato.evaluation.network.examples import example
-from mercato.evaluation.network.fitting import Recipe, blended, how_often, train_network
+from mercato.evaluation.network.fitting import Recipe, blended, compacted, how_often, train_network
 from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
 from mercato.evaluation.network.word_vectors import load_encoder, word_vectors
-from mercato.evaluation.runner import sample_set
-from mercato.extraction import learned
+from mercato.evaluation.runner import gold_folder_sets, sample_set
+from mercato.extraction import RuleReader
 from mercato.extraction.learned import network
 from mercato.extraction.learned.features import named
-from mercato.extraction.learned.judge import chosen_judge
+from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.layers import scores
 from mercato.extraction.learned.layout import Inputs
 from tests.extraction.reading import candidates, document, reader
@@ -52,9 +53,9 @@ def test_training_learns_repeats_itself_and_is_applied_by_numpy_as_by_pytorch() 
 
 def test_fine_tuning_learns_the_new_and_keeps_the_old() -> None:
     new = example(candidates("Perin zorbles Lazio."), [{"kind": "stay", "person": "Perin", "stage": "talks"}])
-    with np.load(Path(learned.__file__).with_name("weights.npz")) as shipped:
+    with np.load(network.network_files(SHIPPED)[0]) as shipped:
         tuned = trained([new], Settings(epochs=30, rate=1e-3, fewest=1), dict(shipped)).weights()
-    before, after = chosen_judge().network, network.Network(tuned)
+    before, after = load_judge(SHIPPED).ensemble.networks[0], network.Network(tuned)
     stay, old = new["candidate.claimed"].argmax(), candidates(TEXT).inputs()
     assert before.scores(new).claimed[stay] < 0 < after.scores(new).claimed[stay]
     assert np.corrcoef(before.scores(old).claimed, after.scores(old).claimed)[0, 1] > 0.7
@@ -127,3 +128,30 @@ def test_a_set_four_times_as_large_counts_twice_as_much() -> None:
 def test_a_set_to_be_stressed_must_be_there() -> None:
     with pytest.raises(Misused, match=r"--stress mine: no such set. Name one of samples"):
         train_network([sample_set()], reader(), Recipe(stressed=("mine",)), print)
+
+
+def test_rare_features_are_rounded_coarsely_and_those_of_one_text_forgotten() -> None:
+    vectors = np.random.default_rng(1).normal(size=(4, 64))
+    small = compacted({"vocabulary": np.array([-1, 3, 5, 7]), "vectors": vectors}, Counter({3: 1, 5: 2, 7: 9000}))
+    assert small["vocabulary"].tolist() == [-1, 5, 7]
+    rare, common = abs(small["vectors"][1:] - vectors[2:]).max(1)
+    assert common < 0.05 < rare
+
+
+def test_fine_tuning_leaves_the_vectors_of_rare_features_alone() -> None:
+    given = [example(candidates(text), []) for text in ("Leeds have Perin.", "Leeds have sold Perin.")]
+    start = trained(given, Settings(epochs=1, fewest=1)).weights()
+    tuned = trained(given, Settings(epochs=5, fewest=2, decay=0), start).weights()
+    moved = start["vocabulary"][(start["vectors"] != tuned["vectors"]).any(1)]
+    assert [id_ in moved for id_ in named("en have", "en sold")] == [True, False]
+
+
+def test_several_networks_are_trained_and_take_the_place_of_a_folders_own(tmp_path: Path) -> None:
+    (tmp_path / "weights.npz").write_bytes(b"of an earlier run")
+    sets = [sample_set(), *gold_folder_sets(Path(__file__).parents[2] / "corpus" / "parts", None)]
+    rules = RuleReader(reader().register, judge=False)
+    result = train_network(sets, rules, Recipe(epochs=1, networks=2, compact=True), print)
+    result.write(tmp_path)
+    one, other = (member.scores(candidates(TEXT).inputs()) for member in load_judge(tmp_path).ensemble.networks)
+    assert not np.allclose(one.claimed, other.claimed, atol=0.01)
+    assert result.texts["variants/round_ups"] > 0

@@ -35,9 +35,9 @@ def read(text: str, day: str | None = DAY, language: str = "en") -> list[Claim]:
     return claims
 
 
-def candidates(text: str) -> Candidates:
+def candidates(text: str, language: str = "en") -> Candidates:
     """What the network is asked about a text."""
-    claims, trace = reader().proposed(document(text))
+    claims, trace = reader().proposed(document(text, language=language))
     assert trace is not None
     return Candidates(trace, claims)
 

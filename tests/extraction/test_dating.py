@@ -214,3 +214,26 @@ def test_who_chose_to_stay_in_a_closed_window_stayed_in_that_one() -> None:
 )
 def test_a_loan_for_the_rest_of_the_season_ends_with_it(language: str, text: str) -> None:
     assert move(text, "2024-01-10", language).until == "2024"
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "window"),
+    [
+        ("en", "Everton plan to sign Ross Barkley in two years' time.", "2026-summer"),
+        ("en", "Everton plan to sign Ross Barkley in six months' time.", "2025-winter"),
+        ("en", "Everton are willing to wait a year to sign Ross Barkley.", "2025-summer"),
+        ("en", "Everton plan to sign Ross Barkley in three months' time.", None),
+        ("en", "Everton want Ross Barkley, whose contract ends in two years' time.", None),
+        ("it", "Il Milan vuole prendere Ross Barkley tra un anno.", "2025-summer"),
+        ("it", "Il Milan vuole Ross Barkley, in scadenza tra un anno.", None),
+        ("es", "El Betis quiere fichar a Ross Barkley dentro de un año.", "2025-summer"),
+        ("fr", "Lyon veut recruter Ross Barkley dans deux ans.", "2026-summer"),
+        ("fr", "Lyon veut recruter Ross Barkley, libre dans deux ans.", None),
+        ("pt", "O Benfica quer contratar Ross Barkley daqui a um ano.", "2025-summer"),
+        ("de", "Der FC Bayern will Ross Barkley erst in zwei Jahren verpflichten.", "2026-summer"),
+        ("nl", "Ajax wil Ross Barkley pas over twee jaar halen.", "2026-summer"),
+    ],
+)
+def test_a_wait_tells_the_window(language: str, text: str, window: str | None) -> None:
+    when = move(text, "2024-07-10", language).when
+    assert (when and when.window) == window

@@ -152,10 +152,9 @@ def test_a_contract_told_without_a_source_is_a_fact() -> None:
             "Leeds have agreed to sign Everton target Tom Harkin on a four-year deal.",
             {"Leeds United": 4, "Everton": None},
         ),
-        pytest.param(
+        (
             "Bayern have agreed to sign Chelsea target Tom Harkin, with the defender set to sign a five-year deal.",
             {"Bayern Munich": 5, "Chelsea": None},
-            marks=pytest.mark.xfail(reason="the network misses the move to the buyer", strict=True),
         ),
         (
             "Fulham want Leeds striker Tom Harkin. The 34-year-old joined on a two-year deal last summer.",

@@ -106,7 +106,7 @@ def test_an_apostrophe_may_stand_for_an_accent() -> None:
         ("en", "Liverpool (AP) — ", "Tobias Hollbeck is wanted by Everton."),
         ("it", "(ANSA) - TORINO, 12 GEN - ", "Tobias Hollbeck ha firmato con l'Udinese."),
         ("es", "Barcelona, 12 ene (EFE).- ", "Tobias Hollbeck ha fichado por el Getafe."),
-        ("fr", "Marseille (AFP) - ", "Tobias Hollbeck a signé jusqu'en 2027, a annoncé le RC Lens."),
+        ("fr", "Marseille (AFP) - ", "Tobias Hollbeck a signé au RC Lens jusqu'en 2027."),
         ("de", "Stuttgart (dpa/lsw) – ", "Tobias Hollbeck wechselt zum SC Freiburg."),
     ],
 )

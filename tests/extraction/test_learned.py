@@ -12,14 +12,14 @@ import pytest
 from mercato.errors import DataFileError
 from mercato.evaluation.network.examples import NOT_ASKED, example
 from mercato.evaluation.runner import sample_set
-from mercato.extraction import RuleReader, learned
+from mercato.extraction import RuleReader
 from mercato.extraction.grammar.idioms import Idioms
 from mercato.extraction.grammar.language import languages
 from mercato.extraction.grammar.thesaurus import Thesaurus, load_thesaurus
 from mercato.extraction.learned import network
 from mercato.extraction.learned.decisions import Record
 from mercato.extraction.learned.features import named
-from mercato.extraction.learned.judge import load_judge
+from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.layout import SLOTS, SOURCE
 from mercato.model import ClaimKind, Money
 from tests.extraction.reading import candidates, document, reader
@@ -101,7 +101,7 @@ def test_each_item_of_a_long_round_up_may_be_covered_by_its_own_source() -> None
 
 
 def test_a_network_of_an_earlier_form_is_refused(tmp_path: Path) -> None:
-    with np.load(Path(learned.__file__).with_name("weights.npz")) as stored:
+    with np.load(network.network_files(SHIPPED)[0]) as stored:
         np.savez(tmp_path / "old.npz", **{name: stored[name] for name in stored if not name.startswith("gist")})
     with pytest.raises(DataFileError, match=r"earlier mercato.*train-network"):
         network.load_network(tmp_path / "old.npz")
@@ -171,12 +171,19 @@ def test_the_rules_decide_alone_where_that_is_set(monkeypatch: pytest.MonkeyPatc
 
 def test_a_folder_without_a_network_is_named(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MERCATO_NETWORK", str(tmp_path))
-    with pytest.raises(DataFileError, match=r"weights\.npz.*train-network"):
+    with pytest.raises(DataFileError, match=r"no network in it.*train-network"):
         RuleReader(reader().register)
-    shutil.copy(Path(learned.__file__).with_name("weights.npz"), tmp_path)
+    shutil.copy(network.network_files(SHIPPED)[0], tmp_path)
     (tmp_path / "record.json").write_text("{}", encoding="utf-8")
     with pytest.raises(DataFileError, match=r"record\.json"):
-        load_judge(tmp_path / "weights.npz", tmp_path / "record.json")
+        load_judge(tmp_path)
+
+
+def test_every_network_of_a_folder_has_an_equal_voice() -> None:
+    given, ensemble = candidates(TEXT).inputs(), load_judge(SHIPPED).ensemble
+    one, other = (member.scores(given).claimed for member in ensemble.networks)
+    assert not np.allclose(one, other, atol=0.1)
+    assert np.allclose(ensemble.scores(given).claimed, (one + other) / 2, atol=1e-3)
 
 
 def test_chances_follow_the_record() -> None:

@@ -117,6 +117,23 @@ def test_terms_follow_their_move_into_the_next_sentences() -> None:
         ("fr", "55 millions de livres et 5 millions de bonus", [(55, 60, "GBP")]),
         ("es", "su cláusula pasa de 20 a 80 millones", [(80, 80, "EUR")]),
         ("en", "offers ranging from £20m to £25m", [(20, 25, "GBP")]),
+        ("en", "they hope to get from £20m to £25m", [(20, 25, "GBP")]),
+        ("it", "il prezzo oscilla ormai da 25 a 30 milioni", [(25, 30, "EUR")]),
+        ("it", "ha alzato l'offerta dai 35 milioni iniziali a 42", [(42, 42, "EUR")]),
+        ("it", "costa dai 35 ai 42 milioni", [(35, 42, "EUR")]),
+        ("es", "ha subido su oferta por el extremo de 20 a 25 millones", [(25, 25, "EUR")]),
+        ("es", "Ha subido al primer equipo. Costaría de 20 a 25 millones", [(20, 25, "EUR")]),
+        ("fr", "a relevé son offre de 55 à 63 millions", [(63, 63, "EUR")]),
+        ("de", "erhöht das Angebot von 40 Millionen auf 55.", [(55, 55, "EUR")]),
+        ("pt", "subiu a proposta de 15 milhões de dólares para 20.", [(20, 20, "USD")]),
+        ("pt", "paga 9 milhões de euros (uns R$ 53 milhões), mas pedem 10 milhões", [(10, 10, "EUR")]),
+        ("es", f"8 millones de dólares. {'Otra cosa. ' * 30}4 millones", [(4, 4, "USD")]),
+        ("es", "2,7 millones y otros 300.000 por objetivos", [(2.7, 3, "EUR")]),
+        ("en", "£35m, of which £30m is guaranteed", [(30, 35, "GBP")]),
+        ("it", "25 milioni più 5.", [(25, 30, "EUR")]),
+        ("it", "25 milioni più 5 al giocatore", [(25, 25, "EUR")]),
+        ("it", "2 milioni più 15.", [(2, 2, "EUR")]),
+        ("fr", "1 million d'euros et jusqu'à 2 autres en primes", [(1, 3, "EUR")]),
     ],
 )
 def test_a_sum_is_read_with_what_stands_before(language: str, text: str, sums: list[tuple[int, int, str]]) -> None:
@@ -135,3 +152,17 @@ def test_the_year_in_which_a_contract_began_is_not_its_end() -> None:
 def test_two_sums_are_a_range_only_where_something_lies_between(text: str, millions: list[tuple[int, int]]) -> None:
     sums = [figure.money for figure in load_language("en").figures.read(text)]
     assert [(money.low / 1e6, money.high / 1e6) for money in sums] == millions
+
+
+@pytest.mark.parametrize("headline", ["£30m", "£35m"])
+def test_the_text_tells_the_parts_of_the_headlines_sum(headline: str) -> None:
+    text = f"Everton sign Chiesa for {headline}\n\nEverton have signed Federico Chiesa for £30m plus £5m in add-ons."
+    fee = move("en", text).fee
+    assert fee is not None
+    assert (fee.low, fee.high) == (30e6, 35e6)
+
+
+def test_a_sum_with_decimals_is_exact() -> None:
+    fee = move("en", "Everton have bid £8.3m for Federico Chiesa.").fee
+    assert fee is not None
+    assert fee.low == 8_300_000

@@ -1,4 +1,4 @@
-"""Lists that go in step."""
+"""Parallel lists."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.extraction.reading import candidates, steps
 )
 def test_the_list_beside_the_word_is_dealt_out_to_as_many_people(text: str, not_harkins: set[str]) -> None:
     found = candidates(text)
-    assert {text[m.start : m.end] for m in of_the_others(found.trace)[found.people[0]]} == not_harkins
+    assert {text[m.start : m.end] for m in of_the_others(found.trace).get(found.people[0], ())} == not_harkins
 
 
 @pytest.mark.parametrize(

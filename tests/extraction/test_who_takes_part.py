@@ -49,3 +49,31 @@ def test_who_stands_behind_his_verb_is_not_the_subject_of_the_next(language: str
 def test_a_sacking_that_only_tells_whose_post_is_free_is_no_claim(language: str, text: str, gone: set[str]) -> None:
     found = {claim.person.name for claim in reader().read(document(text, language=language))}
     assert found == {"Jan Keller", *gone}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Everton have bid for Marco Harkin, whose contract ends in 2026."),
+        ("en", "Everton want Marco Harkin, who scored against Fulham."),
+        ("it", "Il Torino vuole Marco Harkin, valutato 20 milioni."),
+        ("es", "El Betis sigue a Marco Harkin, que no quiere renovar."),
+        ("de", "Mainz bietet für Marco Harkin, der weg will."),
+        ("fr", "Lyon veut Marco Harkin, sous contrat jusqu'en 2026."),
+        ("pt", "O Benfica segue Marco Harkin, que quer sair."),
+    ],
+)
+def test_no_other_club_stands_in_for_a_home_that_is_not_named(language: str, text: str) -> None:
+    assert [(claim.kind, claim.from_) for claim in steps(text, "2024-07-10", language)] == [("move", None)]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Varnsdal want to sign Fulham striker Marco Harkin."),
+        ("es", "El Varnsdal ficha a Marco Harkin, del Getafe."),
+        ("de", "Marco Harkin wechselt von Mainz zu Varnsdal."),
+    ],
+)
+def test_a_club_that_no_register_knows_is_told_by_its_part(language: str, text: str) -> None:
+    assert [claim.to and claim.to.name for claim in steps(text, language=language)] == ["Varnsdal"]

@@ -6,7 +6,6 @@ same machine.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -17,6 +16,7 @@ import torch
 from torch import nn
 from torch.optim.lr_scheduler import LambdaLR
 
+from mercato.evaluation.network.examples import BAGS, feature_counts
 from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
 from mercato.evaluation.network.word_vectors import NO_VECTORS, WordVectors
@@ -24,7 +24,6 @@ from mercato.extraction.learned.layers import Array, Scores
 from mercato.extraction.learned.layout import Inputs, Ints
 from mercato.extraction.learned.network import UNKNOWN, feature_rows
 
-_BAGS = ("feature.id", "trait.id")
 _THREADS = 2  # on any machine: the weights depend on it
 _COMMON = 300  # texts; a feature that far fewer have begins near zero
 _WIDE = 32  # rows and columns of a matrix between hidden layers, at least
@@ -38,10 +37,11 @@ def first_model(
 ) -> Model:
     """The model that training begins with: drawn at random, or with the fitted weights `start`.
 
-    A rare feature hardly moves in training. With a random vector it would stay a mark to know single texts by.
+    A rare feature hardly moves in training. With a random vector it would stay a mark to know single texts by; so it
+    would become one if fine-tuning moved the vector that `start` has for it.
     """
     torch.manual_seed(settings.seed)
-    texts = Counter(id_ for example in examples for name in _BAGS for id_ in set(example[name].tolist()))
+    texts = feature_counts(examples)
     vocabulary = np.array([UNKNOWN, *sorted(id_ for id_, count in texts.items() if count >= settings.fewest)])
     model = Model(vocabulary if start is None else np.union1d(vocabulary, start["vocabulary"]), settings, pretrained)
     read(model, batch_of(examples[:1]))  # makes the weights
@@ -49,6 +49,7 @@ def first_model(
         model.vectors.data *= torch.tensor([[texts[id_] / (texts[id_] + _COMMON)] for id_ in vocabulary.tolist()])
     else:
         model.load(start)
+        model.learns = torch.from_numpy(np.isin(model.vocabulary, vocabulary))
     return model
 
 
@@ -60,8 +61,8 @@ def train(
 ) -> Model:
     """Fits a model, and returns it.
 
-    `visits` says how often each text is read in an epoch of the second half, on average; in the first epoch each is
-    read once. `tell` is called after each epoch with its number and its mean loss for a text.
+    `visits` says how often each text is read in an epoch, on average (see `Settings.weighed_from`).
+    `tell` is called after each epoch with its number and its mean loss for a text.
     """
     torch.set_num_threads(1)  # on matrices this small it pays to share out texts, not products
     settings, optimizers = model.settings, _optimizers(model)
@@ -84,9 +85,9 @@ def train(
 
 def batches(sizes: Ints, visits: Array, settings: Settings, random: np.random.Generator) -> Iterator[list[Ints]]:
     """For each epoch the numbers of the texts of its batches. Texts that are not read each time take turns."""
-    due = random.random(len(sizes))
+    due, ramp = random.random(len(sizes)), settings.weighed_from * settings.epochs
     for epoch in range(settings.epochs):
-        times, due = np.divmod(due + visits ** min(2 * epoch / settings.epochs, 1), 1)
+        times, due = np.divmod(due + visits ** (epoch / ramp if epoch < ramp else 1), 1)
         order = random.permutation(np.arange(len(sizes)).repeat(times.astype(int)))
         yield np.array_split(order, min(len(order), 1 + sizes[order].sum() // settings.batch))
 
@@ -145,7 +146,7 @@ def _gradients(model: Model, twice: bool, examples: Sequence[Inputs], seed: int)
     Goodfellow, 2017; R-Drop: Liang and others, 2021). What hangs on a single word is then not learned by heart.
     """
     batch = batch_of(examples)
-    features = np.unique(np.concatenate([batch[name].numpy() for name in _BAGS]))
+    features = np.unique(np.concatenate([batch[name].numpy() for name in BAGS]))
     rows = np.union1d([0], feature_rows(model.vocabulary, features))
     learner = model.learner(rows, seed)
     weights = [learner.vectors, *learner.steps.parameters()]
@@ -169,7 +170,7 @@ def _descend(model: Model, schedules: Sequence[LambdaLR], shares: Sequence[_Grad
     """One step down the sum of the gradients, which are added in one order whichever thread was first."""
     model.vectors.grad = torch.zeros_like(model.vectors)
     for share in shares:
-        model.vectors.grad.index_add_(0, torch.from_numpy(share.rows), share.vectors)
+        model.vectors.grad.index_add_(0, torch.from_numpy(share.rows), share.vectors * model.learns[share.rows, None])
     for weight, *gradients in zip(model.steps.parameters(), *(share.steps for share in shares), strict=True):
         weight.grad = sum(gradients).contiguous()
     nn.utils.clip_grad_norm_([model.vectors, *model.steps.parameters()], 1.0)

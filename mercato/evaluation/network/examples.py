@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 
 import numpy as np
 
@@ -14,7 +15,10 @@ from mercato.extraction.learned.layout import Inputs
 from mercato.extraction.phrases.nodes import Mark
 from mercato.model import ClaimKind, Link, Money, Role
 
-_CLUBS = ("to", "from", "club")
+CLUBS = ("to", "from", "club")
+"""The fields of an annotation that name a club."""
+BAGS = ("feature.id", "trait.id")
+"""The columns of an example that hold features."""
 NOT_ASKED = -1
 """The answer where an annotation leaves a field free."""
 
@@ -22,7 +26,7 @@ NOT_ASKED = -1
 def example(candidates: Candidates, gold: Sequence[ClaimRow]) -> Inputs:
     """The inputs of a document, with further columns for the answers, named as in `Scores`."""
     given = candidates.inputs()
-    gold = [{**claim, **{f: _as_read(claim[f], candidates) for f in _CLUBS if claim.get(f)}} for claim in gold]
+    gold = as_read(gold, candidates)
     his = {being: [claim for claim in gold if same_person(claim["person"], being.name)] for being in candidates.people}
     claims = [next((claim for claim in his[c.being] if _is_about(claim, c)), None) for c in candidates.all]
     mentions = (candidates.at.get(token) for token in given["cue.token"][given["tie.cue"]].tolist())
@@ -39,8 +43,17 @@ def example(candidates: Candidates, gold: Sequence[ClaimRow]) -> Inputs:
     return given | {name: np.array(column, np.int64) for name, column in answers.items()}
 
 
-def _as_read(club: str, candidates: Candidates) -> str:
-    """An annotated club by the name that the reader has for it: "Zenit" is "Zenit St Petersburg"."""
+def feature_counts(examples: Iterable[Inputs]) -> Counter[int]:
+    """How many of some examples have each feature."""
+    return Counter(id_ for given in examples for name in BAGS for id_ in set(given[name].tolist()))
+
+
+def as_read(gold: Sequence[ClaimRow], candidates: Candidates) -> list[ClaimRow]:
+    """Annotations with the names that the reader has for their clubs: "Zenit" is "Zenit St Petersburg"."""
+    return [{**claim, **{f: _club_as_read(claim[f], candidates) for f in CLUBS if claim.get(f)}} for claim in gold]
+
+
+def _club_as_read(club: str, candidates: Candidates) -> str:
     if any(same_club(club, read.name) for read in candidates.clubs.values()):
         return club
     known = candidates.trace.resolver.register.index.lookup(club)

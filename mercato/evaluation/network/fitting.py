@@ -4,18 +4,21 @@ from __future__ import annotations
 
 import json
 import math
-from collections import Counter
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from random import Random
+from typing import Any, NamedTuple
 
 import numpy as np
 
 from mercato.errors import Misused
 from mercato.evaluation.cases import case_files, case_set
-from mercato.evaluation.network.examples import example
+from mercato.evaluation.matching import ClaimRow
+from mercato.evaluation.network.examples import example, feature_counts
+from mercato.evaluation.network.variants import VARIANTS, Text, text_of
 from mercato.evaluation.network.word_vectors import NO_VECTORS, load_encoder, word_vectors
 from mercato.evaluation.runner import GoldSet
 from mercato.evaluation.training import Fit, fit, fold, gather
@@ -24,15 +27,16 @@ from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Record
 from mercato.extraction.learned.judge import RECORD, Judge, load_judge
 from mercato.extraction.learned.layout import Inputs
-from mercato.extraction.learned.network import WEIGHTS, Network, feature_rows
+from mercato.extraction.learned.network import UNKNOWN, WEIGHTS, Ensemble, Network, feature_rows, network_files
 from mercato.model import Claim, Document
 
 ASIDE = 20  # every so many-th text is kept aside
 _USUAL = 120_000  # tokens of a set that is read once in each epoch
 _OFTENEST = 2  # times that a small set is read in an epoch
 _STRESS = 3
-_GRAIN = 2**-7  # of the words' vectors: rounded to it they read alike and compress to less than half
-_HISTORY = ("trained", "epochs", "encoder", "stressed", "texts", "after")
+_GRAIN = 2**-9  # the finest that weights are rounded to
+_COARSEST, _FINER = 2, 0.4  # a vector's grain is so many standard deviations, over this power of its number of texts
+_HISTORY = ("trained", "epochs", "rate", "encoder", "stressed", "texts", "after")
 _LOG_ODDS = "log odds"
 
 
@@ -41,21 +45,27 @@ class Recipe:
     """What whoever trains may choose."""
 
     epochs: int | None = None
+    rate: float | None = None
+    """The greatest learning rate."""
+    networks: int | None = None
+    """How many are to read together: by default one, or as many as are fine-tuned."""
     stressed: tuple[str, ...] = ()
     """The names of the sets that are nearest to what is to be read: they are looked at more often."""
     encoder: str | None = None
     """The name or folder of a pretrained encoder that tells what words mean."""
     after: Path | None = None
-    """The folder of a network that is to be fine-tuned."""
+    """The folder of the networks that are to be fine-tuned."""
     keep: float = 0.0
-    """The share of its weights in the result, a mean of those before and after (Wortsman and others, 2022)."""
+    """The share of their weights in the result, a mean of those before and after (Wortsman and others, 2022)."""
+    compact: bool = False
+    """Whether to make the files small: words that these texts hardly have are then forgotten."""
 
 
 @dataclass(frozen=True, slots=True)
 class Trained:
-    """Fitted weights with their record. `judged` has the figures on the texts kept aside."""
+    """The weights of each network, with their record. `judged` has the figures on the texts kept aside."""
 
-    weights: Mapping[str, Any]
+    weights: Sequence[Mapping[str, Any]]
     judged: Fit
     texts: Mapping[str, int]
     recipe: Recipe
@@ -73,7 +83,7 @@ class Trained:
         judged = self.judged
         return {
             "slope": record.slope, "offset": record.offset, "threshold": record.threshold,
-            "trained": datetime.now(tz=UTC).date().isoformat(), "epochs": self.recipe.epochs,
+            "trained": datetime.now(tz=UTC).date().isoformat(), "epochs": self.recipe.epochs, "rate": self.recipe.rate,
             "encoder": self.recipe.encoder, "stressed": list(self.recipe.stressed), "texts": dict(self.texts),
             "after": dict(self.after),
             "kept aside": {
@@ -83,19 +93,30 @@ class Trained:
         }  # fmt: skip
 
     def write(self, folder: Path) -> None:
-        """Writes the files that MERCATO_NETWORK takes."""
+        """Writes the files that MERCATO_NETWORK takes, in the place of any networks that the folder has."""
         folder.mkdir(parents=True, exist_ok=True)
-        np.savez_compressed(folder / WEIGHTS, allow_pickle=False, **self.weights)
+        written = [folder / WEIGHTS.replace("*", f"-{at + 1}") for at in range(len(self.weights))]
+        for path, weights in zip(written, self.weights, strict=True):
+            np.savez_compressed(path, allow_pickle=False, **weights)
+        for earlier in set(network_files(folder)).difference(written):  # it would have a voice
+            earlier.unlink()
         text = json.dumps(self.plain(), ensure_ascii=False, indent=1)
         (folder / RECORD).write_text(text + "\n", encoding="utf-8")
+
+
+class Lesson(NamedTuple):
+    """An annotated text, and the same as the network is `given` it."""
+
+    text: Text
+    given: Inputs
 
 
 class JudgedReader:
     """Tells how sure a network is of each claim, as something that confidence can be fitted on."""
 
-    def __init__(self, reader: RuleReader, network: Network) -> None:
+    def __init__(self, reader: RuleReader, ensemble: Ensemble) -> None:
         self.reader = reader
-        self.judge = Judge(network)
+        self.judge = Judge(ensemble)
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
         """All claims of a document with the log-odds that the network gives them."""
@@ -128,28 +149,47 @@ def train_network(sets: Sequence[GoldSet], reader: RuleReader, recipe: Recipe, t
     except ImportError as fault:
         raise Misused("Training the learned step needs PyTorch. Install it with `pip install torch`.") from fault
 
-    start, history = _fitted(recipe.after) if recipe.after else (None, {})
+    starts, history = _fitted(recipe.after) if recipe.after else ([], {})
     encoder = load_encoder(recipe.encoder) if recipe.encoder else None
-    read: list[tuple[Document, Inputs]] = []
-    visits: list[float] = []
-    texts: Counter[str] = Counter()
-    for annotated in [*map(case_set, case_files()), *(_without(some, aside=True) for some in sets)]:
-        found = list(_examples(annotated, reader))
-        tokens = sum(len(given["token.party"]) for _, given in found)
-        read += found
-        visits += [how_often(tokens, annotated.name in recipe.stressed) for _ in found]
-        texts[annotated.name] += len(found)
-        tell(f"{len(read):,} texts read, {annotated.name} the last")
-    settings = FINE_TUNING if start else Settings()
-    settings = replace(settings, epochs=recipe.epochs or settings.epochs)
-    examples = [given for _, given in read]
-    model = first_model(examples, settings, start, word_vectors(read, encoder) if encoder else NO_VECTORS)
-    train(model, examples, visits, lambda at, loss: tell(f"round {at} of {settings.epochs}: {loss:.3f}"))
-    weights = blended(start, model.weights(), recipe.keep) if start and recipe.keep else model.weights()
-    weights["vectors"] = np.round(weights["vectors"] / _GRAIN) * _GRAIN
+    by_set = _read(sets, reader, tell)
+    read = [(lesson.text.document, lesson.given) for lessons in by_set.values() for lesson in lessons]
+    visits, texts = _visits(by_set, recipe.stressed), {name: len(lessons) for name, lessons in by_set.items()}
+    settings = FINE_TUNING if starts else Settings()
+    settings = replace(settings, epochs=recipe.epochs or settings.epochs, rate=recipe.rate or settings.rate)
+    examples, meanings = [given for _, given in read], word_vectors(read, encoder) if encoder else NO_VECTORS
+    fitted = []
+    for number in range(recipe.networks or len(starts) or 1):
+        tell(f"network {number + 1}")
+        start = starts[number % len(starts)] if starts else None
+        model = first_model(examples, replace(settings, seed=settings.seed + number), start, meanings)
+        train(model, examples, visits, lambda at, loss: tell(f"round {at} of {settings.epochs}: {loss:.3f}"))
+        fitted.append(blended(start, model.weights(), recipe.keep) if start else model.weights())
+    if recipe.compact:
+        counts = feature_counts(lesson.given for name in by_set if name not in VARIANTS for lesson in by_set[name])
+        fitted = [compacted(weights, counts) for weights in fitted]
     aside = [_without(annotated, aside=False) for annotated in sets]
-    judged = fit(gather(aside, JudgedReader(reader, Network(weights))))
-    return Trained(weights, judged, texts, replace(recipe, epochs=settings.epochs), history)
+    judged = fit(gather(aside, JudgedReader(reader, Ensemble([Network(weights) for weights in fitted]))))
+    return Trained(fitted, judged, texts, replace(recipe, epochs=settings.epochs, rate=settings.rate), history)
+
+
+def _read(sets: Sequence[GoldSet], reader: RuleReader, tell: Callable[[str], None]) -> dict[str, list[Lesson]]:
+    """The texts to learn from, set by set, and then their variants."""
+    read: dict[str, list[Lesson]] = defaultdict(list)
+    for annotated in [*map(case_set, case_files()), *(_without(some, aside=True) for some in sets)]:
+        pairs = ((annotated.document(text_id), gold) for text_id, gold in annotated.gold.items())
+        read[annotated.name] += lessons_of(pairs, reader)
+        tell(f"{annotated.name}: {len(read[annotated.name]):,} texts")
+    texts = [lesson.text for lessons in read.values() for lesson in lessons]
+    for name, make in VARIANTS.items():
+        read[name] += lessons_of(make(texts, Random(name)), reader)
+        tell(f"{name}: {len(read[name]):,} texts")
+    return read
+
+
+def _visits(read: Mapping[str, Sequence[Lesson]], stressed: Sequence[str]) -> list[float]:
+    """How often each text is read in an epoch."""
+    tokens = {name: sum(len(lesson.given["token.party"]) for lesson in lessons) for name, lessons in read.items()}
+    return [how_often(tokens[name], name in stressed) for name, lessons in read.items() for _ in lessons]
 
 
 def how_often(tokens: int, stressed: bool) -> float:
@@ -169,22 +209,42 @@ def blended(before: Mapping[str, Any], after: Mapping[str, Any], keep: float) ->
     return {**after, **means}
 
 
-def _fitted(folder: Path) -> tuple[dict[str, Any], dict[str, Any]]:
-    """The weights in a folder, and what they have learned from."""
-    load_judge(folder / WEIGHTS, folder / RECORD)  # says what is wrong with either file
+def compacted(weights: Mapping[str, Any], texts: Counter[int]) -> dict[str, Any]:
+    """Weights that read about alike and compress to a quarter; `texts` says how many have each feature.
+
+    The rarer a feature, the less an error in its vector costs, and the more coarsely that is rounded.
+    """
+    counts = np.array([texts[id_] for id_ in weights["vocabulary"].tolist()])
+    kept = (counts > 1) | (weights["vocabulary"] == UNKNOWN)
+    vectors = weights["vectors"].astype(np.float32)
+    grains = 2 ** np.log2(_COARSEST * vectors.std() / counts[kept, None].clip(1) ** _FINER).round()
+    steps = {name: _rounded(weights[name], _GRAIN) for name in weights if name not in ("vocabulary", "vectors")}
+    return {**steps, "vocabulary": weights["vocabulary"][kept], "vectors": _rounded(vectors[kept], grains.clip(_GRAIN))}
+
+
+def _rounded(values: Any, grain: Any) -> Any:
+    return (np.round(values / grain) * grain + 0).astype(np.float16)  # the sum makes one value of -0 and 0
+
+
+def _fitted(folder: Path) -> tuple[list[dict[str, Any]], dict[str, Any]]:
+    """The weights of each network in a folder, and what they have learned from."""
+    load_judge(folder)  # says what is wrong with any file
     record = json.loads((folder / RECORD).read_text(encoding="utf-8"))
-    with np.load(folder / WEIGHTS) as stored:
-        return dict(stored), {name: record[name] for name in _HISTORY if name in record}
+    weights = []
+    for path in network_files(folder):
+        with np.load(path) as stored:
+            weights.append(dict(stored))
+    return weights, {name: record[name] for name in _HISTORY if name in record}
 
 
-def _examples(annotated: GoldSet, reader: RuleReader) -> Iterator[tuple[Document, Inputs]]:
-    """The texts of a set in which anything may be claimed."""
-    for text_id, gold in annotated.gold.items():
-        if (document := annotated.document(text_id)) is None:
+def lessons_of(pairs: Iterable[tuple[Document | None, Sequence[ClaimRow]]], reader: RuleReader) -> Iterator[Lesson]:
+    """Those of some annotated documents in which anything may be claimed."""
+    for document, gold in pairs:
+        if document is None:
             continue
         claims, trace = reader.proposed(document)
         if trace is not None and (candidates := Candidates(trace, claims)).all:
-            yield document, example(candidates, gold)
+            yield Lesson(text_of(document, gold, candidates), example(candidates, gold))
 
 
 def _without(annotated: GoldSet, aside: bool) -> GoldSet:

@@ -31,14 +31,15 @@ class Settings:
     dropout: float = 0.15
     features_lost: float = 0.22  # share that is hidden at each look
     words_lost: float = 0.1  # share that is hidden whole: with one of its features left a word is still known
-    fewest: int = 10  # a feature that fewer texts have gets no vector of its own
+    fewest: int = 15  # a feature that fewer texts and variants have gets no vector of its own
     seed: int = 1
     read_once: float = 1 / 3  # share of the epochs, the first, without a second reading: nothing is known by heart yet
+    weighed_from: float = 0.5  # share of the epochs after which a text is read as often as is due; at first once
     agreement: float = 1.0  # weight of two readings of a text agreeing
     push: float = 0.12  # share of its length by which a word's vector is moved in the second, on average
 
 
-FINE_TUNING = Settings(epochs=4, rate=5e-4, read_once=0)
+FINE_TUNING = Settings(epochs=4, rate=1e-3, weighed_from=0)
 
 
 class Model:
@@ -48,6 +49,7 @@ class Model:
         self.vocabulary = vocabulary
         self.settings = settings
         self.vectors = (0.05 * torch.randn(len(vocabulary), FEATURE_WIDTH)).requires_grad_()
+        self.learns = torch.ones(len(vocabulary), dtype=torch.bool)  # which of the vectors get gradients
         self.pretrained = pretrained
         self.steps = nn.ModuleDict({_MEANING: nn.Linear(pretrained.vectors.shape[1], FEATURE_WIDTH, bias=False)})
         self.dice: torch.Generator | None = None  # without them nothing is hidden

@@ -13,11 +13,12 @@ from mercato.extraction.grammar.items import Figure, Item, ItemKind
 
 SEASON_ENDS = 6  # June
 WINDOW_MONTHS = {1: "winter", 6: "summer", 7: "summer", 8: "summer"}
+_NEXT_WINDOW = 6  # months; a shorter wait names no other window than the one ahead
 _PAST = frozenset({"summer_last", "winter_last", "season_last", "year_last", "month_last", "ago"})
 MEANINGS = (
     "summer_this", "summer_coming", "summer_next", "summer_last", "winter_coming", "winter_next", "winter_last",
     "season_end", "season_next", "season_next_end", "season_last", "season_this", "year_last", "month_last",
-    "month_next", "ago", "summer_ahead",
+    "month_next", "ago", "hence", "summer_ahead",
 )  # fmt: skip
 
 
@@ -60,6 +61,8 @@ def meant(means: str, day: date | None, start: int, end: int, length: Figure | N
             return Time(start, end, date=_month(day, -1), past=past)
         case "month_next":
             return Time(start, end, date=_month(day, 1))
+        case "hence":
+            return _hence(day, start, end, length)
         case "ago":
             return _ago(day, start, end, length)
         case _:
@@ -100,6 +103,17 @@ def window_meant(means: str, day: date) -> str | None:
 def _month(day: date, step: int) -> str:
     count = day.year * 12 + day.month - 1 + step
     return f"{count // 12}-{count % 12 + 1:02d}"
+
+
+def _hence(day: date, start: int, end: int, length: Figure | None) -> Time | None:
+    """ "in two years' time" is said roundly: the summer of that year, unless it falls on the turn of a year."""
+    if length is None or length.number is None:
+        return None
+    months = round(length.number * (1 if length.word == "month" else 12))
+    if months < _NEXT_WINDOW:
+        return None
+    year, month = map(int, _month(day, months).split("-"))
+    return Time(start, end, f"{year + (month == 12)}-winter" if month in (12, 1) else f"{year}-summer")
 
 
 def _ago(day: date, start: int, end: int, length: Figure | None) -> Time | None:

@@ -17,6 +17,7 @@ from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import LOANS, claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, without_doubted_fee
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, STEP, Inputs
@@ -26,7 +27,7 @@ from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.deals import denied_deals
-from mercato.extraction.terms.money_kinds import PURCHASES, may_top_up, or_usual, topped_up
+from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
     ENDS,
     Attribution,
@@ -39,16 +40,15 @@ from mercato.model import (
     EvidenceRole,
     Link,
     Money,
-    MoneyKind,
     Role,
     Stage,
-    Terms,
 )
 
 # All of these are log-odds, chosen on the texts that training keeps aside.
 _WORTH_TELLING = -2.5  # of a claim that the rules don't have; what is told by default is far above
 _AT_HOME = -1.5
 _BELONGS = -1.0
+_BESIDES = -1.0  # of add-ons or a total
 _HANGS = -1.0  # of a condition that the rules don't have
 _STILL_HANGS = -2.0  # of one that they have
 _CITED = 0.0
@@ -93,7 +93,7 @@ class Decisions:
 
     def claims(self) -> Iterator[Claim]:
         """All claims that are worth telling, those that are told by default first."""
-        possible = (pair for pair in enumerate(self.candidates.all) if not self._vetoes.is_out_of_step(pair[1]))
+        possible = (pair for pair in enumerate(self.candidates.all) if not self._vetoes.is_mispaired(pair[1]))
         people = groupby(possible, key=lambda pair: pair[1].being)
         found = list(self._unvetoed([pair for _, numbered in people for pair in self._of_person(dict(numbered))]))
         told = list(self._with_person_facts([pair for pair in found if self._is_told(pair[1])]))
@@ -172,16 +172,16 @@ class Decisions:
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
         ties = range(self._first_tie[at], self._first_tie[at + 1])
-        not_his = self._vetoes.of_the_others[being]
+        not_his = self._vetoes.dealt_to_others(being)
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
         dated = kind in (ClaimKind.CONTRACT, ClaimKind.STAY) or deal in LOANS
         sum_ = self._term(terms, Money, _BELONGS) if priced else None
-        sum_ = _loan_fee(sum_, terms) if deal in LOANS else sum_
+        sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
         date = self._term(terms, str, _BELONGS) if dated else None
-        fee, until = _fee(sum_, known), str(date.value) if date else known.until if known and dated else None
+        fee, until = fee_of(sum_, known), str(date.value) if date else known.until if known and dated else None
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
         if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
@@ -202,7 +202,7 @@ class Decisions:
             stage=stage,
             deal=deal or (Deal.PERMANENT if fee and leaves else None),
             fee=fee and or_usual(fee, kind, deal),
-            terms=_without_doubted_fee(base, fee),
+            terms=without_doubted_fee(base, fee),
             until=until,
             attribution=self._sources(being, terms, base.attribution.chain),
             confidence=round(self.record.chance(self._claimed[at]), 4),
@@ -292,20 +292,11 @@ class Decisions:
     def _with_add_ons(
         self, fee: Money | None, sum_: Mention | None, terms: dict[int, Mention], deal: Deal | None
     ) -> tuple[Money | None, tuple[Evidence, ...]]:
-        """A fee whose add-ons, or whose total with them, are told in its sentence or the next, with their words."""
-        if fee is None or sum_ is None or fee.low != fee.high:
+        if fee is None or sum_ is None:
             return fee, ()
-        near = {
-            tie: (told, told.value)
-            for tie, told in terms.items()
-            if isinstance(told.value, Money) and 0 <= told.sentence - sum_.sentence <= 1
-        }
-        behind = [more.high for told, more in near.values() if told.start > sum_.start]
-        for tie, (told, more) in near.items():
-            if may_top_up(more, fee, deal) and self.scores.besides[tie] >= _BELONGS:
-                words = Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end))
-                return topped_up(fee, more, behind), (words,)
-        return fee, ()
+        besides = {term for tie, term in terms.items() if self.scores.besides[tie] >= _BESIDES}
+        fee, told = with_add_ons(fee, sum_, terms.values(), besides, deal)
+        return fee, (Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end)),) if told else ()
 
     def _sources(self, being: Being, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:
         """Whom the text names for a claim, origin first: as the rules have them where both agree."""
@@ -338,35 +329,3 @@ class Decisions:
 def _sure(candidate: Candidate) -> float:
     """How sure the rules are of a candidate."""
     return (candidate.proposed.confidence or 0.0) if candidate.proposed else 0.0
-
-
-def _fee(sum_: Mention | None, known: Claim | None) -> Money | None:
-    """A sum as the rules have it where it is theirs: they know what it pays for, and its add-ons from elsewhere."""
-    if sum_ is None or not isinstance(sum_.value, Money):
-        return None
-    theirs = known.fee if known else None
-    if theirs and theirs.low <= sum_.value.high <= theirs.high:
-        return theirs
-    return sum_.value
-
-
-def _without_doubted_fee(base: Claim, fee: Money | None) -> Terms:
-    """The terms without a fee that only the rules saw in them: it may be another club's, or a wage."""
-    theirs = base.fee
-    if (
-        theirs is None
-        or theirs.kind is not MoneyKind.FEE
-        or (fee and fee.low <= theirs.high and theirs.low <= fee.high)
-    ):
-        return base.terms
-    return replace(base.terms, amounts=tuple(amount for amount in base.terms.amounts if amount != theirs))
-
-
-def _loan_fee(sum_: Mention | None, terms: dict[int, Mention]) -> Mention | None:
-    """The fee of a loan is what the loan costs, where that is told right before the price of the purchase."""
-    if sum_ is None or not isinstance(sum_.value, Money) or sum_.value.kind not in PURCHASES:
-        return sum_
-    before = [(m, m.value) for m in terms.values() if isinstance(m.value, Money) and m.start < sum_.start]
-    if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
-        return before[-1][0]
-    return sum_

@@ -14,6 +14,7 @@ from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.extras import hedges
+from mercato.extraction.terms.term_tools import gap
 from mercato.model import Certainty, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Stage
 
 Words = Mention | Mark | Node | Sentence
@@ -97,21 +98,23 @@ class Grounds:
         trace, at = self.candidates.trace, self.candidates.at
         number = bisect_left(trace.ends, token)
         sentence, places = trace.sentences[number], range(trace.ends[number - 1] if number else 0, trace.ends[number])
-        events = {p: m for p in places if (m := at.get(p)) and self._may_tell(m.value, sentence)}
+        telling = [event for event in sentence.events if self._may_tell(event, sentence)]
+        events = {p: m for p in places if (m := at.get(p)) and m.value in telling}
         if token in events:
             return events[token]
         parties = [m for party in (self.candidate.being, self.candidate.club) if (m := self._nearest(party))]
         steps: list[Words] = [*events.values(), *self._loose_steps(sentence)]
         if parties and parties[-1].sentence == number:  # what stands beyond another's step is another clause
-            others = sorted(e.span[0] for e in sentence.events if e.frame != "none" and not self._may_tell(e, sentence))
+            others = sorted(e.span[0] for e in sentence.events if e.frame != "none" and e not in telling)
             own = bisect_left(others, parties[-1].start)
             steps = [step for step in steps if bisect_left(others, step.start) == own]
-        return min(steps, key=lambda step: sum(_gap(step, party) ** 2 for party in parties), default=sentence.row)
+        spans = [(party.start, party.end) for party in parties]
+        return min(steps, key=lambda s: sum(gap((s.start, s.end), span) ** 2 for span in spans), default=sentence.row)
 
-    def _may_tell(self, step: object, sentence: Reading) -> bool:
+    def _may_tell(self, step: Event, sentence: Reading) -> bool:
         """No claim rests on a step of another kind, nor on one that is all about others."""
         kind, club = self.candidate.kind, self.candidate.club
-        if not isinstance(step, Event) or step.frame in _UNFIT.get(kind, ()):
+        if step.frame in _UNFIT.get(kind, ()):
             return False
         drafts = [draft for draft in sentence.drafts if draft.event is step]
         if kind is ClaimKind.STAY and any(d.kind is not kind and d.stage is Stage.INTEREST for d in drafts):
@@ -141,7 +144,3 @@ class Grounds:
             if fitting
             else self._step(self.token)
         )
-
-
-def _gap(one: Words, other: Words) -> int:
-    return max(one.start - other.end, other.start - one.end, 0)

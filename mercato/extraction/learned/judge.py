@@ -1,4 +1,4 @@
-"""Which network reads, and on which documents."""
+"""Which networks read, and on which documents."""
 
 from __future__ import annotations
 
@@ -12,10 +12,11 @@ from mercato import settings
 from mercato.errors import DataFileError
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Decisions, Record
-from mercato.extraction.learned.network import WEIGHTS, Network, load_network
+from mercato.extraction.learned.network import Ensemble, load_network, network_files
 from mercato.extraction.learned.trace import Trace
 from mercato.model import Claim, ClaimKind, Document
 
+SHIPPED = Path(str(files("mercato"))) / "extraction" / "learned"
 RECORD = "record.json"
 RULES_ALONE = "none"
 LONGEST = 40_000
@@ -25,8 +26,8 @@ LONGEST = 40_000
 class Judge:
     """Decides about the claims of one document after another."""
 
-    def __init__(self, network: Network, record: Record | None = None) -> None:
-        self.network = network
+    def __init__(self, ensemble: Ensemble, record: Record | None = None) -> None:
+        self.ensemble = ensemble
         self.record = record or Record()
 
     def judged(self, document: Document, trace: Trace, claims: Sequence[Claim]) -> list[Claim]:
@@ -35,17 +36,17 @@ class Judge:
         if not candidates.all:
             return list(claims)
         given = candidates.inputs()
-        decided = Decisions(document, candidates, given, self.network.scores(given), self.record).claims()
+        decided = Decisions(document, candidates, given, self.ensemble.scores(given), self.record).claims()
         ordered = sorted(decided, key=lambda claim: claim.evidence[0].span.start)
         return [*ordered, *(claim for claim in claims if claim.kind is ClaimKind.SPELL)]
 
 
-def load_judge(weights: Path, record: Path) -> Judge:
-    """The judge of a fitted network. Raises DataFileError where a file can't be read as such."""
-    network = load_network(weights)
+def load_judge(folder: Path) -> Judge:
+    """The judge of a folder's fitted networks. Raises DataFileError where a file can't be read as such."""
+    ensemble, record = Ensemble([load_network(path) for path in network_files(folder)]), folder / RECORD
     try:
         data = json.loads(record.read_text(encoding="utf-8"))
-        return Judge(network, Record(float(data["slope"]), float(data["offset"]), float(data["threshold"])))
+        return Judge(ensemble, Record(float(data["slope"]), float(data["offset"]), float(data["threshold"])))
     except (OSError, ValueError, KeyError, TypeError) as fault:
         raise DataFileError(
             f"{record}: not the record of a network ({fault}). Write one with `mercato train-network --write`."
@@ -60,9 +61,7 @@ def chosen_judge() -> Judge | None:
     written = settings.NETWORK.value
     if written == RULES_ALONE:
         return None
-    return _judge_of(Path(written).expanduser() if written else Path(str(files("mercato"))) / "extraction" / "learned")
+    return _judge_of(Path(written).expanduser() if written else SHIPPED)
 
 
-@lru_cache(maxsize=2)
-def _judge_of(folder: Path) -> Judge:
-    return load_judge(folder / WEIGHTS, folder / RECORD)
+_judge_of = lru_cache(maxsize=2)(load_judge)

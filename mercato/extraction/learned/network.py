@@ -1,8 +1,8 @@
-"""A fitted network, applied by NumPy. `layers.py` says what it is made of, `mercato train-network` fits it."""
+"""Fitted networks, applied by NumPy. `layers.py` says what one is made of, `mercato train-network` fits them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from zipfile import BadZipFile
 
@@ -13,7 +13,8 @@ from mercato.errors import DataFileError
 from mercato.extraction.learned.layers import Array, Scores, scores
 from mercato.extraction.learned.layout import Inputs, Ints
 
-WEIGHTS = "weights.npz"
+WEIGHTS = "weights*.npz"
+"""The files of a folder that each hold a network."""
 UNKNOWN = -1
 """The feature that stands for all without weights; the first of every vocabulary."""
 _LATEST = "gist.bias"  # of the step that the network was given last
@@ -40,12 +41,10 @@ class Network:
             if name.endswith(".bias")
         }
         self._cells = {name.split()[0]: self._cell(name.split()[0]) for name in weights if "forwards.weight_ih" in name}
-        self._threads = ThreadpoolController().select(user_api="blas")
 
     def scores(self, given: Inputs) -> Scores:
-        """Scores a document, on one thread: on matrices this small more spend their time waiting for each other."""
-        with self._threads.limit(limits=1):
-            return scores(self, given)[0]
+        """Scores a document."""
+        return scores(self, given)[0]
 
     def _cell(self, name: str) -> tuple[Array, Array, Array]:
         """The weights of an LSTM by gate and direction: of its input, of its state, and its biases.
@@ -150,6 +149,20 @@ class Network:
         return x
 
 
+class Ensemble:
+    """Networks that began from different draws, and so err in other places (Lakshminarayanan and others, 2017)."""
+
+    def __init__(self, networks: Sequence[Network]) -> None:
+        self.networks = networks
+        self._threads = ThreadpoolController().select(user_api="blas")
+
+    def scores(self, given: Inputs) -> Scores:
+        """The means of their log-odds. On one thread: on matrices this small more would wait for each other."""
+        with self._threads.limit(limits=1):
+            each = [network.scores(given) for network in self.networks]
+        return Scores(*(sum(parts) / len(each) for parts in zip(*each, strict=True)))
+
+
 def _side_by_side(sizes: Ints) -> Iterator[tuple[Ints, Ints]]:
     """Groups of about one size, each with a column of its rows' places; a smaller one repeats its last row.
 
@@ -162,6 +175,13 @@ def _side_by_side(sizes: Ints) -> Iterator[tuple[Ints, Ints]]:
         count = max(1, _PIECE // largest)
         left, some = left[:-count], left[-count:]
         yield some, ends[some] - np.maximum(sizes[some] - np.arange(largest)[:, None], 1)
+
+
+def network_files(folder: Path) -> list[Path]:
+    """The fitted files of a folder, in order. Raises DataFileError where it has none."""
+    if found := sorted(folder.glob(WEIGHTS)):
+        return found
+    raise DataFileError(f"{folder}: no network in it ({WEIGHTS}). Write one with `mercato train-network --write`.")
 
 
 def load_network(path: Path) -> Network:

@@ -12,9 +12,9 @@ import msgspec
 from mercato.extraction.assembly import Assembler
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft
-from mercato.extraction.grammar.figures import bare_number
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
+from mercato.extraction.grammar.sums import bare_number
 from mercato.extraction.grammar.tokens import LINK
 from mercato.extraction.grammar.word_lists import bystanders, name_words
 from mercato.extraction.learned.allusions import Allusions
@@ -136,7 +136,7 @@ class Trace:
 
     def _add_words(self, start: int, end: int, notes: dict[int, Features]) -> None:
         word, noted = self._word, notes.get
-        clubs, numbers = self._allusions.by_word, self._figures.number_words
+        clubs, numbers = self._allusions.by_word, self._figures.sums.number_words
         for found in _WORD.finditer(self.text, start, end):
             lower = found[0].lower()
             if club := clubs.get(lower) or clubs.get(found[0]):
@@ -225,7 +225,9 @@ class Trace:
         for item in reading.may_be_clubs:
             name, being = ClubName(self.text[item.start : item.end]), taken.get(item.start)
             if not isinstance(being, Being) or (being.name == name.name and being.age is None):
-                yield Mention(item.start, item.end, item.end, name, self._of_club(name, f"perhaps {item.kind.name}"))
+                opens = item.kind is ItemKind.WORD and item.start == reading.row.start  # it may be a mere word
+                features = self._of_club(name, f"perhaps {'first' if opens else item.kind.name}")
+                yield Mention(item.start, item.end, item.start if opens else item.end, name, features)
 
     def _is_guess(self, place: Item, club: Club) -> bool:
         """Whether a place is a city of many big clubs, and the text names none of them: "is flying to London"."""
@@ -271,7 +273,7 @@ class Trace:
 
     def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
         """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
-        money = self._figures.bare_sum(millions, self._currency or "", self.text, end)
+        money = self._figures.sums.bare_sum(millions, self._currency or "", self.text, end)
         return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:

@@ -9,6 +9,7 @@ from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.respective import of_the_others
+from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import ENDS, LADDER, ClaimKind, Span, Stage
@@ -27,7 +28,7 @@ class Vetoes:
         self._clauses = [clause for clause in clauses if not clause.recalled_by]
         self._news = {clause.span for clause in clauses if clause.recalled_by}
         self._drafts: dict[DraftKey, list[Draft]] = defaultdict(list)
-        self.of_the_others = of_the_others(trace)
+        self._of_the_others = of_the_others(trace)
         self._persists: dict[Being, bool] = {}
         for sentence in trace.sentences:
             for draft in sentence.drafts:
@@ -143,9 +144,13 @@ class Vetoes:
         known = bool(being.people or being.positions) and self._candidates.trace.resolver.is_player(being)
         return known and club is not None and club.is_national
 
-    def is_out_of_step(self, candidate: Candidate) -> bool:
-        """Whether its club is another's "respectively"."""
-        return any(mention.value == candidate.club for mention in self.of_the_others[candidate.being])
+    def dealt_to_others(self, being: Being) -> Collection[Mention]:
+        """The clubs and sums that others have "respectively"."""
+        return self._of_the_others.get(being, ())
+
+    def is_mispaired(self, candidate: Candidate) -> bool:
+        """Whether its club is one of those."""
+        return any(mention.value == candidate.club for mention in self.dealt_to_others(candidate.being))
 
     def is_anothers(self, being: Being, club: ClubName) -> bool:
         """Whether a club is named nowhere but in a condition on another player: "if Kane leaves Tottenham"."""

@@ -16,6 +16,7 @@ from mercato.register.index import fold_name
 
 _GOES_ON = re.compile(r"[ -][A-ZÀ-Ý]")
 _LENDERS = frozenset({ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY, ItemKind.DEMONYM})
+_COMPOUND = 4  # items before the last of a compound, at most: two words and their hyphens
 
 
 class BorrowedNames(NameShapes):
@@ -58,7 +59,7 @@ class BorrowedNames(NameShapes):
                 if item.kind is not ItemKind.NUMBER or (club := numbered.get(item.key)) is None:
                     continue
                 counts = self._is_definite(row.items, at) and text[item.end : item.end + 1] != "-"
-                if not (counts or text[item.start - 1] in "/(" or self.language.figures.is_count(text, item.end)):
+                if not (counts or text[item.start - 1] in "/(" or self.language.figures.sums.is_count(text, item.end)):
                     item.become(ItemKind.CLUB, ClubName(club.name, club, nickname=True))
             row.items = self.parts.without_hyphens(row.items)
 
@@ -154,6 +155,7 @@ class BorrowedNames(NameShapes):
 
     def _is_definite(self, items: list[Item], at: int) -> bool:
         """Whether an article stands before an item, or before the compound that it ends: "der Ex-Bremer"."""
-        while self.parts.nouns and at > 1 and items[at - 1].end == items[at].start:
+        first = max(at - _COMPOUND, 1)
+        while self.parts.nouns and at > first and items[at - 1].end == items[at].start:
             at -= 1
         return at > 0 and (items[at - 1].key in self.language.articles or items[at - 1].key in self.joined)

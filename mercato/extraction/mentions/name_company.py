@@ -1,4 +1,4 @@
-"""Words that nothing but their company shows to be people: "Tesche, Guerrero und Drobny", "Lafita (Zaragoza)"."""
+"""Words that nothing but their company shows to be names: "Tesche, Guerrero und Drobny", "Lafita (Zaragoza)"."""
 
 from __future__ import annotations
 
@@ -38,6 +38,16 @@ def opens_as_several(text: str, items: list[Item], parts: WordParts) -> bool:
         return False
     plural = first.key.endswith(tuple(words.get("plural_demonyms", ())))
     return first.kind is ItemKind.WORD and not plural and not parts.is_mere_word(first.key)
+
+
+def stands_like_a_club(text: str, items: list[Item], at: int, parts: WordParts) -> bool:
+    """Whether a word with a capital follows an article or a preposition, or opens a sentence as a club's name can."""
+    language = parts.language
+    before = items[at - 1].key if at else None
+    if before in language.articles or before in language.words.get("joined_articles", ()):
+        return not parts.nouns
+    placed = before in language.preposition_roles if at else "bare_clubs" in language.words["switches"]
+    return placed and _is_strange(text, items[at], parts)
 
 
 def _is_strange(text: str, item: Item, parts: WordParts) -> bool:

@@ -6,7 +6,7 @@ from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.club_edges import club_end, opens_club
-from mercato.extraction.mentions.name_company import is_introduced, opens_as_several
+from mercato.extraction.mentions.name_company import is_introduced, opens_as_several, stands_like_a_club
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
@@ -85,13 +85,14 @@ class NameShapes:
         """Unknown names that nothing shows to be a person's ("joins Chorley", "o Leça"), for the learned step."""
         found = []
         for at, item in enumerate(items):
-            if isinstance(item.value, PersonName):
-                if not item.value.people and not self.parts.is_given_name(item.value.name.split()[0]):
+            if isinstance(item.value, PersonName) and not item.value.people:
+                first, *rest = item.value.name.split()
+                if rest and opens(items, at) and first.lower() in self.language.articles:  # "El Arenteiro"
+                    found.append(Item(item.kind, item.start + len(first) + 1, item.end, item.key))
+                elif not self.parts.is_given_name(first):
                     found.append(item)
-            elif at and item.kind is ItemKind.WORD and item.key not in self.vocabulary and not self.parts.nouns:
-                definite = items[at - 1].key in self.language.articles or items[at - 1].key in self.joined
-                if definite and self._is_name_word(text, items, at):
-                    found.append(item)
+            elif item.kind is ItemKind.WORD and item.key not in self.vocabulary and self._is_name_word(text, items, at):
+                found += [item] if stands_like_a_club(text, items, at, self.parts) else []
         return found
 
     def _is_title_case(self, text: str, items: list[Item]) -> bool:

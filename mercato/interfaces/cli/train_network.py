@@ -18,6 +18,10 @@ from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets, judged_l
 @click.option(
     "--epochs", type=click.IntRange(1), help="How often each text is looked at, by default as often as helps."
 )
+@click.option("--rate", type=click.FloatRange(0, 1, min_open=True), help="The greatest learning rate.")
+@click.option(
+    "--networks", type=click.IntRange(1), help="How many are to read together; by default one, or all of --after."
+)
 @click.option(
     "--write", "target", type=click.Path(file_okay=False, path_type=Path), help="Write the network to this folder."
 )
@@ -29,10 +33,11 @@ from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets, judged_l
     metavar="MODEL",
     help="A pretrained encoder to take the meanings of words from: a folder, or a name to download from Hugging Face.",
 )
-@click.option("--after", type=FOLDER, help="Fine-tune the network of this folder, in place of beginning anew.")
+@click.option("--after", type=FOLDER, help="Fine-tune the networks of this folder, in place of beginning anew.")
 @click.option(
     "--keep", type=click.FloatRange(0, 1), default=0.0, help="With --after: the share of the old weights in the new."
 )
+@click.option("--compact", is_flag=True, help="Write small files, without the words that these texts hardly have.")
 @json_option
 def train_network(
     golds: tuple[Path, ...], texts: Path | None, target: Path | None, as_json: bool, **recipe: Any

@@ -13,6 +13,7 @@ when:
   year_last: ["im vergangenen jahr", "voriges jahr", "letztes jahr", "im vorjahr"]
   month_last: ["im vergangenen monat", "letzten monat"]
   month_next: ["im nächsten monat", "im kommenden monat"]
+  hence: ["erst in <length>"]
   ago: ["vor <length>"]
 summers: ["sommer", "im sommer"]
 winters: ["winter", "im winter", "januar"]

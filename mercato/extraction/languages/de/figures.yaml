@@ -20,10 +20,15 @@ range_words: ["bis", "und", "oder", "bis zu"]
 range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
 counted: ["tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld"]
+changes: ["erhöht|erhöhte|erhöhen|steigt|stieg|senkt|senkte|sinkt|sank .. von"]
+change_links: ["auf"]
+plus_words: ["plus", "+"]
 add_on_links: ["hinzu kommen", "dazu kommen", "hinzu kommen noch", "dazu kommen noch", "hinzu kommen weitere", "hinzu kommen bis zu", "dazu kommen bis zu", "dazu", "hinzu können", "plus", "+", "und", "zuzüglich", "sowie", "plus weitere", "plus bis zu", "und bis zu", "zuzüglich bis zu", "und weitere", "plus maximal", "sowie weitere", "sowie bis zu", "plus weiterer"]
 add_ons_within: ["davon", "inklusive", "einschließlich"]
+add_on_fillers: ["in"]
 add_on_words: ["boni", "bonuszahlungen", "bonus", "an boni", "an bonuszahlungen", "in boni", "in form von boni", "an möglichen boni", "bonus-zahlungen", "an möglichen bonuszahlungen", "erfolgsprämien", "zusatzzahlungen", "an variablen", "variablen", "an nachzahlungen", "nachschlag", "an prämien"]
 fee_words: ["liegen", "betragen", "beträgt", "fällig", "überweisen", "zahlen", "sockelablöse", "ablöse", "ablösesumme", "fix", "garantiert", "sofort", "grundablöse", "fixe ablöse", "festgeld", "sockelbetrag", "euro"]
+fixed_words: ["fix", "garantiert", "als sockelablöse"]
 rising_words: ["und kann durch bonuszahlungen auf", "und kann durch boni auf", "und kann durch boni noch auf", "und kann durch bonuszahlungen noch auf", "durch boni kann die ablöse auf", "durch boni kann die ablöse noch auf", "durch boni kann die ablösesumme auf", "durch bonuszahlungen kann die ablöse auf", "mit boni kann die ablöse auf", "mit boni auf", "inklusive boni auf", "durch mögliche boni auf", "durch mögliche bonuszahlungen auf", "durch boni kann sie auf", "durch boni kann sich die summe auf", "durch boni kann sich die ablöse auf", "die sich durch boni auf", "der durch boni auf", "durch boni könnte die summe auf", "durch boni könnte die ablöse auf", "die durch boni auf bis zu", "und durch boni auf", "und durch boni noch auf", "und durch boni auf bis zu", "durch boni können daraus", "durch bonuszahlungen können daraus", "die auf bis zu", "die noch auf", "die auf", "durch boni bis zu", "mit boni bis zu", "inklusive boni bis zu", "durch boni kann die summe auf", "die durch boni auf", "die durch boni noch auf", "und kann auf", "durch boni kann die summe noch auf", "durch boni auf", "durch boni können es", "durch bonuszahlungen können es", "mit boni können es bis zu", "mit boni können es", "mit bonuszahlungen können es", "durch bonuszahlungen kann die summe auf", "durch bonuszahlungen auf", "kann durch boni auf", "können durch boni auf"]
 periods:
   week: ["pro woche", "wöchentlich", "die woche"]

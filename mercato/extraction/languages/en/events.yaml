@@ -584,7 +584,7 @@
   governs: deny
   core: denied
   clause: true
-  patterns: ["{deny} that", "is|was not true that", "isn 't true that", "is|was untrue|false that", "{deny} having", "{reject}|{dismiss} .. suggestions|claims|reports|rumours|idea that", "{insist} .. no truth in .. reports|claims|suggestions|rumours that", "no truth in|to .. reports|claims|suggestions|rumours|talk that", "there is|was|'s no truth in|to .. reports|claims|suggestions|rumours|talk|speculation that|linking"]
+  patterns: ["{deny} that", "laughs|laughed|brushes|brushed off .. suggestions|claims|reports|rumours|talk that", "is|was not true that", "isn 't true that", "is|was untrue|false that", "{deny} having", "{reject}|{dismiss} .. suggestions|claims|reports|rumours|idea that", "{insist} .. no truth in .. reports|claims|suggestions|rumours that", "no truth in|to .. reports|claims|suggestions|rumours|talk that", "there is|was|'s no truth in|to .. reports|claims|suggestions|rumours|talk|speculation that|linking"]
 - name: denied_link
   frame: deny
   core: denied

@@ -3,7 +3,7 @@
 when:
   summer_this: ["this summer", "this coming summer", "in this summer 's", "this summer 's"]
   summer_coming: ["in the summer", "in summer", "for the summer", "during|over the summer", "the summer window", "the summer transfer window", "the upcoming|coming|forthcoming summer", "in the upcoming|coming summer", "next summer window", "summer move|transfer|switch|swoop|exit|departure|deal|bid|return", "come the summer", "the summer", "summer bids|approach|interest|links|target"]
-  summer_next: ["next summer", "the following summer", "in summer next year", "in a year 's time"]
+  summer_next: ["next summer", "the following summer", "in summer next year", "in a year 's time", "wait|waiting a|another year|season", "a year from now"]
   summer_last: ["last summer", "the previous summer", "in the last summer window", "previous summer window", "the summer just gone"]
   winter_coming: ["in january", "in the january window", "in the january transfer window", "the january window", "the january transfer window", "this january", "in the winter", "this winter", "the winter window", "in the winter window", "the winter transfer window", "during the winter", "mid-season", "january move|transfer|switch|swoop|exit|departure|deal|bid|return", "winter move|transfer|switch|exit|departure|deal", "in the new year", "january loan|approach|target|signing|offer|enquiry|clearout"]
   winter_next: ["next january", "next winter"]
@@ -16,6 +16,7 @@ when:
   year_last: ["last year"]
   month_last: ["last month"]
   month_next: ["next month"]
+  hence: ["in <length> '|'s? time", "wait|waiting <length> to|before|for"]
   ago: ["<length> ago", "<length> earlier"]
 # The words that make a season's name of a year: "the summer of 2018".
 summers: ["the summer", "summer", "in the summer", "in summer", "late summer", "last summer", "during the summer"]
@@ -35,7 +36,7 @@ costs: ["nominal fee|figure|sum", "small fee", "undisclosed fee|sum|figure", "ma
 cost_openers: ["a", "an", "the", "for", "either", "on", "just", "only"]
 cost_links: ["or", "either", "and", "for", "a", "an", "the", "maybe", "perhaps", "possibly", "even", "at", "most", "on", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus of|worth around|about|over? <money>", "agent|agents 's|' fee|fees of|worth around|about|over? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|losses|turnover|revenue|gap|difference of|is|worth around|about|over? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "<money> apart|short|shy", "offer|bid|price|valuation|demands by <money>", "earns|earning around|about|over? <money>", "<length> contract worth around|about|over? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>"]
+other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus of|worth around|about|over? <money>", "agent|agents 's|' fee|fees of|worth around|about|over? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|losses|turnover|revenue|gap|difference of|is|worth around|about|over? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "<money> apart|short|shy", "offer|bid|price|valuation|demands by <money>", "earns|earning around|about|over? <money>", "<length> contract worth around|about|over? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>", "salary|wage|wages of more|less than <money>"]
 wages:
   week: ["<money> net|gross a|per week", "weekly salary|wage|wages|pay of <money>", "<money> weekly salary|wage|wages|pay"]
   month: ["<money> net|gross a|per month", "monthly salary|wage|wages|pay of <money>", "<money> monthly salary|wage|wages|pay"]

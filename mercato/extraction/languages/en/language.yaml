@@ -100,3 +100,5 @@ object_forms: ["him"]
 recent: ["last week", "this week", "last month", "yesterday", "today", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday", "earlier this week", "this summer", "this month", "week"]
 # Words that put what follows "once" behind: "once he had been signed".
 pluperfect: ["had"]
+# A club's name may open a sentence without an article.
+bare_clubs: true

@@ -14,6 +14,7 @@ when:
   year_last: ["el año pasado"]
   month_last: ["el mes pasado"]
   month_next: ["el próximo mes", "el mes que viene"]
+  hence: ["dentro de <length>"]
   ago: ["hace <length>"]
 summers: ["verano de", "el verano de", "en verano de"]
 winters: ["enero de", "invierno de", "en enero de"]

@@ -1,6 +1,7 @@
 # Money, ages, dates and lengths of time as Spanish football news writes them.
 decimal: ","
 default_currency: EUR
+local_currencies: ["USD"]
 currencies:
   GBP: ["£", "gbp", "libras", "libra", "libras esterlinas"]
   EUR: ["€", "eur", "euros", "euro"]
@@ -19,11 +20,13 @@ range_words: ["a", "y", "o"]
 # A bare number before one of these is no fee.
 counted: ["goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima"]
 # Behind one of these two figures are an old sum and a new one, and no range.
-changes: ["pasa de", "pasó de", "pasará de", "pasado de", "sube de", "subió de", "baja de", "bajó de"]
-add_on_links: ["más", "más otros", "y otros", "y", "+", "más unos", "con", "a los que se sumarían", "más hasta"]
+changes: ["pasa|pasó|pasará|pasado de", "sube|subió|subido|subir|eleva|elevó|elevado|aumenta|aumentó|aumentado|baja|bajó|bajado|rebaja|rebajó|rebajado .. de"]
+plus_words: ["más", "+"]
+add_on_links: ["más", "más otros", "y otros", "y", "+", "más unos", "con", "a los que se sumarían", "más hasta", "a los que pueden sumarse", "a los que podrían sumarse", "a los que se suman", "a los que hay que sumar", "con otros"]
 add_ons_within: ["de los cuales", "de los que", "de ellos", "incluidos"]
-add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras"]
+add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras", "por objetivos", "por variables", "según objetivos"]
 fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "en fijo"]
+fixed_words: ["fijos", "garantizados", "son fijos", "serían fijos", "serán fijos"]
 rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de"]
 periods:
   week: ["a la semana", "por semana", "semanales"]

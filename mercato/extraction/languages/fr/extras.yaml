@@ -14,6 +14,7 @@ when:
   year_last: ["l'an dernier", "l'an passé", "l'année dernière"]
   month_last: ["le mois dernier"]
   month_next: ["le mois prochain"]
+  hence: ["dans <length>"]
   ago: ["il y a <length>"]
 summers: ["été", "l'été", "à l'été"]
 winters: ["janvier", "hiver", "l'hiver", "à l'hiver"]

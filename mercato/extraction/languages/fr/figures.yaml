@@ -25,11 +25,14 @@ range_openers: {"et": "entre"}
 # A bare number before one of these is no fee.
 counted: ["buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions"]
 # Behind one of these two figures are an old sum and a new one, and no range.
-changes: ["passe de", "passé de", "passée de", "passera de", "passant de"]
-add_on_links: ["plus", "+", "et", "auxquels s'ajouteraient", "auxquels pourraient s'ajouter", "auxquels pourront s'ajouter", "auxquels s'ajoutent", "auxquels peut s'ajouter", "auxquels peuvent s'ajouter", "auxquels s'ajouteront", "auxquels il faut ajouter", "auxquels il faudra ajouter", "assortis de", "assorti de", "avec", "hors", "agrémentés de", "ainsi que", "en plus de", "plus environ", "complétés par", "augmentés de", "accompagnés de"]
+changes: ["passe|passé|passée|passera|passant de", "relève|relevé|augmente|augmenté|porté|rehaussé|baisse|baissé|abaissé|ramené .. de"]
+plus_words: ["plus", "+"]
+add_on_links: ["plus", "+", "et", "auxquels s'ajouteraient", "auxquels pourraient s'ajouter", "auxquels pourront s'ajouter", "auxquels s'ajoutent", "auxquels peut s'ajouter", "auxquels peuvent s'ajouter", "auxquels s'ajouteront", "auxquels il faut ajouter", "auxquels il faudra ajouter", "assortis de", "assorti de", "avec", "hors", "agrémentés de", "ainsi que", "en plus de", "plus environ", "complétés par", "augmentés de", "accompagnés de", "et jusqu'à", "plus jusqu'à"]
 add_ons_within: ["dont", "incluant"]
+add_on_fillers: ["autres", "supplémentaires"]
 add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables", "en primes"]
 fee_words: ["fixes", "fixe", "hors bonus", "de base", "cash", "garantis", "de fixe"]
+fixed_words: ["fixes", "garantis", "de part fixe"]
 rising_words: ["pouvant grimper à", "pouvant grimper jusqu'à", "pouvant monter à", "pouvant monter jusqu'à", "pouvant atteindre", "qui pourrait grimper à", "qui pourraient devenir", "qui pourrait monter à", "qui peuvent grimper à", "susceptibles de grimper à"]
 periods:
   week: ["par semaine", "hebdomadaires", "la semaine"]

@@ -85,3 +85,5 @@ capital_words: ["janvier", "février", "mars", "avril", "mai", "juin", "juillet"
 money_asides: ["budget", "dette", "dettes", "déficit", "salaire", "masse", "chiffre", "pertes", "euros de budget"]
 # "selon le Phocéen": behind these a name that a club and an outlet share is the outlet.
 before_outlets: ["selon", "après"]
+# A club's name may open a sentence without an article.
+bare_clubs: true

@@ -18,16 +18,20 @@ number_words: {un: 1, uno: 1, una: 1, due: 2, tre: 3, quattro: 4, cinque: 5, sei
 compound_numbers: "{tens}{unit}"
 range_words: ["a", "ai", "e", "e i", "e gli", "o"]
 # A bare number before one of these is no fee.
-counted: ["gol", "reti", "assist", "presenze", "partite", "gare", "punti", "rate", "tranche", "giocatori", "contropartite", "club", "squadre", "giorni", "settimane", "volte", "di commissioni", "di commissione", "alla firma", "di ingaggio", "di stipendio"]
+counted: ["gol", "reti", "assist", "presenze", "partite", "gare", "punti", "rate", "tranche", "giocatori", "contropartite", "club", "squadre", "giorni", "settimane", "volte", "di commissioni", "di commissione", "alla firma", "di ingaggio", "di stipendio", "versamenti", "esercizi", "pagamenti"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 # "da 30 a 33 milioni" is one; a range is "dai 30 ai 33".
-changes: ["da"]
-no_changes: ["va da", "vanno da", "andare da", "oscilla da", "varia da", "servono da", "cifra da"]
-add_on_links: ["più", "+", "e", "oltre a", "più altri", "e altri", "e ulteriori", "ai quali se ne sommano", "a cui si aggiungono", "a cui vanno aggiunti", "ai quali si aggiungono", "a cui se ne aggiungono", "a cui aggiungere", "con", "con altri", "oltre ad altri", "più ulteriori", "ai quali aggiungere", "cui aggiungere"]
+changes: ["da", "alzato|alza|alzare|aumentato|ritoccato|portato|abbassato|abbassa|ridotto|salito|salita|sale|sceso|scesa|scende|passato|passata|passa .. dai|dagli"]
+no_changes: ["va|vanno|andare|servono|cifra da", "oscilla|oscillare|varia|variare .. da"]
+change_links: ["ai", "agli", "iniziali a", "iniziali ai", "iniziali agli"]
+plus_words: ["più", "+"]
+add_on_links: ["più", "+", "e", "oltre a", "più altri", "e altri", "e ulteriori", "ai quali se ne sommano", "a cui si aggiungono", "a cui vanno aggiunti", "ai quali si aggiungono", "a cui se ne aggiungono", "a cui aggiungere", "con", "con altri", "oltre ad altri", "più ulteriori", "ai quali aggiungere", "cui aggiungere", "ai quali se ne aggiungono", "cui vanno sommati", "e fino a", "più fino a"]
 add_ons_within: ["di cui", "dei quali", "compresi", "inclusi"]
-add_on_words: ["bonus", "di bonus", "in bonus", "legati a bonus", "di variabili", "variabili", "di premi", "legati ai bonus", "di parte variabile", "sotto forma di bonus", "legati ai risultati", "legati al rendimento", "legati agli obiettivi", "di eventuali bonus", "in base ai risultati", "di obiettivi", "di bonus facili"]
+add_on_fillers: ["in"]
+add_on_words: ["bonus", "di bonus", "in bonus", "legati a bonus", "di variabili", "variabili", "di premi", "legati ai bonus", "di parte variabile", "sotto forma di bonus", "legati ai risultati", "legati al rendimento", "legati agli obiettivi", "di eventuali bonus", "in base ai risultati", "di obiettivi", "di bonus facili", "in premi", "eventuali", "di incentivi"]
 fee_words: ["di parte fissa", "di base fissa", "fissi", "di base", "subito", "cash", "garantiti"]
-rising_words: ["che possono diventare", "che potrebbero diventare", "che possono salire a", "fino a un massimo di", "che con i bonus possono diventare", "fino ad arrivare a", "che possono salire fino a", "che potranno salire a", "che potranno diventare", "che potrebbero salire a", "che possono arrivare a", "che potrebbero arrivare a", "che potranno arrivare a", "che salirebbero a", "che saliranno a", "che diventerebbero", "che con i bonus possono arrivare a", "che con i bonus potrebbero diventare", "che con i bonus salirebbero a", "per arrivare a", "fino a raggiungere", "fino a salire a"]
+fixed_words: ["fissi", "di parte fissa", "di base fissa", "garantiti"]
+rising_words: ["che possono diventare", "che potrebbero diventare", "che possono salire a", "fino a un massimo di", "che con i bonus possono diventare", "fino ad arrivare a", "che possono salire fino a", "che potranno salire a", "che potranno diventare", "che potrebbero salire a", "che possono arrivare a", "che potrebbero arrivare a", "che potranno arrivare a", "che salirebbero a", "che saliranno a", "che diventerebbero", "che con i bonus possono arrivare a", "che con i bonus potrebbero diventare", "che con i bonus salirebbero a", "per arrivare a", "fino a raggiungere", "fino a salire a", "che con i premi possono diventare", "elevabili a", "che con i bonus potranno diventare", "che con i bonus diventano", "che con i bonus diventerebbero", "che con i bonus diventeranno", "che con i bonus salgono a", "che con i bonus possono salire a"]
 periods:
   week: ["a settimana", "alla settimana", "settimanali"]
   month: ["al mese", "mensili"]

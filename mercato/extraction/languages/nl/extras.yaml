@@ -12,6 +12,7 @@ when:
   season_this: ["dit seizoen"]
   year_last: ["vorig jaar"]
   month_next: ["volgende maand"]
+  hence: ["pas over <length>"]
   ago: ["<length> geleden"]
 summers: ["de zomer van", "zomer van"]
 winters: ["de winter van", "januari"]

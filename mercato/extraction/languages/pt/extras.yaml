@@ -14,6 +14,7 @@ when:
   year_last: ["no ano passado"]
   month_last: ["no mês passado"]
   month_next: ["no próximo mês"]
+  hence: ["daqui a <length>"]
   ago: ["há <length>"]
 summers: ["verão de", "no verão de"]
 winters: ["janeiro de", "inverno de", "em janeiro de"]

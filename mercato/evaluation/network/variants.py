@@ -1,0 +1,182 @@
+"""Annotated texts changed so that what they claim is still known, and a short cut to it is gone.
+
+Nearly every annotated text names the player's own club, knows its clubs, and tells its news at the top. A network
+learns that in place of the words: it takes a lone suitor for the player's home, and overlooks a transfer at the end of
+a match report. A variant takes one such habit away (counterfactual augmentation: Kaushik, Hovy and Lipton, 2020).
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from random import Random
+from typing import NamedTuple
+
+from mercato.evaluation.matching import ClaimRow, same_club
+from mercato.evaluation.network.examples import CLUBS, as_read
+from mercato.extraction.grammar.language import load_language
+from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.learned.candidates import Candidates
+from mercato.extraction.learned.trace import Mention
+from mercato.model import Document
+from mercato.sources import document_from_text
+
+Place = tuple[int, int]
+_SHORT = 400  # characters of an item or a brief
+_ITEMS = (2, 2, 3, 3, 4, 6)  # of a round-up
+_RUN_ON = 0.25  # share of the round-ups that are one paragraph
+_SOME = 0.15  # share of the texts that get a variant, where each could
+_NEAR = 40  # texts in the order of their dates
+
+
+class Text(NamedTuple):
+    """An annotated document; by their names, where its `people` and `clubs` are named."""
+
+    document: Document
+    gold: Sequence[ClaimRow]
+    people: dict[str, list[Place]]
+    clubs: dict[str, list[Place]]
+
+    @property
+    def is_short(self) -> bool:
+        """Whether it could be an item among others."""
+        return len(self.document.text) <= _SHORT
+
+    def is_apart_from(self, other: Text) -> bool:
+        """Whether nobody of the one could be taken for somebody of the other."""
+        return set(" ".join(self.people).split()).isdisjoint(" ".join(other.people).split())
+
+
+class Variant(NamedTuple):
+    """A changed document, and what it claims."""
+
+    document: Document
+    gold: Sequence[ClaimRow]
+
+
+def text_of(document: Document, gold: Sequence[ClaimRow], found: Candidates) -> Text:
+    """What variants are made of."""
+
+    def named(mentions: Iterable[Mention]) -> list[Place]:
+        return sorted({(mention.start, mention.end) for mention in mentions if mention.hides > mention.start})
+
+    people = {being.name: named(found.mentions[being]) for being in found.people}
+    clubs = {club.name: named(found.mentions[key]) for key, club in found.clubs.items()}
+    return Text(document, as_read(gold, found), people, clubs)
+
+
+def round_ups(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """Short texts of one language and of about one time, a few together."""
+    for alike in _in_order(text for text in texts if text.is_short):
+        while alike:
+            some = [alike.pop(-dice.randint(1, min(len(alike), _NEAR))) for _ in alike[: dice.choice(_ITEMS)]]
+            some = [text for at, text in enumerate(some) if all(map(text.is_apart_from, some[:at]))]
+            runs_on = dice.random() < _RUN_ON and all(re.fullmatch(r".*\.", text.document.text) for text in some)
+            if len(some) > 1:
+                yield _together(some, " " if runs_on else "\n\n")
+
+
+def side_stories(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """An article with a short text behind it: some of all, and each that claims nothing itself."""
+    for alike in _in_order(texts):
+        for at, text in enumerate(alike):
+            if not text.is_short and (not text.gold or dice.random() < _SOME / 2):
+                near = alike[max(at - _NEAR, 0) : at + _NEAR]
+                if fitting := [other for other in near if other.is_short and other.is_apart_from(text)]:
+                    yield _together([text, dice.choice(fitting)], "\n\n")
+
+
+def without_home(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """The club that somebody would leave is not named, where the sentences can do without it."""
+    for text in texts:
+        home = next((claim["from"] for claim in text.gold if claim.get("from") and claim.get("to")), None)
+        if home is None or not text.is_short or any(same_club(claim.get("to"), home) for claim in text.gold):
+            continue
+        places = _places(text, home)
+        cuts = [cut for place in places if (cut := _dispensable(text, place))]
+        tempts = len(text.clubs) > 2 or any(claim.get("club") for claim in text.gold)  # to put him at another club
+        if cuts and len(cuts) == len(places) and (tempts or dice.random() < _SOME):
+            yield Variant(_rewritten(text.document, dict.fromkeys(cuts, "")), _renamed(text.gold, home, None))
+
+
+def unknown_clubs(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """One club of the claims has a name that no register knows."""
+    for text in texts:
+        clubs = [claim[field] for claim in text.gold for field in CLUBS if claim.get(field)]
+        if clubs and text.is_short and dice.random() < _SOME and (places := _places(text, club := dice.choice(clubs))):
+            name = "".join(map(dice.choice, ("BDKMPTV", "aeiou", "lnrs", "bdkv", "aeio", "lmnr", "adio")))
+            yield Variant(_rewritten(text.document, dict.fromkeys(places, name)), _renamed(text.gold, club, name))
+
+
+def bare_surnames(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """Nobody has a first name, as in a headline, or for readers who know the squad."""
+    for text in texts:
+        written = {(a, b): text.document.text[a:b].split() for places in text.people.values() for a, b in places}
+        surnames = {place: words[1] for place, words in written.items() if len(words) == 2}
+        distinct = len({name.split()[-1] for name in text.people}) == len(text.people)
+        if surnames and distinct and text.is_short and dice.random() < _SOME:
+            yield Variant(_rewritten(text.document, surnames), text.gold)
+
+
+VARIANTS: dict[str, Callable[[Sequence[Text], Random], Iterator[Variant]]] = {
+    f"variants/{make.__name__}": make for make in (round_ups, side_stories, without_home, unknown_clubs, bare_surnames)
+}
+
+
+def _in_order(texts: Iterable[Text]) -> Iterable[list[Text]]:
+    """The texts of each language by their dates: "next summer" must mean the same in those that are put together."""
+    by_language = defaultdict(list)
+    for text in sorted(texts, key=lambda text: str(text.document.published and text.document.published.day)):
+        by_language[text.document.language].append(text)
+    return by_language.values()
+
+
+def _together(texts: Sequence[Text], joint: str) -> Variant:
+    whole = joint.join(text.document.text for text in texts)
+    return Variant(_with_text(texts[0].document, whole), [claim for text in texts for claim in text.gold])
+
+
+def _places(text: Text, club: str) -> list[Place]:
+    return [place for name, places in text.clubs.items() if same_club(club, name) for place in places]
+
+
+def _dispensable(text: Text, place: Place) -> Place | None:
+    """A club's name with the small words that go with it; None where it may be the subject of its clause."""
+    written, (start, end) = text.document.text, place
+    preposition, article, attribute = _small_words(text.document.language or "en")
+    if follows := attribute.match(written, end):  # "Leeds' Tom Harkin", "the Leeds winger"
+        return start, follows.end()
+    if before := preposition.search(written, 0, start):
+        return before.start(), end
+    closes = written[end : end + 1] == "." and article.search(written, 0, start)  # "wants to leave Leeds."
+    return (closes.start(), end) if closes else None
+
+
+@cache
+def _small_words(code: str) -> tuple[re.Pattern[str], ...]:
+    """Patterns for a preposition and for an article before a name, and for what makes an attribute of it."""
+    language = load_language(code)
+    article = rf"(?:(?:{one_of(language.articles)}) ?)?$"
+    prepositions = one_of(word for word in language.preposition_roles if " " not in word)
+    positions, both = one_of(language.words.get("position_nouns", ())), one_of(language.words["conjunctions"])
+    attribute = rf"['’]s? | (?=(?:{positions}) )| (?:{both}) (?=\S+ (?:{positions}) )"
+    return tuple(map(re.compile, (rf" (?:{prepositions}) ?{article}", f" {article}", attribute)))
+
+
+def _renamed(gold: Sequence[ClaimRow], club: str, name: str | None) -> list[ClaimRow]:
+    return [{**claim, **{field: name for field in CLUBS if same_club(claim.get(field), club)}} for claim in gold]
+
+
+def _rewritten(document: Document, changes: dict[Place, str]) -> Document:
+    text = document.text
+    for (start, end), new in sorted(changes.items(), reverse=True):
+        text = text[:start] + new + text[end:]
+    return _with_text(document, re.sub(r",(?=[,.])", "", text[:1].upper() + text[1:]))
+
+
+def _with_text(document: Document, text: str) -> Document:
+    new = document_from_text(text, key=document.key, language=document.language)
+    return replace(document, text=new.text, blocks=new.blocks)

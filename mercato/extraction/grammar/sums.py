@@ -1,0 +1,260 @@
+"""Sums of money in text, with their ranges, add-ons and periods; patterns built from a language's tables."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
+from itertools import chain
+from typing import Any
+
+from mercato.extraction.grammar.items import Figure, ItemKind
+from mercato.extraction.grammar.tokens import one_of
+from mercato.model import Money
+
+_NUMBER = r"\d{1,3}(?:[.,'’   ]\d{3})+(?:[.,]\d{1,2})?(?!\d)|\d+['’]\d\d?(?!\d)|\d+(?:[.,]\d{1,3})?"
+_BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
+_BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
+_MILLION = 1_000_000
+_OPENER_REACH = 30  # characters from "between" or a bracket to its sum
+_CHANGE_REACH = 90  # and from a verb: "has raised its offer for the Brazilian winger from"
+# The same sum in other money, between a sum and its add-ons: "22 milhões de euros (R$ 143 milhões) e mais 3".
+_OTHER = r"(?:\s?\([^()]{0,40}\)(?=\s))?"
+_CLAUSE_END = re.compile(r"[.,;:)](?!\d)|$")
+_IN_BRACKETS = re.compile(r"\([^()]*$")
+_WRITTEN_OUT = 10_000  # a bare number from here on is neither millions nor a year
+
+
+def bare_number(written: str) -> float | None:
+    """A number in figures that is small enough to be millions without saying so; else None."""
+    return float(written.replace(",", ".")) if _BARE_SUM.fullmatch(written) else None
+
+
+def _money(low: float, high: float, currency: str) -> Money:
+    """To the cent: 8.3 times a million is not 8,300,000 in floating point."""
+    return Money(round(float(low), 2), round(float(high), 2), currency)
+
+
+def _numbers_in_words(simple: Mapping[str, float], form: str) -> tuple[dict[str, float], str]:
+    """Number words with those that a form such as "{tens}-{unit}" puts together, and a pattern for any of them."""
+    tens = {word: number for word, number in simple.items() if number in range(20, 100, 10)}
+    units = {word: number for word, number in simple.items() if number in range(1, 10)}
+    compounds = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units}
+    pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})")
+    return {**compounds, **simple}, f"{pattern}|{one_of(simple)}"
+
+
+def _before_a_sum(phrases: Iterable[str]) -> re.Pattern[str]:
+    """Finds one of some phrases at the end of a text. As in the other tables: "raised|cut .. from"."""
+    patterns = (
+        "".join(r"(?:[^\s.;:]+\s)*" if word == ".." else rf"(?:{one_of(word.split('|'))})\s" for word in phrase.split())
+        for phrase in phrases
+    )
+    return re.compile(rf"\b(?:{'|'.join(patterns) or one_of(())})$", re.I)
+
+
+def _with_add_ons(money: Money, more: float, link: re.Match[str]) -> Money:
+    """Add-ons count in the high end alone: they come on top of a sum, or are a part of it ("40m, of which 5")."""
+    if not link["within"]:
+        return replace(money, high=money.high + more)
+    return replace(money, low=money.low - more) if more < money.low else money
+
+
+class SumReader:
+    """Reads the sums of one language. `data` is its `figures.yaml`."""
+
+    def __init__(self, data: Mapping[str, Any]) -> None:
+        self.decimal: str = data["decimal"]
+        self.default_currency: str | None = data.get("default_currency")
+        self._currency = {w.lower(): code for code, words in data["currencies"].items() for w in words}
+        self.symbols = one_of(w for w in self._currency if not w[-1].isalpha())
+        self.codes = one_of(w for w in self._currency if w[-1].isalpha())
+        self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
+        self.number_words, self.in_words = _numbers_in_words(data["number_words"], data["compound_numbers"])
+        self._periods = {w: period for period, words in data["periods"].items() for w in words}
+        self._to: str = data["range_words"][0]
+        self._between: dict[str, str] = data.get("range_openers", {})
+        self._plus = frozenset(data.get("plus_words", ()))
+        self._adding = frozenset(data["add_on_links"])
+        self._amount = self._amount_pattern(data)
+        self._number_word = re.compile(rf"(?P<low>{self.in_words})\b", re.I)
+        self._after = self._after_pattern(data)
+        self._later = self._after_pattern(data, apart=True)
+        self._wage = re.compile(rf"\s?({one_of(self._periods)})\b", re.I)
+        self._change, self._no_change = (_before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
+        self._counted = re.compile(rf"\s(?:{one_of(data.get('counted', ()))})\b", re.I)
+        self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s", re.I)
+        self._add_on_tail = re.compile(
+            rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I
+        )
+        self._fixed_tail = re.compile(rf"\s(?:{one_of(data.get('fixed_words', ()))})\b", re.I)
+        named = self._currency, self._magnitude, self.number_words, self._periods
+        self.phrases = frozenset(chain(*named, data["add_on_words"], data["add_on_links"]))
+
+    def _amount_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
+        symbols, codes, magnitudes = self.symbols, self.codes, one_of(self._magnitude)
+        links = rf"\s?(?:-|–|/)\s?|\s(?:{one_of(data['range_words'])})\s"
+        large = rf"[\s-](?:{magnitudes})(?!\w)"
+        highs = rf"{_NUMBER}|(?:{self.in_words})(?={large})"
+        numbers = rf"{highs}|(?:{self.in_words})(?=(?:{links})(?:{highs})(?={large}))"  # "eight to ten million"
+        return re.compile(
+            rf"(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))?(?<![\w.])(?P<low>{numbers})"
+            rf"(?:\s?\+\s?(?P<plus>{_NUMBER})(?=\s?(?:{magnitudes})(?!\w)))?"
+            rf"(?:(?:[\s-]?(?P<mag0>{magnitudes})(?!\w))?(?P<link>{links})(?:{symbols})?\s?(?P<high>{highs}))?"
+            rf"(?:[\s-]?(?P<mag>{magnitudes})(?!\w)(?P<half>{one_of(data['half'])})?)?\+?"
+            rf"(?:[\s-]?(?:(?:de|di|d[’'])\s?)?(?P<after>(?:{symbols})|(?:{codes})\b))?",
+            re.I,
+        )
+
+    @staticmethod
+    def _after_pattern(data: Mapping[str, Any], apart: bool = False) -> re.Pattern[str]:
+        fee_words = one_of(data.get("fee_words", ("-",)))
+        rises, links = one_of(data["rising_words"]), one_of(data["add_on_links"])
+        within = one_of(data["add_ons_within"])
+        skip = r"\s[^\d.;:!?()]{1,45}?[\s,]" if apart else rf"(?:\s(?:{fee_words}))?{_OTHER}\s?[,(]?\s?"
+        return re.compile(rf"{skip}(?:(?P<rise>{rises})|(?P<within>{within})|(?:{links}))\s?(?=\S)", re.I)
+
+    def at(self, text: str, start: int, understood: str | None) -> Figure | None:
+        """The sum that begins at `start`; one that names no currency has that which is `understood`."""
+        match = self._amount.match(text, start)
+        if match is None or (figure := self._amount_figure(match, understood)) is None:
+            return None
+        link = self._change_link.match(text, figure.end)
+        if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
+            figure.money, figure.end = new.money, new.end
+        self._add_ons(text, figure)
+        if wage := self._wage.match(text, figure.end):
+            figure.word, figure.end = self._periods[wage[1].lower()], wage.end()
+        return figure
+
+    def named_currency(self, text: str, start: int) -> str | None:
+        """The currency that the sum at `start` names, unless it stands in brackets, as a conversion does."""
+        match = self._amount.match(text, start)
+        if match is None or _IN_BRACKETS.search(text, max(start - _OPENER_REACH, 0), start):
+            return None
+        return self._currency_of(match)
+
+    def bare_sum(self, millions: float, currency: str, text: str, end: int) -> Money | None:
+        """The sum that a bare number stands for, with what follows it at `end`; None where it counts something else."""
+        if self.is_count(text, end):
+            return None
+        high = millions
+        if more := _BARE_HIGH.match(text, end):
+            high = max(millions, (bare_number(more[2]) or 0) + (millions if more[1] == "+" else 0))
+        return _money(millions * _MILLION, high * _MILLION, currency)
+
+    def is_count(self, text: str, end: int) -> bool:
+        """Whether the bare number that ends at `end` counts something else than money: "14 goals"."""
+        return self._counted.match(text, end) is not None
+
+    def number(self, text: str) -> float:
+        """A number in words or in figures, with the marks of the language for thousands and decimals."""
+        word = self.number_words.get(text.lower())
+        if word is not None:
+            return float(word)
+        text = re.sub(r"['’](?=\d{3})", "", text)  # the Swiss "800'000"
+        text = re.sub(r"[\s  ]", "", re.sub("['’]", self.decimal, text))
+        other = "," if self.decimal == "." else "."
+        if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(other)}\d{{3}})+", text):
+            return float(text.replace(other, ""))
+        if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(self.decimal)}\d{{3}}){{1,}}", text) and self.decimal != other:
+            return (
+                float(text.replace(self.decimal, ""))
+                if text.count(self.decimal) > 1
+                else float(text.replace(self.decimal, "."))
+            )
+        return float(text.replace(other, "" if text.count(other) > 1 else ".").replace(self.decimal, "."))
+
+    def _currency_of(self, match: re.Match[str]) -> str | None:
+        return self._currency.get((match["before"] or match["after"] or match["mag"] or "").strip().lower())
+
+    def _amount_figure(self, match: re.Match[str], understood: str | None) -> Figure | None:
+        currency = self._currency_of(match)
+        magnitude = self._magnitude.get((match["mag"] or match["mag0"] or "").lower())
+        before = (match["before"] or "").strip()
+        if before.isalpha() and not before.isupper() and magnitude is None:
+            return None  # "Euro 2020"
+        if match["high"] and not before and re.fullmatch(r"20[0-4]\d", match["low"]):
+            return None  # "fino al 2030 a 6 milioni"
+        if currency is None:
+            if magnitude is None or understood is None:
+                return None
+            currency = understood
+        low = self.number(match["low"]) * (self._magnitude.get((match["mag0"] or "").lower()) or magnitude or 1)
+        if match["half"] and magnitude and not match["high"]:  # "un milione e mezzo"
+            low += magnitude / 2
+        high = self._second(match, magnitude or 1) if match["high"] else low
+        if match["mag0"] and not before and match["link"].strip().lower() in self._adding:
+            if self._is_rest(match, high):
+                low = high = low + high
+            elif not match["mag"]:  # "2 milioni e 12 di riscatto", "8 milioni e 10%"
+                high = 0
+        if match["plus"]:  # "30+5 milioni"
+            high += self.number(match["plus"]) * (magnitude or 1)
+        if magnitude is None and (low < 1000 or 1900 <= low <= 2100):  # "Euro 2024" is no sum
+            return None
+        end = match.end()
+        leads_to = match["high"] and match["link"].strip().lower() == self._to
+        if leads_to and (match["mag"] or not magnitude) and self._is_changed(match):
+            low = high
+        if high < low or self._is_list(match):  # "£5m to 3" is no range
+            high, end = low, match.end("mag0") if match["mag0"] else match.end("low")
+        return Figure(ItemKind.MONEY, match.start(), end, money=_money(low, high, currency))
+
+    def _second(self, match: re.Match[str], magnitude: float) -> float:
+        """The second figure of a sum: it shares the first one's magnitude, unless it is written out ("500.000")."""
+        second = self.number(match["high"])
+        return second * magnitude if match["mag"] or second < 1000 else second
+
+    def _is_rest(self, match: re.Match[str], second: float) -> bool:
+        """ "2 milioni e 500mila euro" is one sum, unless its second part is called an add-on."""
+        is_add_on = self._add_on_tail.match(match.string, match.end())
+        return second < self._magnitude[match["mag0"].lower()] and not is_add_on
+
+    def _is_list(self, match: re.Match[str]) -> bool:
+        """ "£5m and £8m" are two sums, unless something lies "between" them."""
+        opener = self._between.get(match["link"].strip().lower()) if match["mag0"] else None
+        before = match.string[max(match.start() - _OPENER_REACH, 0) : match.start()]
+        return opener is not None and opener not in before.lower()
+
+    def _is_changed(self, match: re.Match[str]) -> bool:
+        """ "cut from £35m to £24m" is no range: the second figure holds."""
+        before = match.string, max(match.start() - _CHANGE_REACH, 0), match.start()
+        return self._change.search(*before) is not None and self._no_change.search(*before) is None
+
+    def _add_ons(self, text: str, figure: Figure) -> None:
+        """Takes in what follows as "plus £5m in add-ons", "rising to £50m" or "of which £30m is guaranteed"."""
+        beside = self._after.match(text, figure.end)
+        link = beside or self._later.match(text, figure.end)
+        more = self._next(text, link.end(), figure) if link else None
+        if link is None or more is None or more.money is None or (money := figure.money) is None:
+            return
+        if link["rise"]:
+            figure.money = replace(money, high=max(money.high, more.money.high))
+        elif tail := self._add_on_tail.match(text, more.end):
+            more.end, figure.money = tail.end(), _with_add_ons(money, more.money.high, link)
+        elif link["within"] and (tail := self._fixed_tail.match(text, more.end)):
+            more.end, figure.money = tail.end(), replace(money, low=min(money.low, more.money.low))
+        elif link[0].strip() in self._plus and more.money.high < money.low and _CLAUSE_END.match(text, more.end):
+            figure.money = _with_add_ons(money, more.money.high, link)  # "25 milioni più 5."
+        else:
+            return
+        if beside:
+            figure.end = more.end
+
+    def _next(self, text: str, start: int, first: Figure) -> Figure | None:
+        """The sum at `start`, if it is in the money of the `first`. "75 millones más 20", "mais três": in its unit."""
+        if (money := first.money) is None:
+            return None
+        match = self._amount.match(text, start)
+        if match and (figure := self._amount_figure(match, money.currency)):
+            return figure if figure.money and figure.money.currency == money.currency else None
+        if match and (match["before"] or match["after"] or match["mag"] or match["high"]):
+            return None
+        if (match := match or self._number_word.match(text, start)) is None or self.is_count(text, match.end("low")):
+            return None
+        number = self.number(match["low"])
+        if number < _WRITTEN_OUT and (number >= 1000 or money.low < _MILLION):
+            return None
+        number *= _MILLION if number < _WRITTEN_OUT else 1
+        return Figure(ItemKind.MONEY, start, match.end("low"), money=_money(number, number, money.currency))

@@ -1,0 +1,58 @@
+"""From the sum that the network chooses to a claim's fee: a text may tell it in parts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+
+from mercato.extraction.learned.trace import Mention
+from mercato.extraction.terms.money_kinds import PURCHASES, may_top_up, topped_up
+from mercato.model import Claim, Deal, Money, MoneyKind, Terms
+
+
+def _sums(terms: Iterable[Mention]) -> list[tuple[Mention, Money]]:
+    return [(term, term.value) for term in terms if isinstance(term.value, Money)]
+
+
+def with_add_ons(
+    fee: Money, sum_: Mention, terms: Iterable[Mention], besides: Collection[Mention], deal: Deal | None
+) -> tuple[Money, Mention | None]:
+    """A fee with what is told `besides` in its sentence or the next, add-ons or a total, and the words for that."""
+    near = [(told, more) for told, more in _sums(terms) if 0 <= told.sentence - sum_.sentence <= 1]
+    behind = [more.high for told, more in near if told.start > sum_.start]
+    for told, more in near:
+        if told in besides and may_top_up(more, fee, deal):
+            return topped_up(fee, more, behind), told
+    return fee, None
+
+
+def fee_of(sum_: Mention | None, known: Claim | None) -> Money | None:
+    """A sum as the rules have it where it is theirs: they know what it pays for, and its add-ons from elsewhere."""
+    if sum_ is None or not isinstance(sum_.value, Money):
+        return None
+    theirs = known.fee if known else None
+    if theirs and theirs.low <= sum_.value.low and sum_.value.high <= theirs.high:
+        return theirs
+    return sum_.value
+
+
+def without_doubted_fee(base: Claim, fee: Money | None) -> Terms:
+    """The terms without a fee that only the rules saw in them: it may be another club's, or a wage."""
+    theirs = base.fee
+    if (
+        theirs is None
+        or theirs.kind is not MoneyKind.FEE
+        or (fee and fee.low <= theirs.high and theirs.low <= fee.high)
+    ):
+        return base.terms
+    return replace(base.terms, amounts=tuple(amount for amount in base.terms.amounts if amount != theirs))
+
+
+def loan_fee(sum_: Mention, terms: Iterable[Mention]) -> Mention:
+    """The fee of a loan is what the loan costs, where that is told right before the price of the purchase."""
+    if not isinstance(sum_.value, Money) or sum_.value.kind not in PURCHASES:
+        return sum_
+    before = [(told, money) for told, money in _sums(terms) if told.start < sum_.start]
+    if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
+        return before[-1][0]
+    return sum_

@@ -1,0 +1,75 @@
+"""Variants of annotated texts: the words change, and the annotations with them."""
+
+from __future__ import annotations
+
+from random import Random
+
+import pytest
+
+from mercato.evaluation.network import variants
+from tests.extraction.reading import candidates, document
+
+MOVE = {"kind": "move", "person": "Tom Harkin", "from": "Fulham", "to": "Everton"}
+CONTRACT = {"kind": "contract", "person": "Tom Harkin", "club": "Fulham", "until": "2027"}
+
+
+class Lucky(Random):
+    """Dice by which every text gets its variant."""
+
+    def random(self) -> float:
+        return 0.0
+
+
+def text(words: str, *gold: dict[str, str], language: str = "en") -> variants.Text:
+    return variants.text_of(document(words, language=language), gold, candidates(words, language))
+
+
+@pytest.mark.parametrize(
+    ("language", "before", "after"),
+    [
+        ("en", "Everton want Fulham's Tom Harkin.", "Everton want Tom Harkin."),
+        ("en", "Fulham and Wales winger Tom Harkin may join Everton.", "Wales winger Tom Harkin may join Everton."),
+        ("en", "Everton want Tom Harkin, who may leave Fulham.", "Everton want Tom Harkin, who may leave."),
+        ("it", "L'Everton vuole Tom Harkin, del Fulham.", "L'Everton vuole Tom Harkin."),
+    ],
+)
+def test_the_home_is_gone_from_the_text_and_from_its_claims(language: str, before: str, after: str) -> None:
+    (variant,) = variants.without_home([text(before, MOVE, CONTRACT, language=language)], Lucky())
+    assert (variant.document.text, variant.gold) == (after, [MOVE | {"from": None}, CONTRACT | {"club": None}])
+
+
+def test_a_home_that_acts_or_gets_somebody_stays() -> None:
+    back = {"kind": "move", "person": "Joe Marsh", "to": "Fulham"}
+    texts = [
+        text("Everton want Fulham's Tom Harkin, but Fulham say no.", MOVE),
+        text("Everton want Fulham's Tom Harkin in a swap for Joe Marsh.", MOVE, back),
+    ]
+    assert not list(variants.without_home(texts, Lucky()))
+
+
+def test_an_unknown_club_has_one_name_everywhere() -> None:
+    (variant,) = variants.unknown_clubs([text("Fulham keep Tom Harkin. He likes Fulham.", CONTRACT)], Lucky())
+    name = variant.gold[0]["club"]
+    assert name != "Fulham"
+    assert variant.document.text == f"{name} keep Tom Harkin. He likes {name}."
+
+
+def test_first_names_go_unless_they_tell_people_apart() -> None:
+    texts = [text("Everton want Tom Harkin.", MOVE), text("Everton want Tom Harkin, not Joe Harkin.", MOVE)]
+    assert [one.document.text for one in variants.bare_surnames(texts, Lucky())] == ["Everton want Harkin."]
+
+
+def test_a_round_up_has_one_language_and_nobody_twice() -> None:
+    first, other = text("Everton want Tom Harkin.", MOVE), MOVE | {"person": "Joe Marsh"}
+    (both,) = variants.round_ups([first, text("Everton want Joe Marsh.", other)], Random(1))
+    assert both.gold in ([MOVE, other], [other, MOVE])
+    assert all(claim["person"] in both.document.text for claim in both.gold)
+    for unfit in (text("Leeds want Harkin."), text("Il Milan vuole Joe Marsh.", language="it")):
+        assert not list(variants.round_ups([first, unfit], Random(1)))
+
+
+def test_a_match_report_gets_a_transfer_at_its_end() -> None:
+    report = text("Joe Marsh scored as Leeds beat Hull. " * 12)
+    (variant,) = variants.side_stories([report, text("Everton want Tom Harkin.", MOVE)], Random(1))
+    assert variant.document.text.endswith("\n\nEverton want Tom Harkin.")
+    assert variant.gold == [MOVE]
