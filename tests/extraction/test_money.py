@@ -126,6 +126,7 @@ def test_terms_follow_their_move_into_the_next_sentences() -> None:
         ("fr", "a relevé son offre de 55 à 63 millions", [(63, 63, "EUR")]),
         ("de", "erhöht das Angebot von 40 Millionen auf 55.", [(55, 55, "EUR")]),
         ("pt", "subiu a proposta de 15 milhões de dólares para 20.", [(20, 20, "USD")]),
+        ("pt", "subiu a proposta de 15 milhões de euros para um valor maior", [(15, 15, "EUR")]),
         ("pt", "paga 9 milhões de euros (uns R$ 53 milhões), mas pedem 10 milhões", [(10, 10, "EUR")]),
         ("es", f"8 millones de dólares. {'Otra cosa. ' * 30}4 millones", [(4, 4, "USD")]),
         ("es", "2,7 millones y otros 300.000 por objetivos", [(2.7, 3, "EUR")]),

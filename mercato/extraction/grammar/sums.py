@@ -20,6 +20,7 @@ _OPENER_REACH = 30  # characters from "between" or a bracket to its sum
 _CHANGE_REACH = 90  # and from a verb: "has raised its offer for the Brazilian winger from"
 # The same sum in other money, between a sum and its add-ons: "22 milhões de euros (R$ 143 milhões) e mais 3".
 _OTHER = r"(?:\s?\([^()]{0,40}\)(?=\s))?"
+_IN_FIGURES = r"(?=\S{0,3}\s?\d)"  # "para R$ 20"; the "um" of "para um valor" is no sum
 _CLAUSE_END = re.compile(r"[.,;:)](?!\d)|$")
 _IN_BRACKETS = re.compile(r"\([^()]*$")
 _WRITTEN_OUT = 10_000  # a bare number from here on is neither millions nor a year
@@ -83,7 +84,7 @@ class SumReader:
         self._wage = re.compile(rf"\s?({one_of(self._periods)})\b", re.I)
         self._change, self._no_change = (_before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
         self._counted = re.compile(rf"\s(?:{one_of(data.get('counted', ()))})\b", re.I)
-        self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s", re.I)
+        self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s{_IN_FIGURES}", re.I)
         self._add_on_tail = re.compile(
             rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I
         )

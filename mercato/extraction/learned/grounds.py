@@ -98,8 +98,8 @@ class Grounds:
         trace, at = self.candidates.trace, self.candidates.at
         number = bisect_left(trace.ends, token)
         sentence, places = trace.sentences[number], range(trace.ends[number - 1] if number else 0, trace.ends[number])
-        telling = [event for event in sentence.events if self._may_tell(event, sentence)]
-        events = {p: m for p in places if (m := at.get(p)) and m.value in telling}
+        telling = {event for event in sentence.events if self._may_tell(event, sentence)}
+        events = {p: m for p in places if (m := at.get(p)) and isinstance(m.value, Event) and m.value in telling}
         if token in events:
             return events[token]
         parties = [m for party in (self.candidate.being, self.candidate.club) if (m := self._nearest(party))]
