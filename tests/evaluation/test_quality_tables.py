@@ -22,7 +22,10 @@ def test_a_cell_has_both_readers_and_is_empty_where_nothing_was_asked() -> None:
 
 
 def test_the_network_has_learned_from_none_of_the_sets() -> None:
-    record = json.loads((files("mercato.extraction.learned") / "record.json").read_text(encoding="utf-8"))
+    record = (files("mercato.extraction.learned") / "record.json").read_text(encoding="utf-8")
+    named: set[str] = set()  # at any depth: each network has its own earlier steps
+    json.loads(record, object_hook=named.update)
     sets = kept_aside(None)
     assert RETOLD in sets
-    assert sets.keys().isdisjoint({*record["texts"], *record["after"]["texts"]})
+    assert "retold/reports" in named
+    assert named.isdisjoint(sets)
