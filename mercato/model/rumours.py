@@ -1,74 +1,13 @@
-"""Rumour and what it is made of: reports and their roles, origins seen and unseen, conflicts, fees, conditions."""
+"""Rumour and what it is made of: its status, conflicts, fees, conditions, rivals and outcome."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from enum import StrEnum
 
-from mercato.model.claims import LOANS, Certainty, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage
-from mercato.model.documents import Moment
-
-
-class ReportRole(StrEnum):
-    """The place of a report among the others of its rumour."""
-
-    ORIGIN = "origin"
-    RELAY = "relay"
-    CONFIRMATION = "confirmation"
-    DENIAL = "denial"
-    UPDATE = "update"
-    REPETITION = "repetition"
-    ECHO = "echo"
-
-    @property
-    def meaning(self) -> str:
-        """One sentence for help, docs and API."""
-        return _ROLE_MEANINGS[self]
-
-
-_ROLE_MEANINGS = {
-    ReportRole.ORIGIN: "The first to say it, on its own word.",
-    ReportRole.RELAY: "Passes on what another source said: it names one, or is known to gather the news of others.",
-    ReportRole.CONFIRMATION: "Says it on its own word after somebody else did.",
-    ReportRole.DENIAL: "Says that it is not so.",
-    ReportRole.UPDATE: "A source that spoke before brings something new.",
-    ReportRole.REPETITION: "A source that spoke before says the same again.",
-    ReportRole.ECHO: "The text copies or translates an earlier report; it adds no support.",
-}
-
-
-class Newness(StrEnum):
-    """What a report brought that none before it had."""
-
-    NEW_FACT = "new fact"
-    NEW_STAGE = "new stage"
-    NEW_ORIGIN = "new origin"
-    DRIFT = "drift"
-    REPETITION = "repetition"
-    RECYCLED = "recycled"
-    STALE = "stale"
-
-    @property
-    def is_news(self) -> bool:
-        """Whether the reader learns something; wording that only grew along the chain is none."""
-        return self in (Newness.NEW_FACT, Newness.NEW_STAGE, Newness.NEW_ORIGIN)
-
-    @property
-    def meaning(self) -> str:
-        """One sentence for help, docs and API."""
-        return _NEWNESS_MEANINGS[self]
-
-
-_NEWNESS_MEANINGS = {
-    Newness.NEW_FACT: "A term, club, condition or price that no earlier report had.",
-    Newness.NEW_STAGE: "The transfer has come further, or has fallen back.",
-    Newness.NEW_ORIGIN: "A source that had not been heard in this rumour.",
-    Newness.DRIFT: "The wording is stronger than that of the source it rests on.",
-    Newness.REPETITION: "Nothing that was not said before.",
-    Newness.RECYCLED: "The same story as in an earlier window, with no new fact.",
-    Newness.STALE: "A repetition, two weeks or more after the last news.",
-}
+from mercato.model.claims import LOANS, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage
+from mercato.model.reports import Lead, OriginNode, Report, ReportRole, TimeRange
 
 
 class RumourStatus(StrEnum):
@@ -104,101 +43,6 @@ class Momentum(StrEnum):
     STEADY = "steady"
     FALLING = "falling"
     QUIET = "quiet"
-
-
-@dataclass(frozen=True, slots=True)
-class TimeRange:
-    """Between which instants something happened; `earliest` None where nothing bounds it."""
-
-    earliest: datetime | None
-    latest: datetime
-
-    def overlaps(self, other: TimeRange) -> bool:
-        """Whether the two can have happened at the same time, or in either order."""
-        starts = (self.earliest or datetime.min.replace(tzinfo=self.latest.tzinfo)) <= other.latest
-        return starts and (other.earliest is None or other.earliest <= self.latest)
-
-    def __str__(self) -> str:
-        if self.earliest is None:
-            return f"by {self.latest:%Y-%m-%d}"
-        if self.earliest.date() == self.latest.date():
-            return f"{self.latest:%Y-%m-%d}"
-        if self.latest.date() - self.earliest.date() == timedelta(days=1):
-            return f"{self.earliest:%Y-%m-%d} or {self.latest:%Y-%m-%d}"
-        return f"between {self.earliest:%Y-%m-%d} and {self.latest:%Y-%m-%d}"
-
-
-@dataclass(frozen=True, slots=True)
-class OriginNode:
-    """A source that reports rest on. `report` is its own document where that was ingested.
-
-    `seen_through` are the documents that cite it; `independent` is false for one that only passed on another's word,
-    and for an outlet that publishes others' reports without saying whose.
-    """
-
-    key: str
-    name: str
-    when: TimeRange
-    report: str | None = None
-    seen_through: tuple[str, ...] = ()
-    independent: bool = True
-
-
-@dataclass(frozen=True, slots=True)
-class Report:
-    """One document's part in a rumour. `path` is names from the origin to the report's own outlet.
-
-    It came into the ledger at `seen_at`. One dated by its day alone counts as known only at the day's end.
-    """
-
-    document_id: str
-    outlet: str
-    published: Moment | None
-    seen_at: datetime
-    known_at: datetime
-    role: ReportRole
-    origin: str
-    path: tuple[str, ...]
-    claims: tuple[str, ...]
-    new: tuple[Newness, ...] = ()
-    stage: Stage | None = None
-    certainty: Certainty = Certainty.REPORTED
-    language: str | None = None
-    title: str | None = None
-    address: str | None = None
-    echo_of: str | None = None
-    echo_score: float | None = None
-    order_certain: bool = True
-    rests_on: str | None = None
-    voices: tuple[str, ...] = ()
-    facts: tuple[str, ...] = ()
-
-    @property
-    def arrival(self) -> tuple[datetime, datetime]:
-        """Sorts reports as they came in; those that came together as they became known."""
-        return self.seen_at, self.known_at
-
-    @property
-    def when(self) -> TimeRange:
-        """Between which instants it was published."""
-        if self.published is None:
-            return TimeRange(None, self.known_at)
-        return TimeRange(self.published.at, self.published.latest)
-
-
-@dataclass(frozen=True, slots=True)
-class Lead:
-    """Who was first, and by how many seconds before the next; a tie where the times don't tell."""
-
-    first: tuple[str, ...]
-    next: str | None = None
-    at_least: int = 0
-    at_most: int | None = None
-
-    @property
-    def is_tie(self) -> bool:
-        """Whether several may have been first."""
-        return len(self.first) > 1
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,8 @@ from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import Ledger, LedgerView
 from mercato.model import ClubRef
 from mercato.model.folding import fold
-from mercato.model.rumours import Report, Rumour
+from mercato.model.reports import Report
+from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.register.seasons import order
 from mercato.rumours.chains import Chain, chains

@@ -9,16 +9,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from mercato.model import Claim, ClaimKind, Deal, Stage
-from mercato.model.rumours import (
-    ConditionLink,
-    Conflict,
-    ConflictValue,
-    Newness,
-    Report,
-    ReportRole,
-    Rumour,
-    TimelinePoint,
-)
+from mercato.model.reports import Newness, Report, ReportRole
+from mercato.model.rumours import ConditionLink, Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_rivals

@@ -8,7 +8,8 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from mercato.model import ENDS, PURCHASES, Claim, ClaimKind, Money, MoneyKind, Stage
-from mercato.model.rumours import Conflict, ConflictValue, OriginNode, Report, ReportRole, SaidFee, TimelinePoint
+from mercato.model.reports import OriginNode, Report, ReportRole
+from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 from mercato.rumours.rates import current_fees

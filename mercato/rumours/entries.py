@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 
 from mercato.ledger import DocumentHead
 from mercato.model import Claim, ClaimKind, ClubRef, Deal, Role, Stage
-from mercato.model.rumours import TimeRange
+from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
 from mercato.model import LADDER, Certainty, Claim, Stage
-from mercato.model.rumours import Newness
+from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import Sourced, origin_of
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from mercato.model import Certainty, Claim, ClubRef, LinkKind, Stage
-from mercato.model.rumours import Lead, OriginNode, TimeRange
+from mercato.model.reports import Lead, OriginNode, TimeRange
 from mercato.rumours.entries import Entry, published
 from mercato.rumours.names import Names, is_own_site
 

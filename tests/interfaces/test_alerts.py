@@ -29,7 +29,7 @@ from mercato.interfaces.alerts.sending import send
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
 from mercato.model import ENDS, Stage
-from mercato.model.rumours import ReportRole
+from mercato.model.reports import ReportRole
 from mercato.register import load_register
 from mercato.rumours.book import RumourBook
 from mercato.rumours.rates import load_rates

@@ -17,7 +17,7 @@ from mercato.interfaces.cli.main import cli
 from mercato.interfaces.cli.serve import make_app
 from mercato.interfaces.wording.rumours import lead_words
 from mercato.ledger import Ledger
-from mercato.model.rumours import Lead
+from mercato.model.reports import Lead
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
 from tests.cli.support import mercato

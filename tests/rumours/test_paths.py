@@ -5,7 +5,8 @@ from __future__ import annotations
 from mercato.interfaces.wording.rumours import path_tree
 from mercato.ledger import Ledger
 from mercato.model import Certainty, ClaimKind, Money, Stage, Timing
-from mercato.model.rumours import Momentum, Newness, ReportRole, Rumour, RumourStatus
+from mercato.model.reports import Newness, ReportRole
+from mercato.model.rumours import Momentum, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.filters import RumourFilter
 from tests.rumours.made import book, move, say

@@ -6,7 +6,8 @@ import pytest
 
 from mercato.ledger import Ledger
 from mercato.model import Stage
-from mercato.model.rumours import Newness, ReportRole, Rumour, RumourStatus
+from mercato.model.reports import Newness, ReportRole
+from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.book import RumourBook
 from mercato.rumours.chains import Chain, EventState

@@ -8,7 +8,8 @@ import pytest
 
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Money, MoneyKind, Timing
-from mercato.model.rumours import Newness, Rumour
+from mercato.model.reports import Newness
+from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.rumours.club_view import club_view
 from tests.rumours.made import book, move, say

@@ -16,7 +16,8 @@ from mercato.interfaces.wording.news import news_line, report_words
 from mercato.interfaces.wording.rumours import what
 from mercato.model import ENDS, LADDER, ClaimKind
 from mercato.model.folding import fold
-from mercato.model.rumours import Newness, Report, ReportRole, Rumour
+from mercato.model.reports import Newness, Report, ReportRole
+from mercato.model.rumours import Rumour
 from mercato.rumours.book import RumourBook
 from mercato.rumours.filters import RumourFilter
 

@@ -7,7 +7,8 @@ from typing import Any, get_type_hints
 
 from pydantic import BaseModel, Field, create_model
 
-from mercato.model.rumours import Report, Rumour
+from mercato.model.reports import Report
+from mercato.model.rumours import Rumour
 from mercato.rumours.club_view import ContractSituation, Sought
 from mercato.rumours.status import Standing
 

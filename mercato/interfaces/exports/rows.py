@@ -14,7 +14,8 @@ from mercato.rumours.filters import RumourFilter
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
     from mercato.model import Claim
-    from mercato.model.rumours import Report, Rumour
+    from mercato.model.reports import Report
+    from mercato.model.rumours import Rumour
     from mercato.register import Register, Window
     from mercato.rumours.book import RumourBook
 

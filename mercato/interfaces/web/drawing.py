@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from mercato.interfaces.web.show import Node, address
-from mercato.model.rumours import Report, ReportRole
+from mercato.model.reports import Report, ReportRole
 from mercato.rumours.chains import Chain
 
 _ACROSS, _DOWN, _EDGE = 32, 8, 6

@@ -28,7 +28,8 @@ from mercato.model import (
     Precision,
     Stage,
 )
-from mercato.model.rumours import ConditionLink, OriginNode, Report, Rumour, RumourStatus
+from mercato.model.reports import OriginNode, Report
+from mercato.model.rumours import ConditionLink, Rumour, RumourStatus
 
 MOST_REPORTS = 40
 """Reports of a rumour whose words stand on one page."""

@@ -15,7 +15,8 @@ from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
 from mercato.interfaces.web.visit import MOST_ROWS, Asked, Part, Visit
 from mercato.interfaces.wording.rumours import fee_words, lead_words, said_fee
-from mercato.model.rumours import Report, Rumour
+from mercato.model.reports import Report
+from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
 from mercato.rumours.status import binding

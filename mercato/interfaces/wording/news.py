@@ -9,7 +9,8 @@ from mercato.interfaces.wording.claims import Mark
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.rumours import what
 from mercato.model import Certainty, Document
-from mercato.model.rumours import Newness, Report, Rumour
+from mercato.model.reports import Newness, Report
+from mercato.model.rumours import Rumour
 
 if TYPE_CHECKING:
     from mercato.ledger import LedgerView, StoredClaim

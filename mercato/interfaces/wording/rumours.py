@@ -10,7 +10,8 @@ import msgspec
 from mercato.interfaces.wording.claims import SHORT_ID
 from mercato.model import ClaimKind
 from mercato.model.counting import counted
-from mercato.model.rumours import FusedFee, Lead, Report, Rumour, SaidFee
+from mercato.model.reports import Lead, Report
+from mercato.model.rumours import FusedFee, Rumour, SaidFee
 from mercato.rumours.status import Standing
 
 _MINUTE, _DAY = 60, 86_400
