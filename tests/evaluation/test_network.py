@@ -19,6 +19,7 @@ from mercato.evaluation.network.examples import example
 from mercato.evaluation.network.fitting import Recipe, blended, compacted, how_often, train_network
 from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
+from mercato.evaluation.network.muon import Muon
 from mercato.evaluation.network.word_vectors import load_encoder, word_vectors
 from mercato.evaluation.runner import gold_folder_sets, sample_set
 from mercato.extraction import RuleReader
@@ -166,3 +167,17 @@ def test_the_words_that_are_quoted_for_a_stage_are_marked_and_their_sentence_hee
     word, tie = told.wording.max(1).argmax(), told.heeded[given["tie.candidate"] == 0].argmax()
     assert text[slice(*found.trace.spans[word])] == quoted
     assert given["token.sentence"][given["cue.token"][given["tie.cue"][tie]]] == given["token.sentence"][word]
+
+
+def test_muon_steps_as_that_of_pytorch_does() -> None:
+    torch.manual_seed(1)
+    ours = [torch.randn(shape) for shape in ((48, 32), (32, 48), (48, 32))]
+    before, theirs = [matrix.clone() for matrix in ours], [matrix.clone() for matrix in ours]
+    optimizers = Muon(ours, 0.1, 0.1), torch.optim.Muon(theirs, 0.1, 0.1, adjust_lr_fn="match_rms_adamw")
+    for _ in range(3):
+        for one, other in zip(ours, theirs, strict=True):
+            one.grad = other.grad = torch.randn(one.shape)
+        for optimizer in optimizers:
+            optimizer.step()
+    for one, other, start in zip(ours, theirs, before, strict=True):
+        assert (one - other).norm() < 0.03 * (other - start).norm()

@@ -19,6 +19,7 @@ from torch.optim.lr_scheduler import LambdaLR
 from mercato.evaluation.network.examples import BAGS, feature_counts
 from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
+from mercato.evaluation.network.muon import Muon
 from mercato.evaluation.network.word_vectors import NO_VECTORS, WordVectors
 from mercato.extraction.learned.layers import Array, Scores
 from mercato.extraction.learned.layout import Inputs, Ints
@@ -105,7 +106,7 @@ def _shares(examples: Sequence[Inputs]) -> list[list[Inputs]]:
 
 
 def _optimizers(model: Model) -> list[torch.optim.Optimizer]:
-    """Muon for the wide matrices (Jordan and others, 2024), AdamW for the rest.
+    """Muon for the wide matrices, AdamW for the rest.
 
     Vectors of words learn slowly, or single texts are learned by heart; tables of distances learn fast.
     """
@@ -125,7 +126,7 @@ def _optimizers(model: Model) -> list[torch.optim.Optimizer]:
         {"params": [model.vectors], "lr": rate / 5},
     ]
     return [
-        torch.optim.Muon(wide, rate, weight_decay=decay, adjust_lr_fn="match_rms_adamw"),
+        Muon(wide, rate, decay),
         torch.optim.AdamW(groups, rate, (0.9, 0.99), weight_decay=decay, fused=True),
     ]
 
