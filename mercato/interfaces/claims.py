@@ -35,7 +35,7 @@ def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | 
     """
     if asked.outlet is not None:
         return claims_of_source(book, publishers or Publishers(book.names), asked.outlet, asked)[1]
-    return [with_publisher(book.names, stored) for stored in book.view.claims(_with_club_meant(book, asked))]
+    return [with_publisher(book.names, stored) for stored in book.view.claims(book.with_club_meant(asked))]
 
 
 def claims_of_source(
@@ -45,7 +45,7 @@ def claims_of_source(
 
     Nobody where it is known from others alone. `asked` narrows the claims.
     """
-    asked = _with_club_meant(book, replace(asked, outlet=None))
+    asked = book.with_club_meant(replace(asked, outlet=None))
     key = publishers.key(name)
     own = publishers.of(book.ledger.database, book.moment).get(key)
     found = _published(book, own.newest_first if own else [], asked)
@@ -55,15 +55,6 @@ def claims_of_source(
     # Claims of one moment stand in one order, so that a list can be read page by page.
     newest = sorted(once.values(), key=lambda stored: (dated(stored), stored.claim.id), reverse=True)
     return own, [with_publisher(book.names, stored) for stored in newest[: asked.limit]]
-
-
-def _with_club_meant(book: RumourBook, asked: ClaimFilter) -> ClaimFilter:
-    """A club of the register is found by whatever texts call it, another by the words of its name."""
-    club = book.register.clubs.get(book.club_key(asked.club)) if asked.club else None
-    if club is None:
-        return asked
-    names = {club.name, club.official, *(name.text for name in club.names)} - {""}
-    return replace(asked, club=club.id, club_names=tuple(sorted(n for n in names if book.club_key(n) == club.id)))
 
 
 def _published(book: RumourBook, numbers: Sequence[int], asked: ClaimFilter) -> list[StoredClaim]:

@@ -159,10 +159,10 @@ class Rumour:
 
     `kind` is `move` (to `club`), `exit` (from `club`, nobody named) or `stay` (with `club`). `saga` is the id of the
     first rumour of the same pair in a run of consecutive windows. `known_at` of its reports is what `as_of` goes by.
-    `elsewhere` is the id of a completed move to another club, or for a stay of a completed exit; or of the rumour
-    that it `continues`, where what was told for this window has happened sooner. `renewed` is that of a new contract
-    signed after its last report. `contract` ends with the person's club, `new_contract` with the destination.
-    `purchase` is the price of an option or an obligation to buy, as last said.
+    `elsewhere` is the id of a completed move to another club, or for a stay of a completed exit; `renewed` that of a
+    new contract signed after its last report. It `was_sooner` where it has happened in the rumour that it `continues`:
+    it had been told ahead for this window, or is told again late. `contract` ends with the person's club,
+    `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
     `doubtful`: that it is done rests on one unsure reading.
     """
 
@@ -197,7 +197,9 @@ class Rumour:
     outcome: RumourOutcome | None = None
     doubtful: bool = False
     renewed: str | None = None
+    was_sooner: bool = False
     new_contract: str | None = None
+    new_contract_origins: tuple[str, ...] = ()
     purchase: SaidFee | None = None
 
     @property
@@ -215,8 +217,8 @@ class Rumour:
         """Whether it has happened, by a list or by reports; who has joined another club has left his own."""
         if self.outcome is not None:
             return self.outcome.came_true
-        borne_out = self.elsewhere is not None and (self.kind is ClaimKind.EXIT or self.elsewhere == self.continues)
-        return self.is_reported_done or borne_out
+        has_left = self.elsewhere is not None and self.kind is ClaimKind.EXIT
+        return self.is_reported_done or self.was_sooner or has_left
 
     @property
     def independent_origins(self) -> tuple[OriginNode, ...]:

@@ -9,8 +9,8 @@ from itertools import islice
 from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
-from mercato.ledger import Ledger, LedgerView
-from mercato.model import ClubRef
+from mercato.ledger import ClaimFilter, Ledger, LedgerView
+from mercato.model import ClubRef, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
@@ -19,7 +19,7 @@ from mercato.register.seasons import order
 from mercato.rumours.chains import Chain, chains
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
-from mercato.rumours.finding import CONDITIONAL, word_key_of
+from mercato.rumours.finding import CONDITIONAL, club_key_of, word_key_of
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, registered_names, with_outcome
@@ -195,7 +195,7 @@ class RumourBook:
         return held[window, not_before]
 
     def _in_chains(self, stored: bool, window: str | None, not_before: str | None) -> Iterable[Rumour]:
-        """The rumours of some windows that depend on something, and those on the people they depend on."""
+        """Of some windows the rumours with a condition, those on its person, and the signings of their clubs."""
         earliest = order(not_before) if not_before else None
         if not stored:
             return [
@@ -211,6 +211,8 @@ class RumourBook:
 
         found = found_by(key=CONDITIONAL)
         people = {(said.person, said.person_name) for r in found.values() for said in r.conditions if said.person_name}
+        for club in sorted({club for r in found.values() for club in (r.club, *r.from_keys[:1])}):
+            found |= found_by(("r.stage = ?", Stage.DONE.value), key=club_key_of(club))
         for key, name in sorted(people, key=str):
             found |= found_by(("r.person = ?", key or ""))
             if name and fold(name).strip():
@@ -262,6 +264,14 @@ class RumourBook:
     def club_key(self, name: str) -> str:
         """The key of a club by its id or one of its names."""
         return self._sieve.club_key(name)
+
+    def with_club_meant(self, asked: ClaimFilter) -> ClaimFilter:
+        """A club of the register is found by whatever texts call it, another by the words of its name."""
+        club = self.register.clubs.get(self.club_key(asked.club)) if asked.club else None
+        if club is None:
+            return asked
+        names = {club.name, club.official, *(name.text for name in club.names)} - {""}
+        return replace(asked, club=club.id, club_names=tuple(sorted(n for n in names if self.club_key(n) == club.id)))
 
     def called(self, name: str) -> str:
         """The register's name for a person's id, or for a club's id or other name; else the name as it is."""

@@ -51,8 +51,8 @@ class _Facts:
     """What a file says of its person, whatever the destination."""
 
     contract: ConflictValue | None
+    origins: conflicts.Origins
     conflicts: tuple[Conflict, ...]
-    club_of: Mapping[str, tuple[str, str, bool]]
     left: Counter[str]
     """How often he is said to leave each club."""
 
@@ -128,17 +128,21 @@ def _by_pair(ordered: Sequence[Entry], names: Names) -> dict[Pair, list[Entry]]:
     return groups
 
 
+def origins_of(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> conflicts.Origins:
+    """On whose word each document of some entries speaks."""
+    reports = {r.document_id: r for r in with_copies(_by_document(ordered, names), copies)}
+    return {
+        id_: conflicts.Origin(origin_of(report, reports), path_of(report, reports)[0], report.copy is not None)
+        for id_, report in reports.items()
+    }
+
+
 def _person_facts(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> _Facts:
-    reports = with_copies(_by_document(ordered, names), copies)
-    by_document = {r.document_id: r for r in reports}
-    origins = {}
-    for report in reports:
-        key = origin_of(report, by_document)
-        origins[report.document_id] = (key, path_of(report, by_document)[0], report.copy is not None)
+    origins = origins_of(ordered, copies, names)
     contract, clash = conflicts.contract_conflict(conflicts.contract_values(ordered, origins))
     club = conflicts.club_conflict(conflicts.club_values(ordered, origins, names))
     left = Counter(key for key, _ in _from(ordered, names))
-    return _Facts(contract, tuple(c for c in (clash, club) if c), origins, left)
+    return _Facts(contract, origins, tuple(c for c in (clash, club) if c), left)
 
 
 def _by_document(entries: Iterable[Entry], names: Names) -> list[Sourced]:
@@ -167,15 +171,17 @@ def _rumour(
     # A look back on an earlier window may be told later than this story began.
     warmed_up = earlier.facts if earlier and earlier.since < reports[0].when.latest else None
     heard = news_of(reports, facts, warmed_up, season.closes)
-    told = _reports(reports, heard.new, facts)
+    follows = earlier is not None and order(window) - order(earlier.last.window) == 1
+    is_retold = earlier is not None and follows and _is_retold(earlier.last, entries)
+    told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
     nodes = origin_nodes(reports)
     sellers = _sellers(entries, person_facts.left, names)
     id_ = rumour_id(person, kind, club, window)
-    follows = earlier is not None and order(window) - order(earlier.last.window) == 1
     turns = (report for report in told if report.document_id in heard.turns)
     timeline = tuple(TimelinePoint(r.when, r.stage, r.outlet, r.path[0], r.document_id) for r in turns if r.stage)
     fees = conflicts.fees_said(entries, told, timeline, nodes)
     clash = conflicts.fee_conflict(fees)
+    new_contract = conflicts.new_contract(entries, person_facts.origins)
     return Rumour(
         id=id_,
         kind=kind,
@@ -200,13 +206,21 @@ def _rumour(
         conflicts=(*person_facts.conflicts, *((clash,) if clash else ())),
         contract=person_facts.contract.value if person_facts.contract else None,
         contract_origins=person_facts.contract.origins if person_facts.contract else (),
-        new_contract=next(filter(None, (e.claim.terms.contract_until for e in reversed(entries))), None),
+        new_contract=new_contract.value if new_contract else None,
+        new_contract_origins=new_contract.origins if new_contract else (),
         fees=fees,
         purchase=conflicts.purchase_price(entries, told),
         conditions=_conditions(entries, person_facts, names),
         continues=earlier.last.id if earlier else None,
         doubtful=heard.doubtful,
+        was_sooner=is_retold,
     )
+
+
+def _is_retold(earlier: Rumour, entries: Sequence[Entry]) -> bool:
+    """Whether all reports only look back on a step of the window before. A loan may be followed by another deal."""
+    looks_back = all(entry.claim.stage is Stage.DONE for entry in entries)
+    return looks_back and earlier.is_reported_done and not earlier.is_loan and earlier.kind is ClaimKind.MOVE
 
 
 def _asides(report: Sourced, everything: Sequence[Entry]) -> list[Claim]:
@@ -315,7 +329,7 @@ def _conditions(entries: Iterable[Entry], facts: _Facts, names: Names) -> tuple[
             ConditionLink(
                 text=said.text,
                 claim=entry.claim.id,
-                origin=facts.club_of[entry.source.id][1],
+                origin=facts.origins[entry.source.id].name,
                 kind=said.kind,
                 person=person.id if person else None,
                 person_name=names.person_name(person.id or "", person.name) if person else None,

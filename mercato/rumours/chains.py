@@ -113,12 +113,15 @@ class _Graph:
         self.day = day
         self.names = names
         self.of_person: dict[str, list[Rumour]] = {}
+        self._signings: dict[str, list[Rumour]] = {}
         for rumour in rumours:
             self.of_person.setdefault(rumour.person, []).append(rumour)
+            if rumour.kind is ClaimKind.MOVE and rumour.is_reported_done and not rumour.was_sooner:
+                self._signings.setdefault(rumour.club, []).append(rumour)
         self._called = {key: {f" {fold(r.person_name)} " for r in theirs} for key, theirs in self.of_person.items()}
         self.events: dict[str, ChainEvent] = {}
         self.links: dict[tuple[str, str], tuple[str, ...]] = {}
-        self.needs: dict[str, date] = {}  # each with the last day on which a move around it can be made
+        self.needs: dict[str, list[Rumour]] = {}  # each with the moves around it
 
     def add(self, event: ChainEvent) -> str:
         self.events.setdefault(event.key, event)
@@ -137,14 +140,14 @@ class _Graph:
         effect = self.move(rumour)
         cause, club, club_name = self.cause(said, person, rumour)
         if club == rumour.club and rumour.kind is ClaimKind.MOVE and self.names.may_succeed(rumour.person, person):
-            need = self.need(rumour.club, club_name or rumour.club_name, person, rumour.closes)
+            need = self.need(rumour.club, club_name or rumour.club_name, person, rumour)
             self.link(cause, need, said.origin)
             self.link(need, effect, said.origin)
         else:
             self.link(cause, effect, said.origin)
         for key, name in zip(rumour.from_keys[:1], rumour.from_names[:1], strict=False):
             if rumour.kind is ClaimKind.MOVE:
-                self.link(effect, self.need(key, name, rumour.person, rumour.closes))
+                self.link(effect, self.need(key, name, rumour.person, rumour))
 
     def cause(self, said: ConditionLink, person: str, rumour: Rumour) -> tuple[str, str | None, str | None]:
         """The event that a condition names, with the club that it leaves without somebody."""
@@ -213,12 +216,12 @@ class _Graph:
             return EventState.IN_DOUBT, f"the only known way out has failed: {whereto}", failed[0].id
         return EventState.OPEN, "", known
 
-    def need(self, club: str, club_name: str, person: str | None, closes: date) -> str:
+    def need(self, club: str, club_name: str, person: str | None, around: Rumour) -> str:
         position = _position(self.names.position(person)) if person else ""
         wanted = position or "successor"
         words = f"{club_name} need {'an' if wanted[0] in 'aeiou' else 'a'} {wanted}"
         key = f"need {club} {position or person}"
-        self.needs[key] = max(closes, self.needs.get(key, closes))
+        self.needs.setdefault(key, []).append(around)
         return self.add(ChainEvent(key, words, EventState.OPEN, club=club, position=position))
 
     def move(self, rumour: Rumour) -> str:
@@ -257,14 +260,33 @@ class _Graph:
                 doubtful.add(key)
             found[key] = event
         came = {cause: effect for cause, effect in self.links if self.events[effect].state is EventState.HAPPENED}
-        standing = (key for key in self.needs if key not in bad or key in came)
-        return found | {key: self._need_now(found[key], came.get(key), causes[key], bad) for key in standing}
+        for key in self.needs:
+            if arrival := self.events[came[key]].words if key in came else self._other_arrival(found[key]):
+                found |= self._met(key, arrival, found)
+            elif key not in bad:
+                found[key] = self._unmet(found[key], causes[key], bad)
+        return found
 
-    def _need_now(self, need: ChainEvent, came: str | None, causes: set[str], bad: set[str]) -> ChainEvent:
-        """A need is met by an arrival, or over with its window. Open under a said cause that is off, it says why."""
-        if came is not None:
-            return replace(need, state=EventState.HAPPENED, why=f"met: {self.events[came].words}")
-        if self.day > (closes := self.needs[need.key]):
+    def _other_arrival(self, need: ChainEvent) -> str | None:
+        """The first signing for a need's position since it was told, though no report ties the two together."""
+        since = min(rumour.reports[0].when.latest for rumour in self.needs[need.key])
+        arrivals = [
+            (rumour.timeline[-1].at.latest, _words(rumour))
+            for rumour in self._signings.get(need.club, ())
+            if need.position and _position(self.names.position(rumour.person)) == need.position
+        ]
+        return min((arrival for arrival in arrivals if arrival[0] > since), default=(since, None))[1]
+
+    def _met(self, need: str, arrival: str, events: dict[str, ChainEvent]) -> dict[str, ChainEvent]:
+        """A need that is met, and the moves that were still open for it: a club may buy two, so they are not off."""
+        others = (events[effect] for cause, effect in self.links if cause == need)
+        why = f"the place is taken: {arrival}"
+        doubted = {e.key: replace(e, state=EventState.IN_DOUBT, why=why) for e in others if e.state is EventState.OPEN}
+        return {need: replace(events[need], state=EventState.HAPPENED, why=f"met: {arrival}"), **doubted}
+
+    def _unmet(self, need: ChainEvent, causes: set[str], bad: set[str]) -> ChainEvent:
+        """A need is over with its window. Open under a said cause that is off, it says why."""
+        if self.day > (closes := max(rumour.closes for rumour in self.needs[need.key])):
             return replace(need, state=EventState.BROKEN, why=f"the window closed on {closes}")
         if need.why or not any(self.links[cause, need.key] for cause in causes & bad):
             return need

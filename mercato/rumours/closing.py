@@ -13,15 +13,17 @@ from mercato.model.rumours import Rival, Rumour
 def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Iterable[Rumour]) -> Rumour:
     """The rumour with the others of its `window` on its person, and with what those or `earlier` ones have settled."""
     others = [other for other in window if other.id != rumour.id]
-    done = [other for other in others if other.is_reported_done]
+    done = [other for other in others if other.is_reported_done and not other.was_sooner]
     sooner = [other for other in earlier if other.is_reported_done and _is_all_before(rumour, other)]
     sooner.sort(key=lambda other: (_since(other), other.id))  # kept rumours come in any order
     closing = [other for other in done if _closes(other, rumour) and not _is_over_again(other, rumour, done)]
-    closing += (other for other in sooner if _forestalls(other, rumour))
+    forestalling = [other for other in sooner if _forestalls(other, rumour)]
+    closing += (other for other in forestalling if _closes(other, rumour))
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
         elsewhere=closing[0].id if closing else None,
+        was_sooner=rumour.was_sooner or any(other.id == rumour.continues for other in forestalling),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
     )
 
@@ -40,10 +42,8 @@ def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> b
 
 
 def _forestalls(done: Rumour, rumour: Rumour) -> bool:
-    """Whether a move settles what had been told for a later window. Who is only lent may still be sold then."""
-    if done.is_loan and rumour.kind is not ClaimKind.EXIT:
-        return False
-    return _closes(done, rumour) or done.id == rumour.continues
+    """Whether a step may settle what had been told for a later window. Who is only lent may still be sold then."""
+    return not done.is_loan or rumour.kind is ClaimKind.EXIT
 
 
 def _binds(done: Rumour, rumour: Rumour) -> bool:

@@ -12,27 +12,12 @@ from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name
 from mercato.rumours.book import RumourBook
 from mercato.rumours.chains import EventState
+from mercato.rumours.contracts import ContractSituation, contracts_at
 from mercato.rumours.filters import RumourFilter
-from mercato.rumours.news import NEW_CONTRACT
-from mercato.rumours.status import Binding, binding, status_of
+from mercato.rumours.status import status_of
 
 MOST = 300
 """Rumours of one kind that a view holds."""
-
-
-@dataclass(frozen=True, slots=True)
-class ContractSituation:
-    """Until when somebody at the club is said to be bound; `others` are the values not taken."""
-
-    person: str
-    until: str
-    origins: tuple[str, ...]
-    others: tuple[str, ...] = ()
-
-    @property
-    def row(self) -> tuple[str, str, str, str]:
-        """As a line of a table."""
-        return self.person, self.until, ", ".join(self.origins), ", ".join(self.others)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,9 +67,8 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     more_in, more_out = len(ins) > MOST, len(outs) > MOST
     more = {"in": more_in, "out": more_out, "stay": len(stays) > MOST or (more_in and more_out)}
     del ins[MOST:], outs[MOST:], stays[MOST:]
-    own = (bound for bound in map(binding, by_person.values()) if bound and _is_own(book, name, bound))
     return ClubView(
-        tuple(ins), tuple(outs), tuple(stays), tuple(map(_contract, islice(own, MOST))),
+        tuple(ins), tuple(outs), tuple(stays), tuple(islice(contracts_at(book, name, by_person.values()), MOST)),
         tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]),
     )  # fmt: skip
 
@@ -109,24 +93,6 @@ def _side(
             return outs
     sources = zip(rumour.from_keys, rumour.from_names, strict=True)
     return outs if any(book.is_club(name, key, said) for key, said in sources) else None
-
-
-def _is_own(book: RumourBook, name: str, bound: Binding) -> bool:
-    """Whether a contract is with that club."""
-    rumour = bound.rumour
-    if rumour.kind is ClaimKind.MOVE and not bound.is_new:
-        return bool(rumour.from_keys) and book.is_club(name, rumour.from_keys[0], rumour.from_names[0])
-    return book.is_club(name, rumour.club, rumour.club_name)
-
-
-def _contract(bound: Binding) -> ContractSituation:
-    until, rumour, is_new = bound
-    if is_new:
-        saying = (report.path[0] for report in rumour.reports if NEW_CONTRACT.format(until) in report.facts)
-        return ContractSituation(rumour.person_name, until, tuple(dict.fromkeys(saying)))
-    clash = next((c for c in rumour.conflicts if c.what == "contract until"), None)
-    others = tuple(v.value for v in clash.values if v.value != clash.chosen) if clash else ()
-    return ContractSituation(rumour.person_name, until, rumour.contract_origins, others)
 
 
 def _sought(

@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import NamedTuple
 
 from mercato.model import ENDS, PURCHASES, Claim, ClaimKind, Money, MoneyKind, Stage
 from mercato.model.reports import OriginNode, Report, ReportRole
@@ -16,10 +17,24 @@ from mercato.rumours.rates import current_fees
 
 SAME_FEE = 0.15
 """Fees no further apart than this share of the larger one are one fee, rounded differently."""
+CONTRACT = "contract until"
+"""What a conflict on the end of a contract is called."""
 
 _MANY = 4  # origins
 _PAID = (MoneyKind.FEE, MoneyKind.LOAN_FEE)
 _SETTLED = (Stage.AGREED, Stage.DONE)
+
+
+class Origin(NamedTuple):
+    """On whose word a document speaks, and whether it is an `echo` of another."""
+
+    key: str
+    name: str
+    echo: bool
+
+
+Origins = Mapping[str, Origin]
+"""By the ids of documents."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,8 +51,8 @@ class Said:
     renewal: bool = False
 
 
-def contract_values(entries: Iterable[Entry], origins: Mapping[str, tuple[str, str, bool]]) -> list[Said]:
-    """Until when the person is said to be under contract. `origins`: a document's origin key, its name, echo or not.
+def contract_values(entries: Iterable[Entry], origins: Origins) -> list[Said]:
+    """Until when the person is said to be under contract.
 
     What was said before a renewal was signed was true then, and the contract with his new club is another one.
     """
@@ -55,7 +70,13 @@ def contract_values(entries: Iterable[Entry], origins: Mapping[str, tuple[str, s
     return found
 
 
-def club_values(entries: Iterable[Entry], origins: Mapping[str, tuple[str, str, bool]], names: Names) -> list[Said]:
+def new_contract(entries: Iterable[Entry], origins: Origins) -> ConflictValue | None:
+    """The end of the contract with the destination, as last said: terms change while they are talked about."""
+    said = [_said(entry, until, origins) for entry in entries if (until := entry.claim.terms.contract_until)]
+    return _value(said[-1].value, [one for one in said if one.value == said[-1].value]) if said else None
+
+
+def club_values(entries: Iterable[Entry], origins: Origins, names: Names) -> list[Said]:
     """Which club the person is said to be at.
 
     One that he is also said to join may have him on loan, or since this window: no contradiction.
@@ -138,7 +159,7 @@ def _is_renewal(claim: Claim) -> bool:
     return claim.kind is ClaimKind.STAY and claim.stage in _SETTLED
 
 
-def _said(entry: Entry, value: str, origins: Mapping[str, tuple[str, str, bool]], renewal: bool = False) -> Said:
+def _said(entry: Entry, value: str, origins: Origins, renewal: bool = False) -> Said:
     key, name, echo = origins[entry.source.id]
     return Said(value, key, name, entry.source.id, entry.claim.id, entry.when.latest, echo, renewal)
 
@@ -147,7 +168,7 @@ def contract_conflict(said: Sequence[Said]) -> tuple[ConflictValue | None, Confl
     """The contract's end to go by, and the conflict where reports disagree; 2027 and June 2027 agree."""
     values = sorted({s.value for s in said}, key=lambda v: (len(v), v))
     full = {v: max((w for w in values if w.startswith(v)), key=len) for v in values}
-    return _settle("contract until", [(full[s.value], s) for s in said])
+    return _settle(CONTRACT, [(full[s.value], s) for s in said])
 
 
 def club_conflict(said: Sequence[Said]) -> Conflict | None:

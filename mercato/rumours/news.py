@@ -17,8 +17,6 @@ RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
 SURELY_READ = 0.7
 """The reader's confidence from which one report of a completed move is believed by itself."""
-NEW_CONTRACT = "new contract until {}"
-"""Among the facts of a report: the end of the contract with the destination."""
 
 _UNDOING = (Stage.WITHDRAWN, Stage.DENIED)
 _BARGAINING = (Stage.TALKS, Stage.BID, Stage.ADVANCED)
@@ -79,7 +77,7 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
     if terms.length_years is not None:
         yield f"length {terms.length_years:g} years"
     if terms.contract_until:
-        yield NEW_CONTRACT.format(terms.contract_until)
+        yield f"new contract until {terms.contract_until}"
     if terms.sell_on_percent is not None:
         yield f"sell-on {terms.sell_on_percent:g} %"
     if terms.cost:
@@ -134,7 +132,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     if turns:
         heard.stage = stage
         heard.turns.add(report.document_id)
-        heard.going_on.clear()
+        heard.announced, heard.done, heard.going_on = False, set(), set()  # they hold for the stage that stood
     if stage is Stage.DONE:
         heard.announced |= report.official
         sureness = (entry.claim.confidence for entry in report.entries if entry.claim.stage is stage)

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from typing import NamedTuple
 
 from mercato.model import ENDS, ClaimKind
 from mercato.model.rumours import FusedFee, Momentum, Rumour, RumourStatus
-from mercato.register.seasons import order
 from mercato.rumours.rates import Rates, fuse
 
 WEEK = timedelta(days=7)
@@ -58,29 +55,6 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
         # a move may have gone unreported.
         return RumourStatus.NO_MOVE_KNOWN if rumour.kind is ClaimKind.STAY else RumourStatus.WINDOW_CLOSED
     return RumourStatus.OFF if rumour.stage in ENDS or rumour.renewed else RumourStatus.OPEN
-
-
-class Binding(NamedTuple):
-    """The end of a contract, and the rumour that tells it; it `is_new` where it is with that one's destination."""
-
-    until: str
-    rumour: Rumour
-    is_new: bool
-
-
-def binding(theirs: Iterable[Rumour]) -> Binding | None:
-    """The contract that holds now by the rumours on one person: a move ends what was known before it."""
-    telling = (r for r in theirs if _has_moved(r) or (r.contract and not r.elsewhere))
-    last = max(telling, key=lambda rumour: (order(rumour.window), _has_moved(rumour)), default=None)
-    if last is None:
-        return None
-    is_new = _has_moved(last)
-    until = last.new_contract if is_new else last.contract
-    return Binding(until, last, is_new) if until else None
-
-
-def _has_moved(rumour: Rumour) -> bool:
-    return rumour.kind is ClaimKind.MOVE and rumour.came_true and not (rumour.is_loan or rumour.elsewhere)
 
 
 def _news_between(rumour: Rumour, start: datetime, end: datetime) -> int:

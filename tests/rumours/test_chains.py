@@ -117,3 +117,21 @@ def test_a_need_is_met_by_an_arrival_whatever_became_of_its_cause(ledger: Ledger
     say(ledger, "2024-07-01", "Marca", move(SECOND, "Arsenal", condition=leaves))
     say(ledger, "2024-07-09", "Bild", move(SECOND, "Arsenal", stage="done"))
     assert needs(ledger, register, "2024-10-01") == [(f"{FIRST} leaves Arsenal", EventState.HAPPENED)]
+
+
+@pytest.mark.parametrize("moment", ["2099-07-15", None])
+@pytest.mark.parametrize(
+    ("signed", "day", "is_met"),
+    [("Gianluigi Donnarumma", "09", True), ("Harry Kane", "09", False), ("Gianluigi Donnarumma", "01", False)],
+)
+def test_a_signing_for_the_position_meets_a_need_and_puts_the_other_candidates_in_doubt(
+    ledger: Ledger, register: Register, signed: str, day: str, is_met: bool, moment: str | None
+) -> None:
+    (keeper,) = register.people_called("Mike Maignan")
+    goes = Condition("if he goes", None, ClaimKind.EXIT, PersonRef(keeper.name, keeper.id), from_=ClubRef("AC Milan"))
+    say(ledger, "2099-07-05", "Marca", move(SECOND, "AC Milan", condition=goes))
+    say(ledger, f"2099-07-{day}", "Bild", move(signed, "AC Milan", stage="done"))
+    (chain,) = book(ledger, register, moment).chains(SECOND)
+    states = [EventState.HAPPENED, EventState.IN_DOUBT] if is_met else [EventState.OPEN] * 2
+    assert [event.state for event in chain.events[1:]] == states
+    assert (signed in chain.events[-1].why) is is_met

@@ -11,7 +11,7 @@ from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Deal, MoneyKind, Role, Terms, Timing
 from mercato.register import Register
 from mercato.rumours.club_view import club_view
-from tests.rumours.made import book, move, say
+from tests.rumours.made import at, book, move, say
 from tests.rumours.test_paths import ADA, only
 from tests.rumours.test_turns import bound, statuses, step, tell
 
@@ -112,3 +112,50 @@ def test_a_woman_moves_between_the_womens_sides(ledger: Ledger, register: Regist
         "Roma Women → Gotham FC",
         "Chelsea Women → Arsenal",
     }
+
+
+def test_an_announcement_that_was_taken_back_protects_no_later_report(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "arsenal.com", step("done")), ("03", "arsenal.com", step("withdrawn")))
+    tell(ledger, ("10", "Marca", step("done")), ("12", "Bild", step("denied")))
+    assert only(ledger, register).stage == "denied"
+
+
+@pytest.mark.parametrize(
+    ("deal", "stage", "is_news"), [(None, "done", False), (Deal.LOAN, "done", True), (None, "bid", True)]
+)
+def test_a_signing_that_is_told_again_in_autumn_is_no_news(
+    ledger: Ledger, register: Register, deal: Deal | None, stage: str, is_news: bool
+) -> None:
+    tell(ledger, ("01", "Marca", step("done", deal=deal)))
+    say(ledger, "2024-11-05", "Bild", step(stage))
+    held = book(ledger, register, "2024-11-10")
+    assert bool(held.changes(at("2024-11-01"))) is is_news
+    assert {r.window: r.was_sooner for r in held.rumours()} == {"2024-summer": False, "2025-winter": not is_news}
+
+
+@pytest.mark.parametrize(
+    ("later", "listed"),
+    [
+        (None, True),
+        (move(ADA, "Arsenal", stage="talks"), True),
+        (move(ADA, "Arsenal", stage="done"), False),
+        (move(ADA, "Arsenal", "Roma", "done", deal=Deal.LOAN), True),
+        (move(ADA, None, "Roma", "done", kind=ClaimKind.EXIT), False),
+        (bound(ClaimKind.STAY, "Roma", None, "done"), False),
+    ],
+)
+def test_a_club_has_the_contracts_of_people_in_no_rumour_until_they_end(
+    ledger: Ledger, register: Register, later: dict[str, Any] | None, listed: bool
+) -> None:
+    for outlet, until in (("Marca", "2026"), ("AS", "2026"), ("Kicker", "2025"), ("Sport", "2023")):
+        say(ledger, "2023-07-01", outlet, bound(ClaimKind.CONTRACT, "AS Roma", until))
+    if later:
+        tell(ledger, ("09", "Bild", later))
+    found = club_view(book(ledger, register, "2024-07-10"), "Roma").contracts
+    assert [(c.person, c.until, len(c.origins), c.others) for c in found] == [(ADA, "2026", 2, ("2025",))] * listed
+
+
+def test_a_release_ends_the_contract(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", bound(ClaimKind.CONTRACT, "Roma", "2026")))
+    tell(ledger, ("09", "Bild", move(ADA, None, "Roma", "done", kind=ClaimKind.EXIT)))
+    assert club_view(book(ledger, register, "2024-07-10"), "Roma").contracts == ()

@@ -9,7 +9,8 @@ from pydantic import BaseModel, Field, create_model
 
 from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
-from mercato.rumours.club_view import ContractSituation, Sought
+from mercato.rumours.club_view import Sought
+from mercato.rumours.contracts import ContractSituation
 from mercato.rumours.status import Standing
 
 _RUMOUR: dict[str, Any] = {

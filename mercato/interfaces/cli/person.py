@@ -37,15 +37,15 @@ def person(name: str, ledger_file: Path | str | None, as_json: bool, as_of: date
 def show(book: RumourBook, name: str, as_json: bool) -> None:
     """Print who is meant, and all rumours as a table; or the rumours as JSON lines."""
     from mercato.interfaces.cli.rumours import show as show_rumours
+    from mercato.rumours.contracts import contract_held
     from mercato.rumours.filters import RumourFilter
-    from mercato.rumours.status import binding
 
     found = book.rumours(RumourFilter(person=name))
     if not as_json:
         for key in dict.fromkeys(rumour.person for rumour in found):
             theirs = [rumour for rumour in found if rumour.person == key]
             names = sorted({name for rumour in theirs for name in rumour.names})
-            contract = f" · contract until {bound.until}" if (bound := binding(theirs)) else ""
+            contract = f" · contract until {held.situation.until}" if (held := contract_held(theirs)) else ""
             print_lines([f"{theirs[0].person_name} ({key}) · named as: {', '.join(names)}{contract}"])
     show_rumours(book, found, as_json)
     if not found:

@@ -67,7 +67,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     yield f"first: {lead_words(found.lead)}"
     yield f"last news: {when(found.last_news)}, {found.last_news.outlet}"
     if found.continues:
-        yield f"the same story in an earlier window: {found.continues[:SHORT_ID]}"
+        told = "it has happened" if found.was_sooner else "the same story"
+        yield f"{told} in an earlier window: {found.continues[:SHORT_ID]}"
 
 
 def _path(found: Rumour) -> Iterator[str]:
@@ -88,7 +89,8 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
     if found.contract:
         yield from ("", f"contract until {found.contract} ({', '.join(found.contract_origins)})")
     if found.new_contract:
-        yield from ("", f"contract with {found.club_name} until {found.new_contract}")
+        origins = ", ".join(found.new_contract_origins)
+        yield from ("", f"contract with {found.club_name} until {found.new_contract} ({origins})")
     if found.deals:
         yield from ("", f"form, the latest said first: {', '.join(found.deals)}")
     if found.purchase:

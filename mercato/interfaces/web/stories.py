@@ -19,7 +19,7 @@ from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
-from mercato.rumours.status import binding
+from mercato.rumours.contracts import contract_held
 
 _SOON = timedelta(days=365)
 _CHAINS = 6
@@ -166,7 +166,7 @@ def _one_person(
         "names": [name for name in names if name != found[0].person_name],
         "position": book.names.position(key),
         "windows": windows,
-        "contract": (bound.until, bound.rumour.id) if (bound := binding(found)) else None,
+        "contract": (held.situation.until, held.rumour) if (held := contract_held(found)) else None,
         "forecast": said,
         "pages": {r.club.removeprefix("n:"): r.id for r in found if said and r.window == said.window},
     }
