@@ -37,12 +37,13 @@ def main() -> None:
     reader = RuleReader(load_register(user=False))
     texts = list(kept_aside(reader))
     sets = {name: list(make(texts, Random(name))) for name, make in VARIANTS.items()}
-    print("| | texts | person and destination, F1 | stage |\n|---|---:|---:|---:|")
+    print("| | texts | person and destination, F1 | stage | sources, F1 |\n|---|---:|---:|---:|---:|")
     for name, some in {"short texts, unchanged": [text for text in texts if text.is_short], **sets}.items():
         gold = {str(at): list(one.gold) for at, one in enumerate(some)}
         documents = {str(at): one.document for at, one in enumerate(some)}
         figures = evaluate_set(GoldSet(name, gold, "", documents.get), reader).report.figures()
-        print(f"| {name} | {len(some):,} | {figures['move pairs']:.2f} | {figures['stage']:.2f} |")
+        cells = " | ".join(f"{figures[figure]:.2f}" for figure in ("move pairs", "stage", "sources"))
+        print(f"| {name} | {len(some):,} | {cells} |")
 
 
 if __name__ == "__main__":

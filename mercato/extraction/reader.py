@@ -161,8 +161,9 @@ class RuleReader:
     def _for(self, code: str) -> tuple[Language, Namer, OutletNamer, Chunker, Pending]:
         if code not in self._tools:
             language = load_language(code)
-            namers = Namer(self.register, language), OutletNamer(self.register, language)
-            self._tools[code] = (language, *namers, Chunker(self.register, language), Pending(language))
+            namer = Namer(self.register, language)
+            outlets = OutletNamer(self.register, language, namer.parts)
+            self._tools[code] = (language, namer, outlets, Chunker(self.register, language), Pending(language))
         return self._tools[code]
 
 

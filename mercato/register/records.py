@@ -116,6 +116,7 @@ class Outlet:
     """A publisher: newspaper, broadcaster, site, aggregator, agency, club.
 
     `clubs` are the ids of the clubs whose own site it is: often a men's and a women's side.
+    `titles` are those of its `names` under which it has another paper, channel, programme or site.
     """
 
     id: str
@@ -128,6 +129,7 @@ class Outlet:
     country: str = ""
     city: str = ""
     clubs: tuple[str, ...] = ()
+    titles: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -133,17 +133,18 @@ def person_from(row: Row, shipped: bool = True) -> Person:
 
 def outlet_from(row: Row) -> Outlet:
     """A row of the outlets table."""
-    kinds = frozenset(kind.value for kind in OutletKind)
+    kinds, titles = frozenset(kind.value for kind in OutletKind), names(row.get("titles"))
     return Outlet(
         id=row["id"],
         name=row["name"],
         kind=OutletKind(chosen(row["kind"], kinds, "kind")),
-        names=names(row.get("cited_as")),
+        names=(*names(row.get("cited_as")), *titles),
         handles=split(row.get("handles")),
         domains=split(row.get("domains")),
         language=row.get("language", ""),
         country=row.get("country", ""),
         city=row.get("city", ""),
+        titles=tuple(title.text for title in titles),
     )
 
 

@@ -54,6 +54,15 @@ def test_an_unknown_club_has_one_name_everywhere() -> None:
     assert variant.document.text == f"{name} keep Tom Harkin. He likes {name}."
 
 
+def test_an_unknown_outlet_has_its_name_in_the_claims_that_cite_it() -> None:
+    cited = text("Everton want Fulham's Tom Harkin, the Daily Mail reports.", MOVE | {"sources": ["Mail"]}, CONTRACT)
+    (variant,) = variants.unknown_outlets([cited], Lucky())
+    (name,) = variant.gold[0]["sources"]
+    assert "Mail" not in variant.document.text
+    assert variant.document.text.endswith(f" {name} reports.")
+    assert variant.gold[1] == CONTRACT
+
+
 def test_first_names_go_unless_they_tell_people_apart() -> None:
     texts = [text("Everton want Tom Harkin.", MOVE), text("Everton want Tom Harkin, not Joe Harkin.", MOVE)]
     assert [one.document.text for one in variants.bare_surnames(texts, Lucky())] == ["Everton want Harkin."]

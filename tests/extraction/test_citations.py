@@ -43,6 +43,8 @@ def cited(language: str, text: str) -> list[tuple[str, str | None]]:
         ("es", "{}, según Rai Sports.", "Rai Sport", "rai-sport"),
         ("en", "{}, according to Radio Sport Valencia.", "Radio Sport Valencia", None),
         ("en", "{}, according to the Sunday Mirror.", "Sunday Mirror", "daily-mirror"),
+        ("en", "{}, according to Derbyshire Live.", "Derbyshire Live", "derby-telegraph"),
+        ("pt", "{}, segundo a CMTV.", "CMTV", "correio-da-manha"),
         ("en", "{}, according to Mirror Football.", "Daily Mirror", "daily-mirror"),
         ("it", "{}, scrive pallonegranata.it.", "pallonegranata.it", None),
         ("es", "El reportero Damián Quorley dio a conocer que {}.", "Damián Quorley", None),
@@ -107,3 +109,44 @@ def test_a_credit_in_a_round_up_is_its_own_paragraphs() -> None:
     )
     claims = steps("\n\n".join(paragraphs))
     assert [claim.attribution.sources for claim in claims] == [("The Sun",), ("Daily Mail",), ("Daily Mirror",)]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "name"),
+    [
+        ("en", "Everton want Tom Harkin, according to Sportando.", "Sportando"),
+        ("en", "Everton want Tom Harkin, Soccer212 reports.", "Soccer212"),
+        ("en", "Everton want Tom Harkin, says the Saudi site 365Scores.", "365Scores"),
+        ("en", "Everton want Tom Harkin, according to Great Goals.", "Great Goals"),
+        ("en", "Tom Harkin could leave Everton, as per Sportando.", "Sportando"),
+        ("it", "Come riporta Calciando, il Torino ha offerto 5 milioni per Marco Zorzetto.", "Calciando"),
+        ("fr", "Lille veut recruter Lucas Harquin, selon Footando.", "Footando"),
+        ("pt", "Tiago Arquino pode deixar o Benfica, avança o Bolando.", "Bolando"),
+    ],
+)
+def test_an_unknown_outlet_is_a_source_and_no_club(language: str, text: str, name: str) -> None:
+    (claim,) = steps(text, language=language)
+    assert [link.name for link in claim.attribution.chain] == [name]
+    assert len([club for club in (claim.from_, claim.to) if club]) == 1
+
+
+def test_whoever_is_quoted_is_a_person_however_strange_his_name() -> None:
+    (claim,) = steps('"I want to leave Everton," says Zorzetto.')
+    assert (claim.person.name, claim.attribution.chain) == ("Zorzetto", ())
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "of_the_move"),
+    [
+        ("de", "{}. Sein Marktwert liegt laut Transfermarkt bei 25 Millionen Euro.", []),
+        ("es", "{}. Su valor de mercado es de 25 millones de euros, según Transfermarkt.", []),
+        ("de", "{}, berichtet Transfermarkt.", ["Transfermarkt"]),
+    ],
+)
+def test_a_database_that_is_cited_for_a_value_is_no_source_of_the_move(
+    language: str, text: str, of_the_move: list[str]
+) -> None:
+    claims = steps(text.format(NEWS[language]), language=language)
+    sources = {claim.kind: [link.name for link in claim.attribution.chain] for claim in claims}
+    assert sources[ClaimKind.MOVE] == of_the_move
+    assert sources.get(ClaimKind.PRICE, ["Transfermarkt"]) == ["Transfermarkt"]

@@ -7,7 +7,7 @@ import pytest
 
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import STAGES, Scores
-from mercato.extraction.learned.wording import Wording
+from mercato.extraction.learned.stage_words import StageWords
 from mercato.model import Claim, ClaimKind, EvidenceRole, Stage
 from tests.extraction.reading import candidates, document, reader, steps
 
@@ -43,7 +43,7 @@ def wording(text: str, marked: dict[str, Stage], club: str) -> str | None:
         odds[[0 <= start - text.index(phrase) < len(phrase) for start, _ in spans], STAGES.index(stage)] = 3
     heeded = np.array([20.0 * (text[slice(*spans[at])] == club) for at in given["cue.token"][given["tie.cue"]]])
     scores = Scores(**dict.fromkeys(Scores._fields) | {"heeded": heeded, "wording": odds})
-    words = Wording(found.trace, given, scores).of(Stage.TALKS, range(len(heeded)))
+    words = StageWords(found.trace, given, scores).of(Stage.TALKS, range(len(heeded)))
     return words and text[slice(*words)]
 
 

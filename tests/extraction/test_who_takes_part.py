@@ -77,3 +77,21 @@ def test_no_other_club_stands_in_for_a_home_that_is_not_named(language: str, tex
 )
 def test_a_club_that_no_register_knows_is_told_by_its_part(language: str, text: str) -> None:
     assert [claim.to and claim.to.name for claim in steps(text, language=language)] == ["Varnsdal"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Everton want Tom Harkin, his agent Zorzetto has said."),
+        ("en", "Everton want Tom Harkin, who is represented by Stellario."),
+        ("en", "Everton want Tom Harkin, a client of the Wassermont agency."),
+        ("it", "Il Torino vuole Marco Zorzetto, assistito da Stellario."),
+    ],
+)
+def test_an_agent_is_not_the_club_of_a_player_whose_own_is_not_named(language: str, text: str) -> None:
+    assert [claim.from_ for claim in steps(text, language=language)] == [None]
+
+
+def test_a_contract_and_a_price_are_told_without_a_club() -> None:
+    claims = steps("Tom Harkin is under contract until 2028 and has a £40m release clause.")
+    assert [(claim.kind, claim.club) for claim in claims] == [("contract", None), ("price", None)]

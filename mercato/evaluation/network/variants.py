@@ -1,8 +1,9 @@
 """Annotated texts changed so that what they claim is still known, and a short cut to it is gone.
 
-Nearly every annotated text names the player's own club, knows its clubs, and tells its news at the top. A network
-learns that in place of the words: it takes a lone suitor for the player's home, and overlooks a transfer at the end of
-a match report. A variant takes one such habit away (counterfactual augmentation: Kaushik, Hovy and Lipton, 2020).
+Nearly every annotated text names the player's own club, has clubs and outlets of the register, and tells its news at
+the top. A network learns that in place of the words: it takes a lone suitor for the player's home, and overlooks a
+transfer at the end of a match report. A variant takes one such habit away (counterfactual augmentation: Kaushik, Hovy
+and Lipton, 2020).
 """
 
 from __future__ import annotations
@@ -12,16 +13,17 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import chain
 from random import Random
 from typing import NamedTuple
 
-from mercato.evaluation.matching import ClaimRow, same_club
+from mercato.evaluation.matching import ClaimRow, same_club, same_outlet
 from mercato.evaluation.network.examples import CLUBS, as_read
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.grammar.tokens import one_of
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.trace import Mention
-from mercato.model import Document
+from mercato.model import Document, Link, LinkKind
 from mercato.sources import document_from_text
 
 Place = tuple[int, int]
@@ -29,16 +31,18 @@ _SHORT = 400  # characters of an item or a brief
 _ITEMS = (2, 2, 3, 3, 4, 6)  # of a round-up
 _RUN_ON = 0.25  # share of the round-ups that are one paragraph
 _SOME = 0.15  # share of the texts that get a variant, where each could
+_OUTLET_ENDINGS = ("", "", "", "24", "News", " Sport")
 _NEAR = 40  # texts in the order of their dates
 
 
 class Text(NamedTuple):
-    """An annotated document; by their names, where its `people` and `clubs` are named."""
+    """An annotated document; by their names, where its `people`, `clubs` and known `outlets` are named."""
 
     document: Document
     gold: Sequence[ClaimRow]
     people: dict[str, list[Place]]
     clubs: dict[str, list[Place]]
+    outlets: dict[str, list[Place]]
 
     @property
     def is_short(self) -> bool:
@@ -65,7 +69,11 @@ def text_of(document: Document, gold: Sequence[ClaimRow], found: Candidates) -> 
 
     people = {being.name: named(found.mentions[being]) for being in found.people}
     clubs = {club.name: named(found.mentions[key]) for key, club in found.clubs.items()}
-    return Text(document, as_read(gold, found), people, clubs)
+    cited = defaultdict(list)
+    for mention in found.trace.mentions:
+        if isinstance(link := mention.value, Link) and link.id and link.kind is LinkKind.OUTLET:
+            cited[link.name].append(mention)
+    return Text(document, as_read(gold, found), people, clubs, {name: named(some) for name, some in cited.items()})
 
 
 def round_ups(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
@@ -107,8 +115,18 @@ def unknown_clubs(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
     for text in texts:
         clubs = [claim[field] for claim in text.gold for field in CLUBS if claim.get(field)]
         if clubs and text.is_short and dice.random() < _SOME and (places := _places(text, club := dice.choice(clubs))):
-            name = "".join(map(dice.choice, ("BDKMPTV", "aeiou", "lnrs", "bdkv", "aeio", "lmnr", "adio")))
+            name = _made_up(dice)
             yield Variant(_rewritten(text.document, dict.fromkeys(places, name)), _renamed(text.gold, club, name))
+
+
+def unknown_outlets(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """The one outlet that a text cites has a name that no register knows."""
+    for text in texts:
+        cited = {source for claim in text.gold for source in claim.get("sources") or ()}
+        if text.is_short and len(cited) == len(text.outlets) == 1 and same_outlet(min(cited), min(text.outlets)):
+            name = _made_up(dice) + dice.choice(_OUTLET_ENDINGS)
+            gold = [{**claim, "sources": [name]} if claim.get("sources") else claim for claim in text.gold]
+            yield Variant(_rewritten(text.document, dict.fromkeys(chain(*text.outlets.values()), name)), gold)
 
 
 def bare_surnames(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
@@ -122,8 +140,13 @@ def bare_surnames(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
 
 
 VARIANTS: dict[str, Callable[[Sequence[Text], Random], Iterator[Variant]]] = {
-    f"variants/{make.__name__}": make for make in (round_ups, side_stories, without_home, unknown_clubs, bare_surnames)
+    f"variants/{make.__name__}": make
+    for make in (round_ups, side_stories, without_home, unknown_clubs, unknown_outlets, bare_surnames)
 }
+
+
+def _made_up(dice: Random) -> str:
+    return "".join(map(dice.choice, ("BDKMPTV", "aeiou", "lnrs", "bdkv", "aeio", "lmnr", "adio")))
 
 
 def _in_order(texts: Iterable[Text]) -> Iterable[list[Text]]:

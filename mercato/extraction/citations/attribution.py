@@ -288,8 +288,10 @@ REACH_AFTER = 30
 
 
 def _as_cited(outlet: Outlet, written: str) -> str:
-    """An outlet's name; as written where that is a branch, a sister or a spelling of it: "Sunday Mirror"."""
+    """An outlet's name; as written where that is a title, a branch, a sister or a spelling of it: "Sunday Mirror"."""
     own, cited = fold(outlet.name).split(), fold(written).split()
+    if title := next((title for title in outlet.titles if fold(title).split() == cited), None):
+        return title
     if own != cited and "".join(own) == "".join(cited):
         return written if written[0].isalpha() else outlet.name
     declined = len(own) >= len(cited) and all(map(str.startswith, cited, own))

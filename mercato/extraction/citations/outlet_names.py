@@ -5,14 +5,16 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from mercato.extraction.citations.source_names import beside_report, runs
+from mercato.extraction.citations.source_names import LEADING, beside_report, runs
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import name_words
-from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.word_parts import WordParts
 from mercato.extraction.phrases.cells import marks
+from mercato.extraction.phrases.nodes import Mark
 from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
 
@@ -25,9 +27,10 @@ _Found = tuple[_Run, Outlet | None]
 class OutletNamer:
     """Settles the outlets that the name index has missed, cut in two, or taken for a namesake."""
 
-    def __init__(self, register: Register, language: Language) -> None:
+    def __init__(self, register: Register, language: Language, parts: WordParts) -> None:
         self.register = register
         self.language = language
+        self._parts = parts
         self._joined = language.words.get("joined_articles", frozenset())
         self._articles = language.articles | self._joined
         self._bent: dict[bytes, Outlet] = {}
@@ -60,6 +63,7 @@ class OutletNamer:
                 *self._behind_articles(text, row.items, capitalised),
                 *self._in_pieces(text, capitalised),
                 *self._with_towns(text, row.items, capitalised),
+                *self._strangers(text, row.items, capitalised),
             ]
             for run, outlet in found:
                 if all(item in row.items for item in run):
@@ -140,6 +144,51 @@ class OutletNamer:
                 yield run, run[0].value if isinstance(run[0].value, Outlet) else None
             elif led and (titled or all(item.kind in (ItemKind.WORD, ItemKind.OUTLET) for item in rest)):
                 yield run, None
+
+    def _strangers(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
+        """ "according to Sportando", ", Foot365 reports.": a strange name at a cue is neither a person nor a club.
+
+        Whoever speaks in a sentence with a quotation is a person, however strange his name.
+        """
+        strange = [run for run in capitalised if self._is_strange(text, run)]
+        cues = [cue for cue in marks(items, self.language) if cue.entry.category == "attribution"] if strange else []
+        for run in strange if cues else ():
+            before, behind = items[: items.index(run[0])], items[items.index(run[-1]) + 1 :]
+            if before and behind and {before[-1].key, behind[0].key} <= QUOTES:
+                before, behind = before[:-1], behind[1:]
+            if QUOTES.isdisjoint(item.key for item in (*before, *behind)) and self._is_cited(before, behind, cues):
+                yield run, None
+
+    def _is_strange(self, text: str, run: _Run) -> bool:
+        """Whether a name is one word that no list has, perhaps with figures or with a word that outlets have."""
+        (first, *others), parts = (item for item in run if item.kind is not ItemKind.NUMBER), self._parts
+        word, name = text[first.start : first.end], first.value
+        is_nobody = isinstance(name, PersonName) and not name.people and name.name == word
+        if not (is_nobody or first.kind is ItemKind.WORD) or first.names:
+            return False
+        if not name_words()["outlet_kinds"].issuperset(word.lower().split()[1:] + [item.key for item in others]):
+            return False
+        head = word.split()[0]
+        is_known = head.lower() in parts.common or head.lower() in parts.vocabulary or parts.is_noun(head.lower())
+        has_figures = any(item.kind is ItemKind.NUMBER for item in run)
+        return has_figures or not (is_known or parts.is_surname(head) or parts.is_given_name(head))
+
+    def _is_cited(self, before: list[Item], behind: list[Item], cues: list[Mark]) -> bool:
+        """Whether a cue leads to the name between these items, or follows it and ends a clause set off by a comma."""
+        small = self._articles | self.language.words["outlet_nouns"]
+        while before and (before[-1].key in small or before[-1].kind is ItemKind.DEMONYM):
+            if any(cue.end == before[-1].end for cue in cues):
+                break
+            before = before[:-1]
+        if not before:
+            return False
+        closes = not behind or behind[0].kind is ItemKind.MARK
+        for cue in cues:
+            if cue.end == before[-1].end and cue.entry.name in LEADING and (closes or cue.entry.name != "after"):
+                return True
+            if cue.entry.name == "after" and before[-1].key == "," and behind and cue.start == behind[0].start:
+                return all(item.kind is ItemKind.MARK for item in behind if item.start >= cue.end)
+        return False
 
     def _nations_beside(self, items: list[Item], at: int) -> set[object]:
         """The countries told with a name: "the Mexican paper Record", "Sky in Italy"."""

@@ -17,12 +17,14 @@ from mercato.extraction.phrases.nodes import Mark
 from mercato.register import NameKind
 from mercato.register.index import fold_name
 
-_LEADING = frozenset({"origin", "before", "relay", "told", "back", "same", "after"})  # a verb may precede its subject
+LEADING = frozenset({"origin", "before", "relay", "told", "back", "same", "after"})
+"""The cues that may stand before a source; a verb may precede its subject."""
 _NAMELESS = frozenset({ItemKind.MARK, ItemKind.MONEY, ItemKind.DATE, ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT})
 _BEHIND_CUE = 22  # characters: room for "the Belgian daily"
 _BEFORE_CUE = 10  # for a closing quote and "also"
 _SITE = re.compile(r"(?<![\w./@-])\w[\w-]{3,40}(?:\.(?:com|net|org|info|[a-z]{2})){1,2}(?![\w/'’-])")
 _BRACKET = re.compile(r"[(\[]")
+_CLINGS = re.compile(r"[A-Z][a-z]{2}")
 _LONGEST = 6  # items of a name
 
 
@@ -32,7 +34,7 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
     But "Courier Sport" is not the paper called Sport.
     """
     outlets, reporters = language.words["outlet_nouns"], language.words["reporter_nouns"]
-    leads = [cue.end for cue in cues if cue.entry.name in _LEADING]
+    leads = [cue.end for cue in cues if cue.entry.name in LEADING]
     leads += [item.end for item in items if item.key in outlets or item.key in reporters]
     follows = [cue.start for cue in cues if cue.entry.name == "after"]
     vocabulary = language.word_keys.vocabulary
@@ -148,7 +150,8 @@ def runs(text: str, items: list[Item], language: Language) -> Iterator[list[Item
     run: list[Item] = []
     particles, conjunctions = name_words()["particles"], language.words["conjunctions"]
     for item, following in zip_longest(items, items[1:]):
-        capital = item.kind not in _NAMELESS and text[item.start].isupper()
+        numbered = item.kind is ItemKind.NUMBER and _CLINGS.match(text, item.end)  # "365Scores"
+        capital = item.kind not in _NAMELESS and (text[item.start].isupper() or numbered)
         if not (run or capital):
             continue
         gap = item.start - run[-1].end if run else 2

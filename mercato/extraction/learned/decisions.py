@@ -20,11 +20,11 @@ from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, without_doubted_fee
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
-from mercato.extraction.learned.layout import SENTENCE, STEP, Inputs
+from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.pay import Pay
+from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
-from mercato.extraction.learned.wording import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.deals import denied_deals
@@ -86,7 +86,7 @@ class Decisions:
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._denied = denied_deals([sentence.marks for sentence in found.trace.sentences])
         self._vetoes = Vetoes(found)
-        self._wording = Wording(found.trace, given, scores)
+        self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._home: list[float] = scores.home.tolist()
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
@@ -96,13 +96,27 @@ class Decisions:
 
     def claims(self) -> Iterator[Claim]:
         """All claims that are worth telling, those that are told by default first."""
-        possible = (pair for pair in enumerate(self.candidates.all) if not self._vetoes.is_mispaired(pair[1]))
+        cited = self._cited()
+        possible = (
+            (at, candidate)
+            for at, candidate in enumerate(self.candidates.all)
+            if not (self._vetoes.is_mispaired(candidate) or self._vetoes.is_a_source(candidate.club, cited))
+        )
         people = groupby(possible, key=lambda pair: pair[1].being)
         found = list(self._unvetoed([pair for _, numbered in people for pair in self._of_person(dict(numbered))]))
         told = list(self._with_person_facts([pair for pair in found if self._is_told(pair[1])]))
         yield from Pay(self.document, self.candidates, told).claims()
         yield from (claim for _, claim in found if not self._is_told(claim))
         yield from self.candidates.beyond
+
+    def _cited(self) -> list[Mention]:
+        """The names that are taken for the source of some likely claim."""
+        likely = (at for at, score in enumerate(self._claimed) if score > 0)
+        ties = (tie for at in likely for tie in self._ties(at) if self._sorts[tie] == SOURCE)
+        return [self.candidates.at[self._tokens[tie]] for tie in ties if self._belongs[tie] >= _CITED_TOO]
+
+    def _ties(self, at: int) -> range:
+        return range(self._first_tie[at], self._first_tie[at + 1])
 
     def _is_told(self, claim: Claim) -> bool:
         return (claim.confidence or 0) >= self.record.threshold
@@ -174,7 +188,7 @@ class Decisions:
         leaves = kind in (ClaimKind.MOVE, ClaimKind.EXIT)
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
-        ties = range(self._first_tie[at], self._first_tie[at + 1])
+        ties = self._ties(at)
         not_his = self._vetoes.dealt_to_others(being)
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
@@ -187,7 +201,7 @@ class Decisions:
         fee, until = fee_of(sum_, known), str(date.value) if date else known.until if known and dated else None
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
-        if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
+        if (kind in _FACTS and not (fee or until)) or (home is None and kind is ClaimKind.STAY):
             return None
         grounds = self._grounds(candidate, ties, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
@@ -207,7 +221,7 @@ class Decisions:
             fee=fee and or_usual(fee, kind, deal),
             terms=without_doubted_fee(base, fee),
             until=until,
-            attribution=self._sources(being, terms, base.attribution.chain),
+            attribution=self._sources(being, terms, sum_, base.attribution.chain),
             confidence=round(self.record.chance(self._claimed[at]), 4),
         )
         evidence = grounds.evidence(claim, base, home, sum_, date) + add_ons
@@ -223,7 +237,7 @@ class Decisions:
 
     def _grounds(self, candidate: Candidate, ties: range, stage: Stage | None, fact: Mention | None) -> Grounds:
         """Where a claim is told: a fact at its figure, a step where the network has looked most."""
-        told, staged = self._heeded(ties), self._wording.of(stage, ties) if stage else None
+        told, staged = self._heeded(ties), self._stage_words.of(stage, ties) if stage else None
         if candidate.kind is ClaimKind.MOVE:
             told = self._tokens[max(ties, key=lambda tie: self.scores.tells[tie])]
         return Grounds(self.document, self.candidates, candidate, fact.place if fact else told, staged)
@@ -301,9 +315,12 @@ class Decisions:
         fee, told = with_add_ons(fee, sum_, terms.values(), besides, deal)
         return fee, (Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end)),) if told else ()
 
-    def _sources(self, being: Being, terms: dict[int, Mention], known: tuple[Link, ...]) -> Attribution:
+    def _sources(
+        self, being: Being, terms: dict[int, Mention], sum_: Mention | None, known: tuple[Link, ...]
+    ) -> Attribution:
         """Whom the text names for a claim, origin first: as the rules have them where both agree."""
         named = {tie: mention.value for tie, mention in terms.items() if isinstance(mention.value, Link)}
+        named = {tie: link for tie, link in named.items() if not self._vetoes.only_values(terms[tie], sum_)}
         if not named:
             return Attribution()
         spans = {link.span for link in known}

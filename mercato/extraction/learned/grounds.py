@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.stage_words import Phrase
 from mercato.extraction.learned.trace import Mention, Reading
-from mercato.extraction.learned.wording import Phrase
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
@@ -92,8 +92,9 @@ class Grounds:
         """Words are marked for a stage, of whatever kind: no stay rests on "was linked with"."""
         if self.candidate.kind is not ClaimKind.STAY:
             return False
-        steps = [step for step in self.sentence.events if step.span[0] < words.end and words.start < step.span[1]]
-        return any(step.frame != "none" and not self._may_tell(step, self.sentence) for step in steps)
+        sentence = next(one for one in self.candidates.trace.sentences if words.start < one.row.end)
+        steps = [step for step in sentence.events if step.span[0] < words.end and words.start < step.span[1]]
+        return any(step.frame != "none" and not self._may_tell(step, sentence) for step in steps)
 
     def _trigger(self) -> Words:
         """The words for the stage where they stand in the sentence that tells the claim; else that one's step."""

@@ -7,12 +7,13 @@ from collections.abc import Collection, Sequence
 
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ENDS, LADDER, ClaimKind, Span, Stage
+from mercato.model import ENDS, LADDER, ClaimKind, Link, Money, Span, Stage
 
 _BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
 _RELATIVE = 3  # the nodes of "who have sacked"
@@ -147,6 +148,21 @@ class Vetoes:
     def dealt_to_others(self, being: Being) -> Collection[Mention]:
         """The clubs and sums that others have "respectively"."""
         return self._of_the_others.get(being, ())
+
+    def only_values(self, source: Mention, own: Mention | None) -> bool:
+        """Whether a database is cited for a sum that is not the claim's `own`: "who is worth 25m by Transfermarkt"."""
+        if not isinstance(source.value, Link) or source.value.name.lower() not in name_words()["databases"]:
+            return False
+        beside = (m for m in self._candidates.trace.mentions if m.sentence == source.sentence)
+        sums = [mention for mention in beside if isinstance(mention.value, Money)]
+        return bool(sums) and own not in sums
+
+    def is_a_source(self, club: ClubName | None, cited: Collection[Mention]) -> bool:
+        """Whether an unknown club is only the name of a source that is `cited`: the network weighs the two apart."""
+        if club is None or club.club is not None:
+            return False
+        mentions = self._candidates.mentions[club.key]
+        return any(source.start <= mention.start < source.end for source in cited for mention in mentions)
 
     def is_mispaired(self, candidate: Candidate) -> bool:
         """Whether its club is one of those."""

@@ -5,10 +5,13 @@ from __future__ import annotations
 import re
 
 from mercato.extraction.grammar.items import Item, ItemKind
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.word_parts import WordParts
 
 _AGE = re.compile(r" \((?:1[5-9]|[23]\d)[),/]")
+_REACH = 25  # characters of the longest words for an agent
 _SHORTEST = 3  # letters
 
 
@@ -48,6 +51,13 @@ def stands_like_a_club(text: str, items: list[Item], at: int, parts: WordParts) 
         return not parts.nouns
     placed = before in language.preposition_roles if at else "bare_clubs" in language.words["switches"]
     return placed and _is_strange(text, items[at], parts)
+
+
+def is_an_agents(text: str, name: Item, language: Language) -> bool:
+    """ "his agent Zorzetto", "represented by Stellario", "the Wassermont agency"."""
+    words = any_of(language.words.get("agent_words", frozenset()))
+    before = words.finditer(text, max(name.start - _REACH, 0), name.start)
+    return any(found.end() + 1 == name.start for found in before) or words.match(text, name.end + 1) is not None
 
 
 def _is_strange(text: str, item: Item, parts: WordParts) -> bool:

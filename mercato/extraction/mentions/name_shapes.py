@@ -6,7 +6,7 @@ from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.club_edges import club_end, opens_club
-from mercato.extraction.mentions.name_company import is_introduced, opens_as_several, stands_like_a_club
+from mercato.extraction.mentions.name_company import is_an_agents, is_introduced, opens_as_several, stands_like_a_club
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
@@ -93,7 +93,7 @@ class NameShapes:
                     found.append(item)
             elif item.kind is ItemKind.WORD and item.key not in self.vocabulary and self._is_name_word(text, items, at):
                 found += [item] if stands_like_a_club(text, items, at, self.parts) else []
-        return found
+        return [item for item in found if not is_an_agents(text, item, self.language)]
 
     def _is_title_case(self, text: str, items: list[Item]) -> bool:
         if not items or self.parts.nouns:

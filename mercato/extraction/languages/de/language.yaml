@@ -114,3 +114,5 @@ noun_endings: ["ung", "ungen", "heit", "heiten", "keit", "keiten", "schaft", "sc
 compound_heads: ["spieler", "spielers", "stürmer", "stürmers", "verteidiger", "verteidigers", "trainer", "trainers", "angebot", "angebote", "angebots", "offerte", "interesse", "transfer", "transfers", "wechsel", "wechsels", "leihe", "leihgeschäft", "verhandlungen", "gespräche", "gesprächen", "vertrag", "vertrags", "klausel", "direktor", "vorstand", "chef", "klub", "klubs", "verein", "vereins", "ligist", "ligisten", "talent", "talents", "star", "stars", "profi", "profis", "keeper", "torwart", "torhüter", "kapitän", "angreifer", "zugang", "abgang", "rückkehr", "medizincheck", "berater", "reporter", "experte", "informationen", "angaben", "bericht", "meister", "aufsteiger", "absteiger", "boss", "coach", "rivale", "rivalen", "konkurrent", "konkurrenten"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
+# A strange name beside these is no club.
+agent_words: ["berater", "agentur", "beraten von", "vertreten von"]

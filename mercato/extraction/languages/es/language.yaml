@@ -80,3 +80,5 @@ opening_prepositions: ["según", "como"]
 before_outlets: ["según", "informa", "informó", "publica", "publicó", "supo", "saber"]
 # "COPE Málaga", "según Granada Hoy": outlets have their town in their name.
 local_outlets: true
+# A strange name beside these is no club.
+agent_words: ["agente", "representante", "agencia", "representado por", "representada por"]

@@ -87,3 +87,5 @@ money_asides: ["budget", "dette", "dettes", "déficit", "salaire", "masse", "chi
 before_outlets: ["selon", "après"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
+# A strange name beside these is no club.
+agent_words: ["agent", "agence", "représenté par", "conseillé par"]

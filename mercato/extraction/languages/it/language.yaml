@@ -83,3 +83,5 @@ capital_words: ["gennaio", "febbraio", "marzo", "aprile", "maggio", "giugno", "l
 money_asides: ["budget", "debiti", "ingaggio", "stipendio"]
 # Given names too, but not where a sentence begins.
 opening_prepositions: ["per"]
+# A strange name beside these is no club.
+agent_words: ["agente", "procuratore", "agenzia", "assistito da", "assistito dalla", "rappresentato da", "rappresentato dalla"]

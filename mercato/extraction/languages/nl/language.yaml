@@ -94,3 +94,5 @@ capital_words: ["januari", "februari", "maart", "april", "mei", "juni", "juli", 
 consequents: ["dan"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
+# A strange name beside these is no club.
+agent_words: ["zaakwaarnemer", "makelaar", "vertegenwoordigd door"]

@@ -29,7 +29,7 @@ class Phrase(NamedTuple):
     end: int
 
 
-class Wording:
+class StageWords:
     """Each token has a chance of telling a stage, whoever's it is; a claim's are those beside the cues it heeds."""
 
     def __init__(self, trace: Trace, given: Inputs, scores: Scores) -> None:
