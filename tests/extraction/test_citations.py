@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from mercato.model import ClaimKind
-from tests.extraction.reading import read, steps
+from tests.extraction.reading import candidates, read, steps
 
 NEWS = {
     "de": "Werder Bremen will Torwart Mattia Perin verpflichten",
@@ -128,6 +128,18 @@ def test_an_unknown_outlet_is_a_source_and_no_club(language: str, text: str, nam
     (claim,) = steps(text, language=language)
     assert [link.name for link in claim.attribution.chain] == [name]
     assert len([club for club in (claim.from_, claim.to) if club]) == 1
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("es", "Pablo Zorrilla termina su etapa en el Vardano y firmará por el Betis."),
+        ("pt", "Tiago Arquino, que está cedido ao Vardano, interessa ao Benfica."),
+        ("it", "Il Torino tratta con il Vardano per Marco Zorzetto."),
+    ],
+)
+def test_a_preposition_makes_no_outlet_of_an_unknown_club(language: str, text: str) -> None:
+    assert "vardano" in candidates(text, language).clubs
 
 
 def test_whoever_is_quoted_is_a_person_however_strange_his_name() -> None:

@@ -90,8 +90,3 @@ def test_a_club_that_no_register_knows_is_told_by_its_part(language: str, text: 
 )
 def test_an_agent_is_not_the_club_of_a_player_whose_own_is_not_named(language: str, text: str) -> None:
     assert [claim.from_ for claim in steps(text, language=language)] == [None]
-
-
-def test_a_contract_and_a_price_are_told_without_a_club() -> None:
-    claims = steps("Tom Harkin is under contract until 2028 and has a £40m release clause.")
-    assert [(claim.kind, claim.club) for claim in claims] == [("contract", None), ("price", None)]

@@ -1,4 +1,4 @@
-"""Outlets whose names a sentence bends: "dalla Stampa", "des Guardians", "the Athletic", "Radio Marca Sevilla"."""
+"""Outlets that the name index misses: "dalla Stampa", "des Guardians", "Radio Marca Sevilla", "Foot365"."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
+_SHORTEST = 3  # letters of a strange name: "U21" is none
 _NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
 _Run = list[Item]
 _Found = tuple[_Run, Outlet | None]
@@ -151,7 +152,7 @@ class OutletNamer:
         Whoever speaks in a sentence with a quotation is a person, however strange his name.
         """
         strange = [run for run in capitalised if self._is_strange(text, run)]
-        cues = [cue for cue in marks(items, self.language) if cue.entry.category == "attribution"] if strange else []
+        cues = [cue for cue in marks(items, self.language) if self._only_cites(text, cue)] if strange else []
         for run in strange if cues else ():
             before, behind = items[: items.index(run[0])], items[items.index(run[-1]) + 1 :]
             if before and behind and {before[-1].key, behind[0].key} <= QUOTES:
@@ -159,8 +160,17 @@ class OutletNamer:
             if QUOTES.isdisjoint(item.key for item in (*before, *behind)) and self._is_cited(before, behind, cues):
                 yield run, None
 
+    def _only_cites(self, text: str, cue: Mark) -> bool:
+        """ "according to" is followed by a source; "in", "sur" and "via" by a place more often."""
+        first = text[cue.start : cue.end].lower().split()[0]
+        is_small = cue.entry.name in ("told", "relay") or first in self.language.preposition_roles
+        return cue.entry.category == "attribution" and (not is_small or len(text[cue.start : cue.end].split()) > 2)
+
     def _is_strange(self, text: str, run: _Run) -> bool:
-        """Whether a name is one word that no list has, perhaps with figures or with a word that outlets have."""
+        """Whether a name is one word that no list has, perhaps with a word that outlets have; or has figures.
+
+        Where all nouns have a capital, no list has them all.
+        """
         (first, *others), parts = (item for item in run if item.kind is not ItemKind.NUMBER), self._parts
         word, name = text[first.start : first.end], first.value
         is_nobody = isinstance(name, PersonName) and not name.people and name.name == word
@@ -168,13 +178,15 @@ class OutletNamer:
             return False
         if not name_words()["outlet_kinds"].issuperset(word.lower().split()[1:] + [item.key for item in others]):
             return False
-        head = word.split()[0]
-        is_known = head.lower() in parts.common or head.lower() in parts.vocabulary or parts.is_noun(head.lower())
+        head, platforms = word.split()[0], name_words()["platforms"]
+        is_known = parts.nouns or any(head.lower() in words for words in (parts.common, parts.vocabulary, platforms))
         has_figures = any(item.kind is ItemKind.NUMBER for item in run)
+        if len(head) < _SHORTEST:
+            return False
         return has_figures or not (is_known or parts.is_surname(head) or parts.is_given_name(head))
 
     def _is_cited(self, before: list[Item], behind: list[Item], cues: list[Mark]) -> bool:
-        """Whether a cue leads to the name between these items, or follows it and ends a clause set off by a comma."""
+        """Whether a cue leads to the name between these items; a mere verb and the name must be the last clause."""
         small = self._articles | self.language.words["outlet_nouns"]
         while before and (before[-1].key in small or before[-1].kind is ItemKind.DEMONYM):
             if any(cue.end == before[-1].end for cue in cues):
@@ -182,12 +194,13 @@ class OutletNamer:
             before = before[:-1]
         if not before:
             return False
-        closes = not behind or behind[0].kind is ItemKind.MARK
         for cue in cues:
-            if cue.end == before[-1].end and cue.entry.name in LEADING and (closes or cue.entry.name != "after"):
+            leads = cue.end == before[-1].end and cue.entry.name in LEADING
+            if leads and cue.entry.name != "after":
                 return True
-            if cue.entry.name == "after" and before[-1].key == "," and behind and cue.start == behind[0].start:
-                return all(item.kind is ItemKind.MARK for item in behind if item.start >= cue.end)
+            if cue.entry.name == "after" and (leads or (behind and cue.start == behind[0].start)):
+                opening = [item.key for item in before if item.end <= cue.start]
+                return opening[-1:] == [","] and all(i.kind is ItemKind.MARK for i in behind if i.start >= cue.end)
         return False
 
     def _nations_beside(self, items: list[Item], at: int) -> set[object]:

@@ -201,7 +201,7 @@ class Decisions:
         fee, until = fee_of(sum_, known), str(date.value) if date else known.until if known and dated else None
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
-        if (kind in _FACTS and not (fee or until)) or (home is None and kind is ClaimKind.STAY):
+        if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
             return None
         grounds = self._grounds(candidate, ties, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
