@@ -86,7 +86,13 @@ def test_a_club_that_no_register_knows_is_told_by_its_part(language: str, text: 
         ("en", "Everton want Tom Harkin, who is represented by Stellario."),
         ("en", "Everton want Tom Harkin, a client of the Wassermont agency."),
         ("it", "Il Torino vuole Marco Zorzetto, assistito da Stellario."),
+        ("fr", "Lille veut Marco Harkin, a confirmé le président Zorzetto."),
     ],
 )
-def test_an_agent_is_not_the_club_of_a_player_whose_own_is_not_named(language: str, text: str) -> None:
+def test_no_agent_or_official_is_the_club_of_a_player_whose_own_is_not_named(language: str, text: str) -> None:
     assert [claim.from_ for claim in steps(text, language=language)] == [None]
+
+
+@pytest.mark.parametrize("tags", ["#EFC", "#everton #DeadlineDay"])
+def test_a_clubs_hashtag_is_no_part_of_the_name_before_it(tags: str) -> None:
+    assert [claim.person.name for claim in steps(f"Everton want Tom Harkin {tags}")] == ["Tom Harkin"]

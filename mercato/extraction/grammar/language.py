@@ -349,6 +349,7 @@ def load_language(code: str) -> Language:
         words["subject_heads"] = _subject_heads(data) - words.get("object_pronouns", frozenset())
     compiler = _Compiler(code, data)
     compiler.compile()
+    words["staff_nouns"] = frozenset(w for name in ("coaches", "officials") for w in data["people"].get(name, ()))
     words["position_nouns"] = frozenset(w for found in data["people"]["positions"].values() for w in found)
     words.update({name: frozenset(data["cues"]["attribution"].get(name, ())) for name in _SOURCE_NOUNS})
     return Language(

@@ -11,7 +11,7 @@ from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.word_parts import WordParts
 
 _AGE = re.compile(r" \((?:1[5-9]|[23]\d)[),/]")
-_REACH = 25  # characters of the longest words for an agent
+_REACH = 25  # characters of the longest words for a post
 _SHORTEST = 3  # letters
 
 
@@ -53,11 +53,12 @@ def stands_like_a_club(text: str, items: list[Item], at: int, parts: WordParts) 
     return placed and _is_strange(text, items[at], parts)
 
 
-def is_an_agents(text: str, name: Item, language: Language) -> bool:
-    """ "his agent Zorzetto", "represented by Stellario", "the Wassermont agency"."""
-    words = any_of(language.words.get("agent_words", frozenset()))
-    before = words.finditer(text, max(name.start - _REACH, 0), name.start)
-    return any(found.end() + 1 == name.start for found in before) or words.match(text, name.end + 1) is not None
+def is_staff_or_agency(text: str, name: Item, language: Language) -> bool:
+    """ "il presidente Zorzetto", "represented by Stellario", "the Wassermont agency"."""
+    staff, agency = (any_of(language.words.get(words, frozenset())) for words in ("staff_nouns", "agency_words"))
+    reach = text, max(name.start - _REACH, 0), name.start
+    before = (*staff.finditer(*reach), *agency.finditer(*reach))
+    return any(found.end() + 1 == name.start for found in before) or agency.match(text, name.end + 1) is not None
 
 
 def _is_strange(text: str, item: Item, parts: WordParts) -> bool:

@@ -6,7 +6,12 @@ from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.club_edges import club_end, opens_club
-from mercato.extraction.mentions.name_company import is_an_agents, is_introduced, opens_as_several, stands_like_a_club
+from mercato.extraction.mentions.name_company import (
+    is_introduced,
+    is_staff_or_agency,
+    opens_as_several,
+    stands_like_a_club,
+)
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
@@ -93,7 +98,7 @@ class NameShapes:
                     found.append(item)
             elif item.kind is ItemKind.WORD and item.key not in self.vocabulary and self._is_name_word(text, items, at):
                 found += [item] if stands_like_a_club(text, items, at, self.parts) else []
-        return [item for item in found if not is_an_agents(text, item, self.language)]
+        return [item for item in found if not is_staff_or_agency(text, item, self.language)]
 
     def _is_title_case(self, text: str, items: list[Item]) -> bool:
         if not items or self.parts.nouns:
@@ -188,7 +193,9 @@ class NameShapes:
             item = items[end]
             gap = text[items[end - 1].end : item.start] if end > at else ""
             compound = gap == "-" and self.parts.nouns and items[at].kind is ItemKind.PERSON  # "Ronaldo-Debatte"
-            if compound or gap not in (" ", "-", "", " #"):
+            # Behind a first name a hashtag is the surname; behind a whole name it only tags the post: "#EFC".
+            is_tag = gap == " #" and item.kind is ItemKind.CLUB and not self.parts.is_given_name(items[end - 1].key)
+            if compound or is_tag or gap not in (" ", "-", "", " #"):
                 break
             if self._is_name_word(text, items, end):
                 strong = True

@@ -115,4 +115,4 @@ compound_heads: ["spieler", "spielers", "stürmer", "stürmers", "verteidiger", 
 # A club's name may open a sentence without an article.
 bare_clubs: true
 # A strange name beside these is no club.
-agent_words: ["berater", "agentur", "beraten von", "vertreten von"]
+agency_words: ["agentur", "beraten von", "vertreten von"]

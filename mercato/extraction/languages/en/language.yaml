@@ -103,4 +103,4 @@ pluperfect: ["had"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
 # A strange name beside these is no club.
-agent_words: ["agent", "agents", "agency", "represented by", "looked after by", "client of"]
+agency_words: ["agency", "represented by", "looked after by", "client of"]

@@ -81,4 +81,4 @@ before_outlets: ["según", "informa", "informó", "publica", "publicó", "supo",
 # "COPE Málaga", "según Granada Hoy": outlets have their town in their name.
 local_outlets: true
 # A strange name beside these is no club.
-agent_words: ["agente", "representante", "agencia", "representado por", "representada por"]
+agency_words: ["agencia", "representado por", "representada por"]

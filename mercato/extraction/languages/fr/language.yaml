@@ -88,4 +88,4 @@ before_outlets: ["selon", "après"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
 # A strange name beside these is no club.
-agent_words: ["agent", "agence", "représenté par", "conseillé par"]
+agency_words: ["agence", "représenté par", "conseillé par"]

@@ -84,4 +84,4 @@ money_asides: ["budget", "debiti", "ingaggio", "stipendio"]
 # Given names too, but not where a sentence begins.
 opening_prepositions: ["per"]
 # A strange name beside these is no club.
-agent_words: ["agente", "procuratore", "agenzia", "assistito da", "assistito dalla", "rappresentato da", "rappresentato dalla"]
+agency_words: ["agenzia", "assistito da", "assistito dalla", "rappresentato da", "rappresentato dalla"]

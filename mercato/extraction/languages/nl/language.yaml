@@ -95,4 +95,4 @@ consequents: ["dan"]
 # A club's name may open a sentence without an article.
 bare_clubs: true
 # A strange name beside these is no club.
-agent_words: ["zaakwaarnemer", "makelaar", "vertegenwoordigd door"]
+agency_words: ["vertegenwoordigd door"]

@@ -88,4 +88,4 @@ opening_prepositions: ["como"]
 # "segundo o Sport": behind these a name that a club and an outlet share is the outlet.
 before_outlets: ["segundo", "conforme", "noticia", "noticiou", "escreve", "avança", "espanhol", "catalão"]
 # A strange name beside these is no club.
-agent_words: ["agente", "empresário", "agência", "representado por", "representado pela", "agenciado por", "agenciado pela"]
+agency_words: ["agência", "representado por", "representado pela", "agenciado por", "agenciado pela"]
