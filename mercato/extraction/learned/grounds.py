@@ -92,9 +92,8 @@ class Grounds:
         """Words are marked for a stage, of whatever kind: no stay rests on "was linked with"."""
         if self.candidate.kind is not ClaimKind.STAY:
             return False
-        sentence = next(one for one in self.candidates.trace.sentences if words.start < one.row.end)
-        steps = [step for step in sentence.events if step.span[0] < words.end and words.start < step.span[1]]
-        return any(step.frame != "none" and not self._may_tell(step, sentence) for step in steps)
+        steps = [step for step in self.sentence.events if step.span[0] < words.end and words.start < step.span[1]]
+        return any(step.frame != "none" and not self._may_tell(step, self.sentence) for step in steps)
 
     def _trigger(self) -> Words:
         """The words for the stage where they stand in the sentence that tells the claim; else that one's step."""
