@@ -82,7 +82,9 @@ def earliest_open(now: datetime) -> str:
 def _side(
     book: RumourBook, name: str, rumour: Rumour, ins: list[Rumour], outs: list[Rumour], stays: list[Rumour]
 ) -> list[Rumour] | None:
-    """The list that a rumour belongs to."""
+    """The list that a rumour belongs to; a step that was taken in the window before stands there once."""
+    if rumour.was_sooner:
+        return None
     is_goal = book.is_club(name, rumour.club, rumour.club_name)
     match rumour.kind:
         case ClaimKind.STAY:

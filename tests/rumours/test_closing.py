@@ -130,6 +130,7 @@ def test_a_signing_that_is_told_again_in_autumn_is_no_news(
     say(ledger, "2024-11-05", "Bild", step(stage))
     held = book(ledger, register, "2024-11-10")
     assert bool(held.changes(at("2024-11-01"))) is is_news
+    assert len(club_view(held, "Arsenal", open_only=False).ins) == 1 + is_news
     assert {r.window: r.was_sooner for r in held.rumours()} == {"2024-summer": False, "2025-winter": not is_news}
 
 

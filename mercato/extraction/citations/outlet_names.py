@@ -171,7 +171,10 @@ class OutletNamer:
 
         Where all nouns have a capital, no list has them all.
         """
-        (first, *others), parts = (item for item in run if item.kind is not ItemKind.NUMBER), self._parts
+        words, parts = [item for item in run if item.kind is not ItemKind.NUMBER], self._parts
+        if not words:
+            return False
+        first, *others = words
         word, name = text[first.start : first.end], first.value
         is_nobody = isinstance(name, PersonName) and not name.people and name.name == word
         if not (is_nobody or first.kind is ItemKind.WORD) or first.names:
@@ -179,11 +182,9 @@ class OutletNamer:
         if not name_words()["outlet_kinds"].issuperset(word.lower().split()[1:] + [item.key for item in others]):
             return False
         head, platforms = word.split()[0], name_words()["platforms"]
-        is_known = parts.nouns or any(head.lower() in words for words in (parts.common, parts.vocabulary, platforms))
-        has_figures = any(item.kind is ItemKind.NUMBER for item in run)
-        if len(head) < _SHORTEST:
-            return False
-        return has_figures or not (is_known or parts.is_surname(head) or parts.is_given_name(head))
+        is_word = parts.nouns or any(head.lower() in some for some in (parts.common, parts.vocabulary, platforms))
+        is_known = is_word or parts.is_surname(head) or parts.is_given_name(head)
+        return len(head) >= _SHORTEST and (len(words) < len(run) or not is_known)
 
     def _is_cited(self, before: list[Item], behind: list[Item], cues: list[Mark]) -> bool:
         """Whether a cue leads to the name between these items; a mere verb and the name must be the last clause."""
