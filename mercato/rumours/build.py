@@ -166,21 +166,18 @@ def _rumour(
     kind, club = pair
     reports = with_stand_in(with_copies(_by_document(entries, names), copies))
     facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
-    country = names.country(club)
-    season = names.register.calendar.window(window, country)
+    season = names.register.calendar.window(window, names.country(club))
     # A look back on an earlier window may be told later than this story began.
     warmed_up = earlier.facts if earlier and earlier.since < reports[0].when.latest else None
     heard = news_of(reports, facts, warmed_up, season.closes)
-    follows = earlier is not None and order(window) - order(earlier.last.window) == 1
-    is_retold = earlier is not None and follows and _is_retold(earlier.last, entries)
+    preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
+    is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
     nodes = origin_nodes(reports)
     sellers = _sellers(entries, person_facts.left, names)
     id_ = rumour_id(person, kind, club, window)
-    turns = (report for report in told if report.document_id in heard.turns)
-    timeline = tuple(TimelinePoint(r.when, r.stage, r.outlet, r.path[0], r.document_id) for r in turns if r.stage)
+    timeline = _timeline(report for report in told if report.document_id in heard.turns)
     fees = conflicts.fees_said(entries, told, timeline, nodes)
-    clash = conflicts.fee_conflict(fees)
     new_contract = conflicts.new_contract(entries, person_facts.origins)
     return Rumour(
         id=id_,
@@ -190,7 +187,7 @@ def _rumour(
         club=club,
         club_name=_club_name(club, entries, names),
         window=window,
-        saga=earlier.last.saga if earlier and follows else id_,
+        saga=preceding.saga if preceding else id_,
         stage=timeline[-1].stage if timeline else None,
         closes=season.closes,
         closes_certain=season.certain,
@@ -201,9 +198,9 @@ def _rumour(
         names=tuple(sorted({e.claim.person.name for e in everything})),
         from_names=tuple(sellers.values()),
         from_keys=tuple(sellers),
-        country=country,
+        country=names.country(club),
         deals=_deals(entries),
-        conflicts=(*person_facts.conflicts, *((clash,) if clash else ())),
+        conflicts=(*person_facts.conflicts, *filter(None, [conflicts.fee_conflict(fees)])),
         contract=person_facts.contract.value if person_facts.contract else None,
         contract_origins=person_facts.contract.origins if person_facts.contract else (),
         new_contract=new_contract.value if new_contract else None,
@@ -215,6 +212,10 @@ def _rumour(
         doubtful=heard.doubtful,
         was_sooner=is_retold,
     )
+
+
+def _timeline(turns: Iterable[Report]) -> tuple[TimelinePoint, ...]:
+    return tuple(TimelinePoint(r.when, r.stage, r.outlet, r.path[0], r.document_id) for r in turns if r.stage)
 
 
 def _is_retold(earlier: Rumour, entries: Sequence[Entry]) -> bool:
