@@ -166,15 +166,15 @@ def _rumour(
     kind, club = pair
     reports = with_stand_in(with_copies(_by_document(entries, names), copies))
     facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
-    season = names.register.calendar.window(window, names.country(club))
+    country = names.country(club)
+    season = names.register.calendar.window(window, country)
     # A look back on an earlier window may be told later than this story began.
     warmed_up = earlier.facts if earlier and earlier.since < reports[0].when.latest else None
     heard = news_of(reports, facts, warmed_up, season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
-    nodes = origin_nodes(reports)
-    sellers = _sellers(entries, person_facts.left, names)
+    nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts.left, names)
     id_ = rumour_id(person, kind, club, window)
     timeline = _timeline(report for report in told if report.document_id in heard.turns)
     fees = conflicts.fees_said(entries, told, timeline, nodes)
@@ -198,7 +198,7 @@ def _rumour(
         names=tuple(sorted({e.claim.person.name for e in everything})),
         from_names=tuple(sellers.values()),
         from_keys=tuple(sellers),
-        country=names.country(club),
+        country=country,
         deals=_deals(entries),
         conflicts=(*person_facts.conflicts, *filter(None, [conflicts.fee_conflict(fees)])),
         contract=person_facts.contract.value if person_facts.contract else None,

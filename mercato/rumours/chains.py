@@ -261,7 +261,8 @@ class _Graph:
             found[key] = event
         came = {cause: effect for cause, effect in self.links if self.events[effect].state is EventState.HAPPENED}
         for key in self.needs:
-            if arrival := self.events[came[key]].words if key in came else self._other_arrival(found[key]):
+            arrival = self.events[came[key]].words if key in came else self._other_arrival(found[key])
+            if arrival is not None:
                 found |= self._met(key, arrival, found)
             elif key not in bad:
                 found[key] = self._unmet(found[key], causes[key], bad)
@@ -269,13 +270,16 @@ class _Graph:
 
     def _other_arrival(self, need: ChainEvent) -> str | None:
         """The first signing for a need's position since it was told, though no report ties the two together."""
+        if not need.position:
+            return None
         since = min(rumour.reports[0].when.latest for rumour in self.needs[need.key])
         arrivals = [
-            (rumour.timeline[-1].at.latest, _words(rumour))
+            (signed, _words(rumour))
             for rumour in self._signings.get(need.club, ())
-            if need.position and _position(self.names.position(rumour.person)) == need.position
+            if (signed := rumour.timeline[-1].at.latest) > since
+            and _position(self.names.position(rumour.person)) == need.position
         ]
-        return min((arrival for arrival in arrivals if arrival[0] > since), default=(since, None))[1]
+        return min(arrivals)[1] if arrivals else None
 
     def _met(self, need: str, arrival: str, events: dict[str, ChainEvent]) -> dict[str, ChainEvent]:
         """A need that is met, and the moves that were still open for it: a club may buy two, so they are not off."""

@@ -68,7 +68,7 @@ def contracts_at(book: RumourBook, club: str, people: Iterable[list[Rumour]]) ->
             if book.is_club(club, held.club, held.club_name):
                 yield held.situation
     for node, entries in _running_contracts(book, club).items():
-        if told.isdisjoint((node, *(e.claim.person.name for e in entries))) and not _is_overtaken(book, entries[-1]):
+        if told.isdisjoint((node, *(e.claim.person.name for e in entries))) and not _has_lapsed(book, entries[-1]):
             said = conflicts.contract_values(entries, origins_of(entries, {}, book.names))
             taken, clash = conflicts.contract_conflict(said)
             if taken is not None:
@@ -88,7 +88,7 @@ def _running_contracts(book: RumourBook, club: str) -> dict[str, list[Entry]]:
     return found
 
 
-def _is_overtaken(book: RumourBook, contract: Entry) -> bool:
+def _has_lapsed(book: RumourBook, contract: Entry) -> bool:
     """Whether its person has left or renewed, in the window in which it was told or since."""
     person = contract.claim.person
     since = book.iterate(RumourFilter(person=person.id or person.name, not_before=contract.window))

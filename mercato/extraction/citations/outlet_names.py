@@ -151,7 +151,7 @@ class OutletNamer:
 
         Whoever speaks in a sentence with a quotation is a person, however strange his name.
         """
-        strange = [run for run in capitalised if self._is_strange(text, run)]
+        strange = [run for run in capitalised if self._is_unlisted(text, run)]
         cues = [cue for cue in marks(items, self.language) if self._only_cites(text, cue)] if strange else []
         for run in strange if cues else ():
             before, behind = items[: items.index(run[0])], items[items.index(run[-1]) + 1 :]
@@ -162,11 +162,13 @@ class OutletNamer:
 
     def _only_cites(self, text: str, cue: Mark) -> bool:
         """ "according to" is followed by a source; "in", "sur" and "via" by a place more often."""
-        first = text[cue.start : cue.end].lower().split()[0]
-        is_small = cue.entry.name in ("told", "relay") or first in self.language.preposition_roles
-        return cue.entry.category == "attribution" and (not is_small or len(text[cue.start : cue.end].split()) > 2)
+        if cue.entry.category != "attribution":
+            return False
+        words = text[cue.start : cue.end].lower().split()
+        is_small = cue.entry.name in ("told", "relay") or words[0] in self.language.preposition_roles
+        return not is_small or len(words) > 2
 
-    def _is_strange(self, text: str, run: _Run) -> bool:
+    def _is_unlisted(self, text: str, run: _Run) -> bool:
         """Whether a name is one word that no list has, perhaps with a word that outlets have; or has figures.
 
         Where all nouns have a capital, no list has them all.
