@@ -21,6 +21,7 @@ from mercato.extraction.terms.binding import TermReader
 from mercato.extraction.terms.extras import ExtrasReader, Said, take_terms
 from mercato.extraction.terms.money_kinds import note_kinds
 from mercato.model import (
+    AT_HAND,
     ENDS,
     LOANS,
     Attribution,
@@ -38,7 +39,6 @@ from mercato.register import Register
 
 _WITH_ANY_CLUB = ("talks", "agree", "offer_contract")  # frames of steps that a player takes with his own club too
 _WISHES = ENDS | {Stage.INTEREST, Stage.TALKS, Stage.BID}
-_SETTLED = frozenset({Stage.ADVANCED, Stage.AGREED, Stage.DONE})
 _UNDERWAY = frozenset({Stage.TALKS, Stage.BID, Stage.ADVANCED, Stage.AGREED})
 _ORDER = {stage: rank for rank, stage in enumerate(Stage)}
 
@@ -124,7 +124,7 @@ class Assembler:
             return []
         if any(d.kind not in own for d in found):
             return []
-        if any(d.kind is ClaimKind.EXIT and (d.being is not deal.being or d.stage not in _SETTLED) for d in found):
+        if any(d.kind is ClaimKind.EXIT and (d.being is not deal.being or d.stage not in AT_HAND) for d in found):
             return []
         people = (m.being for n in nodes.people for m in n.people)
         if any(b is not None and b is not deal.being and _is_player(b) for b in people):
@@ -284,7 +284,7 @@ class Assembler:
         kept = [d for d in kept if d.kind is not ClaimKind.CONTRACT or not self._is_of_the_deal(d, kept)]
         kept = [d for d in kept if not _is_replaced(d, kept)]
         joining = {
-            (id(d.being), d.club.key): d for d in kept if d.kind is ClaimKind.MOVE and d.club and d.stage in _SETTLED
+            (id(d.being), d.club.key): d for d in kept if d.kind is ClaimKind.MOVE and d.club and d.stage in AT_HAND
         }
         for draft in [d for d in kept if d.kind is ClaimKind.STAY and d.club]:
             move = joining.get((id(draft.being), draft.club.key if draft.club else ""))
@@ -303,7 +303,7 @@ class Assembler:
     def _is_of_the_deal(self, contract: Draft, drafts: list[Draft]) -> bool:
         """ "Contract until 2030": the end of the contract that comes with a stay or a move, and no fact of its own."""
         for draft in drafts:
-            if draft.being is not contract.being or draft.stage not in _SETTLED:
+            if draft.being is not contract.being or draft.stage not in AT_HAND:
                 continue
             if draft.kind is ClaimKind.STAY and draft.until in (None, contract.until):
                 draft.until = contract.until
@@ -376,7 +376,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.18.0")
+READER_VERSION = ReaderVersion("rules", "0.19.0")
 
 
 def _is_player(being: Being) -> bool:

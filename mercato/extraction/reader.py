@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 
 from mercato.extraction.assembly import READER_VERSION, Assembler
 from mercato.extraction.citations.outlet_names import OutletNamer
+from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.conditions.binding import ConditionReader
 from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
@@ -40,6 +41,7 @@ class _Ruled(NamedTuple):
     trace: Trace | None
     conditions: ConditionReader
     dating: Dating
+    speakers: Speakers
     document: Document  # as it was read: see `plainly`
 
 
@@ -79,7 +81,7 @@ class RuleReader:
         if self.judge is not None and ruled.trace is not None:
             claims = self.judge.judged(ruled.document, ruled.trace, claims, self.threshold)
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
-        claims = ruled.dating.dated([ruled.conditions.finished(claim) for claim in sure])
+        claims = ruled.speakers.credited(ruled.dating.dated([ruled.conditions.finished(claim) for claim in sure]))
         return claims if ruled.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
@@ -145,8 +147,9 @@ class RuleReader:
             cap(drafts)
         claims = assembler.claims(drafts, drafter.presupposed)
         dating = Dating(document, language, [(one.row, one.marks) for one in read], assembler.terms.by_calendar_year)
+        speakers = Speakers(document, language, [(one.row, one.nodes) for one in read])
         trace = Trace(assembler, read) if traced else None
-        return _Ruled(claims, assembler.traits, trace, assembler.conditions, dating, document)
+        return _Ruled(claims, assembler.traits, trace, assembler.conditions, dating, speakers, document)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

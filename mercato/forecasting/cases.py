@@ -10,9 +10,9 @@ from itertools import takewhile
 
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
-from mercato.forecasting.reports import NEAR, Report, ReportBook
+from mercato.forecasting.reports import Report, ReportBook
 from mercato.forecasting.talk import Listener, Story, Subject, as_heard, with_loans
-from mercato.model import ENDS, LOANS, ClaimKind, ClubRef, Deal, PersonRef, Stage
+from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, PersonRef, Stage
 from mercato.register import Person, Register, WindowKind
 from mercato.register.seasons import Calendar, SeasonWindow, order
 from mercato.rumours.names import Names
@@ -88,7 +88,7 @@ class Destination:
             return told
         going = takewhile(lambda report: report.stage not in ENDS, reversed(self.reports))
         lately = [report for report in going if self.last.published - report.published <= _STANDS_FOR]
-        near = (report for step in reversed(NEAR) for report in lately if report.stage is step)
+        near = (report for step in reversed(AT_HAND) for report in lately if report.stage is step)
         return next(near, self.last)
 
     @property
@@ -104,7 +104,7 @@ class Destination:
     @property
     def is_settled(self) -> bool:
         """Whether it stands at agreed or done for this window, said while that is open or a winter's is near."""
-        return not self.overtaken_by and self.word.stage in (Stage.AGREED, Stage.DONE) and self._is_in_time(self.word)
+        return not self.overtaken_by and self.word.stage in SETTLED and self._is_in_time(self.word)
 
     def _is_in_time(self, report: Report) -> bool:
         """A free agent may be signed between the windows too."""

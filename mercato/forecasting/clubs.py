@@ -10,10 +10,9 @@ from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
 from mercato.forecasting.signals import NOTHING, Learned, Signal, pair
-from mercato.model import ClaimKind, Stage
+from mercato.model import SETTLED, ClaimKind, Stage
 
-_SETTLED = (Stage.AGREED, Stage.DONE)
-_OFFERED = (Stage.BID, *_SETTLED)
+_OFFERED = (Stage.BID, *SETTLED)
 _BUSINESS = timedelta(days=60)
 _A_YEAR_AND_MORE = timedelta(days=425)
 
@@ -32,7 +31,7 @@ def place_is_taken(case: Case, destination: Destination, learned: Learned) -> Si
     found = {
         report.person.name
         for report in _arriving(case, destination)
-        if report.stage in _SETTLED and _place(case, report) == case.record.position
+        if report.stage in SETTLED and _place(case, report) == case.record.position
     }
     return Signal(math.log1p(len(found)), f"{', '.join(sorted(found)[:2])} reported as signed for the same position")
 

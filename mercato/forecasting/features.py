@@ -14,7 +14,7 @@ from mercato.forecasting import clubs, persons  # noqa: F401  (their signals reg
 from mercato.forecasting.cases import Case, Destination
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import club_key
-from mercato.forecasting.reports import NEAR, Report
+from mercato.forecasting.reports import Report
 from mercato.forecasting.signals import (
     AHEAD,
     NOTHING,
@@ -26,7 +26,7 @@ from mercato.forecasting.signals import (
     millions,
     pair,
 )
-from mercato.model import Certainty, ClaimKind, Deal, MoneyKind, Stage
+from mercato.model import AT_HAND, SETTLED, Certainty, ClaimKind, Deal, MoneyKind, Stage
 from mercato.model.counting import counted
 from mercato.register import WindowKind
 
@@ -60,7 +60,7 @@ def _reached(stage: Stage, said: str) -> PairSignal:
         if not newest:
             return NOTHING
         age = (case.day - newest[-1].published).days
-        share = 1 / max(newest[-1].clubs_near, 1) if stage in NEAR else 1.0
+        share = 1 / max(newest[-1].clubs_near, 1) if stage in AT_HAND else 1.0
         return Signal(share * math.exp(-age / 30), f"{said} ({newest[-1].source.name or 'no source'}, {_days(age)})")
 
     found.__name__ = f"said_{stage.value}"
@@ -175,7 +175,7 @@ def crowd_in_one_text(case: Case, destination: Destination, learned: Learned) ->
     """How many clubs the newest report lists for the person, as a logarithm: a long list says little of each."""
     last = destination.last
     # A club that is close stands in no list with those that are merely interested.
-    count = last.clubs_near if last.stage in NEAR else last.clubs_named
+    count = last.clubs_near if last.stage in AT_HAND else last.clubs_named
     return Signal(math.log(max(count, 1)), f"the newest report names {counted(count, 'interested club')}")
 
 
@@ -278,7 +278,7 @@ def other_business(case: Case, destination: Destination, learned: Learned) -> Si
     others = {
         case.key_of(report)
         for report in near
-        if report.stage in (Stage.AGREED, Stage.DONE)
+        if report.stage in SETTLED
         and report.to is not None
         and club_key(report.to) == destination.key
         and case.key_of(report) != case.key

@@ -8,9 +8,9 @@ from itertools import takewhile
 
 from mercato.forecasting.cases import Case
 from mercato.forecasting.moves import Move, MoveKind
-from mercato.forecasting.reports import NEAR, Report
+from mercato.forecasting.reports import Report
 from mercato.forecasting.signals import NOTHING, Learned, Signal, millions, personal
-from mercato.model import ENDS, ClaimKind
+from mercato.model import AT_HAND, ENDS, ClaimKind
 from mercato.model.counting import counted
 from mercato.register import WindowKind
 
@@ -37,7 +37,7 @@ def said_to_stay(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
 @personal
 def stay_settled(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether staying or a new contract was reported as close, agreed or signed."""
-    found = any(r.stage in NEAR for r in _standing(case, ClaimKind.STAY))
+    found = any(r.stage in AT_HAND for r in _standing(case, ClaimKind.STAY))
     return Signal(float(found), "staying or a new contract reported as all but settled")
 
 
@@ -124,7 +124,7 @@ def much_talked_of(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
 @personal
 def someone_is_close(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether some destination is reported as close or further: if that fails, a rival is likelier than a stranger."""
-    near = [(r.published_at, d.club.name) for d in case.destinations for r in d.steps if r.stage in NEAR]
+    near = [(r.published_at, d.club.name) for d in case.destinations for r in d.steps if r.stage in AT_HAND]
     if not near:
         return NOTHING
     return Signal(1.0, f"close to {max(near)[1]}, so ready to leave for one of the clubs named")

@@ -16,6 +16,7 @@ from mercato.forecasting.kept import filed
 from mercato.forecasting.outcomes import club_key
 from mercato.ledger import DocumentHead, StoredClaim
 from mercato.model import (
+    AT_HAND,
     Certainty,
     Claim,
     ClaimKind,
@@ -32,9 +33,6 @@ from mercato.model.folding import fold
 from mercato.rumours.entries import Entry, EntryMaker, published
 from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.verdicts import Judged
-
-NEAR = (Stage.ADVANCED, Stage.AGREED, Stage.DONE)
-"""The steps at which one club alone can be right."""
 
 
 class KnownBy(StrEnum):
@@ -116,7 +114,7 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
             clubs = named[entry.source.id, people.key(filed(entry.node), known.date())]
             if entry.claim.to:
                 club = names.club_key(entry.claim.to)
-                clubs[club] = clubs.get(club, False) or entry.claim.stage in NEAR
+                clubs[club] = clubs.get(club, False) or entry.claim.stage in AT_HAND
             found.append((entry, known, clubs))
     return ReportBook((_report(entry, known, clubs, names) for entry, known, clubs in found), people)
 

@@ -10,13 +10,13 @@ from datetime import date
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
-from mercato.model import LADDER, ClaimKind, Stage
+from mercato.model import LADDER, SETTLED, ClaimKind, Stage
 from mercato.model.reports import Newness
 from mercato.register import WindowKind
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 from mercato.rumours.news import facts_of, news_of
-from mercato.rumours.paths import sourced, with_houses, with_relays
+from mercato.rumours.paths import traced
 
 Subject = tuple[ClaimKind, str, str]
 """What a rumour is about, besides its person: kind, club and window."""
@@ -61,7 +61,7 @@ class Listener:
         entries: dict[str, list[Entry]] = {}
         for report in reports:
             entries.setdefault(report.document_id, []).append(report.entry)
-        told = with_relays(with_houses([sourced(each, self._names) for each in entries.values()], self._names))
+        told = traced(entries.values(), {}, self._names)
         heard = news_of(told, {one.document_id: facts_of(one, (), self._names) for one in told}, None, closes)
         # Who only gathers what others report is no origin beside them.
         first = next((one for one in told if not one.gathered), told[0])
@@ -99,7 +99,7 @@ def with_loans(reports: Sequence[Report], moves: Sequence[Move]) -> list[Report]
     for report in reports:
         club = club_key(report.club) if report.kind is ClaimKind.STAY and report.club else ""
         # A contract that is signed there tells whose he is more surely than a report that has him leave another club.
-        foreign = bool(left) and club not in owners and report.stage not in (Stage.AGREED, Stage.DONE)
+        foreign = bool(left) and club not in owners and report.stage not in SETTLED
         lent = listed[club] is MoveKind.LOAN if club in listed else foreign
         joins = club and club not in arrived and (club in buyers or (lent and _is_for_summer(report)))
         found.append(replace(report, kind=ClaimKind.MOVE, to=report.club, club=None) if joins else report)

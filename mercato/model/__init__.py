@@ -1,10 +1,12 @@
 """The nouns: Document, Block, Span, Claim and their closed vocabularies. Imports nothing of ours."""
 
 from mercato.model.claims import (
+    AT_HAND,
     ENDS,
     LADDER,
     LOANS,
     PURCHASES,
+    SETTLED,
     Attribution,
     Certainty,
     Claim,
@@ -32,10 +34,12 @@ from mercato.model.documents import Block, BlockKind, Document, Moment, Precisio
 from mercato.model.schema import claim_to_schema, claims_to_row
 
 __all__ = [
+    "AT_HAND",
     "ENDS",
     "LADDER",
     "LOANS",
     "PURCHASES",
+    "SETTLED",
     "Attribution",
     "Block",
     "BlockKind",

@@ -67,6 +67,10 @@ _STAGE_MEANINGS = {
 
 LADDER = (Stage.INTEREST, Stage.TALKS, Stage.BID, Stage.ADVANCED, Stage.AGREED, Stage.DONE)
 """The stages that are further than one another, in order; the others are ends."""
+SETTLED = (Stage.AGREED, Stage.DONE)
+"""The steps at which nothing is left to bargain about."""
+AT_HAND = (Stage.ADVANCED, *SETTLED)
+"""The steps at which one club alone can be right, in order."""
 ENDS = frozenset({Stage.REJECTED, Stage.WITHDRAWN, Stage.DENIED})
 
 
@@ -154,12 +158,16 @@ class Certainty(StrEnum):
 
 
 class LinkKind(StrEnum):
-    """Who a link of an attribution chain is."""
+    """Who a link of an attribution chain is.
+
+    A `voice` is quoted in person; `press` are other media that the text doesn't name, `unnamed` people who know.
+    """
 
     OUTLET = "outlet"
     JOURNALIST = "journalist"
     VOICE = "voice"
     UNNAMED = "unnamed"
+    PRESS = "press"
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,6 +190,11 @@ class Attribution:
     def sources(self) -> tuple[str, ...]:
         """Names of the outlets and journalists, origin first, as the annotation schema lists them."""
         return tuple(link.name for link in self.chain if link.kind in (LinkKind.OUTLET, LinkKind.JOURNALIST))
+
+    @property
+    def voices(self) -> tuple[str, ...]:
+        """Names of those who are quoted in person."""
+        return tuple(link.name for link in self.chain if link.kind is LinkKind.VOICE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -261,6 +274,7 @@ class EvidenceRole(StrEnum):
     UNTIL = "until"
     CONDITION = "condition"
     SOURCE = "source"
+    VOICE = "voice"
     WHEN = "when"
     HEDGE = "hedge"
     COST = "cost"

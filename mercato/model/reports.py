@@ -29,10 +29,10 @@ class ReportRole(StrEnum):
 
 _ROLE_MEANINGS = {
     ReportRole.ORIGIN: "The first to say it, on its own word.",
-    ReportRole.RELAY: "Passes on what another source said: it names one, or is known to gather the news of others.",
+    ReportRole.RELAY: "Passes on what another source said: it names one, or has it at second hand without a name.",
     ReportRole.CONFIRMATION: "Says it on its own word after somebody else did.",
     ReportRole.DENIAL: "Says that it is not so.",
-    ReportRole.UPDATE: "A source that spoke before brings something new.",
+    ReportRole.UPDATE: "A source that spoke before brings something new, or another tells that it is off.",
     ReportRole.REPETITION: "A source that spoke before says the same again.",
     ReportRole.ECHO: "The text copies or translates an earlier report; it adds no support.",
 }

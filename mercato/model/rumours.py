@@ -165,7 +165,8 @@ class Rumour:
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
     `doubtful`: that it is done rests on one unsure reading, or is outvoted.
     `post` is "coach" or "director", empty for a player;
-    `taken` is the id of another's appointment to it since the last report.
+    `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
+    would have, by the names of single reports: before a merge, an import, or a fuller name.
     """
 
     id: str
@@ -205,6 +206,7 @@ class Rumour:
     purchase: SaidFee | None = None
     post: str = ""
     taken: str | None = None
+    aliases: tuple[str, ...] = ()
 
     @property
     def is_loan(self) -> bool:

@@ -21,7 +21,7 @@ from mercato.rumours.chains import Chain, chains
 from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
-from mercato.rumours.finding import CONDITIONAL, appointed_key_of, club_key_of, word_key_of
+from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, registered_names, with_outcome
@@ -126,7 +126,7 @@ class RumourBook:
         return list(self._store.iterate(key=appointed_key_of(club, window)))
 
     def rumour(self, prefix: str) -> Rumour:
-        """The rumour of an id or of its beginning. Raises NotFound, and Misused where several begin so."""
+        """The rumour of an id, a former one too, or of its beginning. Raises NotFound, and Misused for several."""
         found = self._beginning(prefix) if prefix else []
         if not found:
             raise NotFound(f"No rumour has an id that begins with {prefix!r}; `mercato rumours` lists them.")
@@ -188,10 +188,14 @@ class RumourBook:
         return f"{key}@{self.names.club_key(ClubRef(club))}" if club else key
 
     def _beginning(self, prefix: str) -> list[Rumour]:
-        """The rumours whose ids begin so."""
+        """The rumours whose ids begin so; where there is none, those that once had such an id."""
         if self.moment is None and self._is_stored():
-            return self._store.rumours("id >= ? AND id < ?", (prefix, prefix + "~"))
-        return [rumour for rumour in self._all() if rumour.id.startswith(prefix)]
+            alias = alias_key_of(prefix)
+            return self._store.rumours("id >= ? AND id < ?", (prefix, prefix + "~")) or self._store.rumours(
+                "id IN (SELECT rumour FROM rumour_key WHERE key >= ? AND key < ?)", (alias, alias + "~")
+            )
+        found = [rumour for rumour in self._all() if rumour.id.startswith(prefix)]
+        return found or [rumour for rumour in self._all() if any(id_.startswith(prefix) for id_ in rumour.aliases)]
 
     def _every_chain(self, window: str | None, not_before: str | None) -> list[Chain]:
         """The chains of some windows; put together anew when something was taken in, or another day has begun."""

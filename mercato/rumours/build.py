@@ -5,18 +5,19 @@ from __future__ import annotations
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from mercato.model import Claim, ClaimKind, Deal, Role, Stage
+from mercato.model import ENDS, Claim, ClaimKind, Deal, Role, Stage
+from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import ConditionLink, Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
-from mercato.rumours.entries import Entry
-from mercato.rumours.names import Names, name_words
+from mercato.rumours.entries import Entry, goal_of
+from mercato.rumours.names import PLAIN, Names, name_words, person_plain
 from mercato.rumours.news import certainty_of, facts_of, news_of
 from mercato.rumours.paths import (
     Sourced,
@@ -24,10 +25,7 @@ from mercato.rumours.paths import (
     origin_nodes,
     origin_of,
     path_of,
-    sourced,
-    with_copies,
-    with_houses,
-    with_relays,
+    traced,
     with_stand_in,
 )
 from mercato.rumours.prints import Print
@@ -60,7 +58,7 @@ class _Facts:
 
 
 def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
-    """A rumour's id: it stays while person, club and window do."""
+    """A rumour's id: it stays while person, club and window do, and is one of its `aliases` after that."""
     return hashlib.sha256("\0".join((person, kind.value, club, window)).encode()).hexdigest()[:12]
 
 
@@ -112,7 +110,7 @@ def build_file(
         _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
         for pair, group in groups.items()
     ]
-    found = with_one_signing(found)
+    found = with_one_signing([_with_aliases(*pair, names) for pair in zip(found, groups.values(), strict=True)])
     return [with_rivals(rumour, found, lasts) for rumour in found]
 
 
@@ -161,7 +159,7 @@ def _traced(entries: Iterable[Entry], copies: Mapping[tuple[str, str], float], n
     groups: dict[str, list[Entry]] = {}
     for entry in entries:
         groups.setdefault(entry.source.id, []).append(entry)
-    return with_relays(with_copies(with_houses([sourced(group, names) for group in groups.values()], names), copies))
+    return traced(groups.values(), copies, names)
 
 
 def _rumour(
@@ -224,6 +222,18 @@ def _rumour(
         was_sooner=is_retold,
         post=_post(person, entries, names),
     )
+
+
+def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
+    """Who is in the shipped register has had his id from the first, and needs no other."""
+    ids: set[str] = set()
+    for entry in entries:
+        person, goal = entry.claim.person, goal_of(entry.claim)
+        plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
+        clubs = {entry.club, *([PLAIN + fold(goal.name)] if goal and not names.is_shipped(goal.id) else [])}
+        people = {rumour.person, entry.node, *plain}
+        ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
+    return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
 
 
 def _post(person: str, entries: Sequence[Entry], names: Names) -> str:
@@ -301,7 +311,9 @@ def _role(report: Sourced, new: Sequence[Newness], spoken: set[str]) -> ReportRo
     if report.own in spoken:
         fresh = Newness.NEW_FACT in new or Newness.NEW_STAGE in new
         return ReportRole.UPDATE if fresh else ReportRole.REPETITION
-    return ReportRole.CONFIRMATION if spoken else ReportRole.ORIGIN
+    if not spoken:
+        return ReportRole.ORIGIN
+    return ReportRole.UPDATE if report.stage in ENDS and Newness.NEW_STAGE in new else ReportRole.CONFIRMATION
 
 
 def _person_name(person: str, entries: Sequence[Entry], names: Names) -> str:

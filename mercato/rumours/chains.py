@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 
-from mercato.model import ENDS, ClaimKind, Stage
+from mercato.model import ENDS, SETTLED, ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
 from mercato.rumours.names import Names
@@ -203,7 +203,7 @@ class _Graph:
         done = next((r for r in away if r.is_reported_done), None)
         if done:
             return EventState.HAPPENED, f"reported as done: {_words(done)}", done.id
-        stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in (Stage.AGREED, Stage.DONE)), None)
+        stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
         if stays:
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
         known = away[0].id if away else None

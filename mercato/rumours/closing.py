@@ -6,11 +6,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from mercato.model import ClaimKind, Stage
+from mercato.model import AT_HAND, SETTLED, ClaimKind, Stage
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 
-_SETTLED = (Stage.AGREED, Stage.DONE)
-_AT_HAND = (Stage.ADVANCED, *_SETTLED)
 _AT_ONCE = timedelta(days=3)
 """Nobody is bought twice in so short a time; weeks later he may have been sold on."""
 _NEW_CLUB = "new club"
@@ -72,7 +70,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Iterable[Rumo
 
 def is_candidate(rumour: Rumour) -> bool:
     """Whether it is talk of a post that may go to another. Who has agreed may be waited for, under a caretaker."""
-    return bool(rumour.post) and rumour.kind is ClaimKind.MOVE and rumour.stage not in _SETTLED
+    return bool(rumour.post) and rumour.kind is ClaimKind.MOVE and rumour.stage not in SETTLED
 
 
 def with_appointments(candidate: Rumour, appointments: Iterable[Rumour]) -> Rumour:
@@ -94,11 +92,11 @@ def _is_lent_on(signing: Rumour, loan: Rumour) -> bool:
     """Whether a loan is from the club that has just bought him. Texts often name no lender, or still the seller."""
     if not (signing.kind is loan.kind is ClaimKind.MOVE) or signing.is_loan or not loan.is_loan:
         return False
-    if signing.stage not in _SETTLED or (signing.is_reported_done and _is_all_before(loan, signing)):
+    if signing.stage not in SETTLED or (signing.is_reported_done and _is_all_before(loan, signing)):
         return False
     if signing.is_reported_done and loan.is_reported_done:
         return True
-    is_told = loan.stage in _SETTLED or loan.reports[-1].when.latest > _since(signing)
+    is_told = loan.stage in SETTLED or loan.reports[-1].when.latest > _since(signing)
     return is_told and (not loan.from_keys or signing.club in loan.from_keys)
 
 
@@ -123,7 +121,7 @@ def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     """Whether a rumour is not told since a step. The articles on the step itself look back on other suitors."""
     telling = {report.document_id for report in done.reports if report.stage is Stage.DONE}
     since = (report for report in rumour.reports if report.when.latest >= _since(done))
-    return all(report.document_id in telling and report.stage not in _AT_HAND for report in since)
+    return all(report.document_id in telling and report.stage not in AT_HAND for report in since)
 
 
 def _is_all_before(rumour: Rumour, done: Rumour) -> bool:

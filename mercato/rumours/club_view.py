@@ -14,7 +14,7 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.chains import EventState
 from mercato.rumours.contracts import ContractSituation, contracts_at
 from mercato.rumours.filters import RumourFilter
-from mercato.rumours.status import status_of
+from mercato.rumours.status import WEEK, status_of
 
 MOST = 300
 """Rumours of one kind that a view holds."""
@@ -48,11 +48,12 @@ class ClubView:
 def club_view(book: RumourBook, name: str, window: str | None = None, open_only: bool = True) -> ClubView:
     """A club's business in a window or in all, at most MOST of each, the latest news first.
 
-    `open_only` leaves out what can't happen any more. Raises Misused where `window` is none.
+    `open_only` leaves out what is over, but for this window's signings and this week's refusals.
+    Raises Misused where `window` is none.
     """
     if window is not None:
         check_name(window)
-    earliest, day = earliest_open(book.now) if open_only else None, book.now.date()
+    earliest = earliest_open(book.now) if open_only else None
     ins: list[Rumour] = []
     outs: list[Rumour] = []
     stays: list[Rumour] = []
@@ -60,7 +61,7 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     for rumour in book.iterate(RumourFilter(club=name, window=window, not_before=earliest)):
         by_person.setdefault(rumour.person, []).append(rumour)
         kept = _side(book, name, rumour, ins, outs, stays)
-        if kept is not None and len(kept) <= MOST and (not open_only or status_of(rumour, day) is RumourStatus.OPEN):
+        if kept is not None and len(kept) <= MOST and (not open_only or _is_of_today(rumour, book.now)):
             kept.append(rumour)
         if len(ins) > MOST and len(outs) > MOST:
             break  # what is older is on no page
@@ -71,6 +72,14 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
         tuple(ins), tuple(outs), tuple(stays), tuple(islice(contracts_at(book, name, by_person.values()), MOST)),
         tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]),
     )  # fmt: skip
+
+
+def _is_of_today(rumour: Rumour, now: datetime) -> bool:
+    status = status_of(rumour, now.date())
+    is_fresh = now - rumour.last_news.when.latest <= WEEK
+    if status is RumourStatus.DONE:  # an exit that is done by a move stands there as that move
+        return rumour.elsewhere is None and (is_fresh or now.date() <= rumour.closes)
+    return status is RumourStatus.OPEN or (status is RumourStatus.OFF and is_fresh)
 
 
 def earliest_open(now: datetime) -> str:
@@ -104,7 +113,7 @@ def _sought(
     found: dict[str, list[str]] = {}
     for rumour in ins:
         position = book.names.position(rumour.person)
-        if position and not rumour.came_true and book.now.date() <= rumour.closes:
+        if position and status_of(rumour, book.now.date()) is RumourStatus.OPEN:
             found.setdefault(position, []).append(rumour.person_name)
     key = book.club_key(name)
     for chain in book.chains(name, window=window, not_before=earliest):

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
-from mercato.model import ENDS, LOANS, PURCHASES, Claim, ClaimKind, Money, MoneyKind, Stage
+from mercato.model import ENDS, LOANS, PURCHASES, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
 from mercato.model.reports import OriginNode, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
@@ -22,7 +22,6 @@ CONTRACT = "contract until"
 
 _MANY = 4  # origins
 _PAID = (MoneyKind.FEE, MoneyKind.LOAN_FEE)
-_SETTLED = (Stage.AGREED, Stage.DONE)
 
 
 class Origin(NamedTuple):
@@ -62,7 +61,7 @@ def contract_values(entries: Iterable[Entry], origins: Origins) -> list[Said]:
     """
     held = [e for e in entries if e.source.id in origins]
     renewed = {e.source.id for e in held if _is_renewal(e.claim)}
-    buyers = {e.club for e in held if e.claim.kind is ClaimKind.MOVE and e.claim.from_ and e.claim.stage in _SETTLED}
+    buyers = {e.club for e in held if e.claim.kind is ClaimKind.MOVE and e.claim.from_ and e.claim.stage in SETTLED}
     found: list[Said] = []
     for entry in held:
         claim = entry.claim
@@ -131,7 +130,7 @@ def fees_said(
             amount: one for one in report.claims if one in claims for amount in _paid(claims[one])
         }.items():
             before = found.get((origin, paid))
-            if before and report.rests_on and (before[0] == now or report.stage not in _SETTLED):
+            if before and report.rests_on and (before[0] == now or report.stage not in SETTLED):
                 continue  # passed on again, not said again
             found.pop((origin, paid), None)
             found[origin, paid] = (now, SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day))
@@ -162,7 +161,7 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
     now, failed, standing = 0, False, None
     for report in reports:
         turn = turns.get(report.document_id)
-        if (failed and turn in (Stage.BID, Stage.ADVANCED)) or (turn in _SETTLED and standing not in _SETTLED):
+        if (failed and turn in (Stage.BID, Stage.ADVANCED)) or (turn in SETTLED and standing not in SETTLED):
             now, failed = now + 1, False
         failed, standing = failed or turn is Stage.REJECTED, turn or standing
         looks_back = report.stage in ENDS and standing not in ENDS
@@ -175,7 +174,7 @@ def _paid(claim: Claim) -> Iterable[Money]:
 
 
 def _is_renewal(claim: Claim) -> bool:
-    return claim.kind is ClaimKind.STAY and claim.stage in _SETTLED
+    return claim.kind is ClaimKind.STAY and claim.stage in SETTLED
 
 
 def _said(entry: Entry, value: str, origins: Origins, renewal: bool = False) -> Said:

@@ -6,14 +6,13 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
 from mercato.ledger import DocumentHead
-from mercato.model import LOANS, Claim, ClaimKind, ClubRef, Deal, Role, Stage
+from mercato.model import LOANS, SETTLED, Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged
 
 RUMOUR_KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
-_SETTLED = (Stage.DONE, Stage.AGREED)
 _FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
 _AUTUMN = (9, 10)
 
@@ -48,7 +47,7 @@ class Entry:
 
         Of two at one time the one that tells more of its sources comes first: a copy drops credits, it adds none.
         """
-        return self.when.latest, self.source.seen_at, -len(self.claim.attribution.chain), self.number
+        return self.when.latest, self.source.seen_at, -len(self.claim.attribution.sources), self.number
 
     @property
     def is_rumour(self) -> bool:
@@ -88,7 +87,7 @@ class EntryMaker:
     def _runs_to(self, claim: Claim, club: str, day: date, window: str) -> str:
         """A renewal is counted from its day, a new club's contract from its window."""
         length = claim.terms.length_years
-        if not length or claim.stage not in _SETTLED or claim.deal in LOANS:
+        if not length or claim.stage not in SETTLED or claim.deal in LOANS:
             return ""
         start = day.year + (day.month - 1) / 12 if claim.kind is ClaimKind.STAY else order(window) / 2
         # Where the season is the calendar year, three years from January end in a December.
@@ -139,7 +138,7 @@ def _lag(claim: Claim, day: date) -> timedelta:
         return timedelta(days=7)  # what has fallen through is told for days, and nobody bids for the next window yet
     if claim.kind is not ClaimKind.STAY and claim.stage is Stage.INTEREST:
         return timedelta()  # who only watches on the morning after looks to the next window
-    if claim.kind is ClaimKind.STAY or claim.stage not in _SETTLED:
+    if claim.kind is ClaimKind.STAY or claim.stage not in SETTLED:
         return timedelta(days=1)  # the morning's papers were written on deadline day
     # Coaches and free agents sign at any time, and in February clubs do sign for the summer.
     sold = claim.role is Role.PLAYER and claim.to and claim.from_ and claim.deal is not Deal.FREE

@@ -26,6 +26,11 @@ def appointed_key_of(club: str, window: str) -> str:
     return f"appointed {window} {club}"
 
 
+def alias_key_of(id_: str) -> str:
+    """The key by which a rumour is found that once had an id."""
+    return f"was {id_}"
+
+
 def word_key_of(word: str) -> str:
     """The key by which rumours are found whose person has a name with a word; folded."""
     return f"word {word}"
@@ -59,6 +64,7 @@ def key_rows(rumour: Rumour) -> list[tuple[str, str, str, int]]:
     clubs = ((rumour.club, rumour.club_name), *zip(rumour.from_keys, rumour.from_names, strict=True))
     keys |= {said_key_of(word) for key, name in clubs if key.startswith(PLAIN) for word in fold(name).split()}
     keys |= {origins_key_of(count) for count in range(2, len(rumour.independent_origins) + 1)}
+    keys |= set(map(alias_key_of, rumour.aliases))
     if rumour.country:
         keys.add(country_key_of(rumour.country))
     if rumour.is_appointment:

@@ -50,6 +50,11 @@ class Names:
             raise Misused(f"{country!r} is no country. Give its English name or FIFA's code: England, ENG.")
         return code
 
+    def is_shipped(self, key: str | None) -> bool:
+        """Whether a key is of a person or a club that comes with the package."""
+        known = self.register.people.get(key or "") or self.register.clubs.get(key or "")
+        return known is not None and known.shipped
+
     def is_national(self, club_key: str) -> bool:
         """Whether a club is a country's team."""
         club = self.register.clubs.get(club_key)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from mercato.model import Certainty, Claim, ClubRef, LinkKind, Stage
 from mercato.model.reports import Lead, OriginNode, TimeRange
 from mercato.rumours.entries import Entry, published
-from mercato.rumours.names import Names, is_own_site
+from mercato.rumours.names import Names, block_of, is_own_site
 
 RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
@@ -37,7 +37,10 @@ class Sourced:
     names: tuple[str, ...]
     copy: Copy | None = None
     gathered: bool = False
-    """Whether it is an aggregator's that names nobody: it adds no origin to those that are known."""
+    """Whether it is at second hand and names no outlet: it adds no origin to those that are known.
+
+    So is an aggregator's, one "according to reports", and one that quotes whom another has just quoted.
+    """
     official: bool = False
     """Whether one of the clubs that it is about has published it."""
 
@@ -74,8 +77,15 @@ class Sourced:
     @property
     def voices(self) -> tuple[str, ...]:
         """Who is quoted in person."""
-        links = (link for entry in self.entries for link in entry.claim.attribution.chain)
-        return tuple(dict.fromkeys(link.name for link in links if link.kind is LinkKind.VOICE))
+        return tuple(dict.fromkeys(name for entry in self.entries for name in entry.claim.attribution.voices))
+
+
+def traced(
+    documents: Iterable[Sequence[Entry]], likeness: Mapping[tuple[str, str], float], names: Names
+) -> list[Sourced]:
+    """For each document's entries, in their order, a report with whom it rests on; `likeness` as for `with_copies`."""
+    reports = with_houses([sourced(entries, names) for entries in documents], names)
+    return with_voices(with_relays(with_copies(reports, likeness)))
 
 
 def sourced(entries: Sequence[Entry], names: Names) -> Sourced:
@@ -85,11 +95,15 @@ def sourced(entries: Sequence[Entry], names: Names) -> Sourced:
     chains = [_chain(entry.claim, names) for entry in entries]
     chain = [(key, name) for key, name in max(chains, key=len) if key != own]
     keys = (*(key for key, _ in chain), own)
-    gathered = not chain and names.only_gathers(own)
     clubs = (ClubRef(names.club_name(key, key), key) for key in entries[0].clubs)
     official = not chain and any(is_own_site(club, own, names.register) for club in clubs)
+    gathered = not chain and not official and (names.only_gathers(own) or all(map(_is_hearsay, entries)))
     called = (*(name for _, name in chain), own_name)
     return Sourced(tuple(entries), own, own_name, keys, called, gathered=gathered, official=official)
+
+
+def _is_hearsay(entry: Entry) -> bool:
+    return {link.kind for link in entry.claim.attribution.chain} == {LinkKind.PRESS}
 
 
 def _chain(claim: Claim, names: Names) -> list[tuple[str, str]]:
@@ -156,6 +170,21 @@ def with_relays(reports: Sequence[Sourced]) -> list[Sourced]:
     return found
 
 
+def with_voices(reports: Sequence[Sourced]) -> list[Sourced]:
+    """Who quotes the same person for the same step as another outlet just has is no origin: one press conference."""
+    first: dict[tuple[str, Stage | None], Sourced] = {}
+    found = []
+    for report in reports:
+        words = [(block_of(voice), report.stage) for voice in report.voices]
+        recent = [first[one] for one in words if one in first]
+        recent = [one for one in recent if report.when.latest - one.when.latest <= RETOLD_WITHIN]
+        if not recent:
+            first |= dict.fromkeys(words, report)
+        retells = any(one.origin != report.own for one in recent) and not (report.cites or report.official)
+        found.append(replace(report, gathered=True) if retells else report)
+    return found
+
+
 def _retold(report: Sourced, cited: Sequence[Sourced]) -> Sourced | None:
     """Of a cited source's reports the last before this one. Another stage, told days later, is from one not seen."""
     before = (one for one in cited if one.when.latest <= report.when.latest or one.when.overlaps(report.when))
@@ -166,7 +195,7 @@ def _retold(report: Sourced, cited: Sequence[Sourced]) -> Sourced | None:
 
 
 def with_stand_in(reports: Sequence[Sourced]) -> list[Sourced]:
-    """Where only aggregators have told it, the first stands for the origin: somebody has said it."""
+    """Where it is told at second hand only, the first stands for the origin: somebody has said it."""
     if all(report.gathered or report.copy or report.denies for report in reports):
         first = next((report for report in reports if not report.denies), None)
         return [replace(report, gathered=False) if report is first else report for report in reports]

@@ -11,6 +11,7 @@ from mercato.errors import DocumentSkipped
 from mercato.extraction.asked.answer import AnswerReader, BrokenAnswer, claims_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import answer_schema, messages, parts, prompt_version
+from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.terms.dating import Dating
@@ -110,8 +111,9 @@ class ModelReader:
                     document, placer, self.register, trace, language.figures, self.version, self.tally.dropped
                 )
                 claims |= {claim_key(claim): claim for claim in answer.read(rows)}  # of two the later one holds
-        dating = Dating(document, language, [(sentence.row, sentence.marks) for sentence in trace.sentences])
-        return dating.dated(list(claims.values()))
+        dating = Dating(document, language, [(one.row, one.marks) for one in trace.sentences], trace.by_calendar_year)
+        speakers = Speakers(document, language, [(one.row, one.nodes) for one in trace.sentences])
+        return speakers.credited(dating.dated(list(claims.values())))
 
     def _answers(self, document: Document, start: int, end: int) -> Iterator[_Answer]:
         question = messages(document, document.text[start:end])

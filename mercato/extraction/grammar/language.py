@@ -91,8 +91,11 @@ class Language:
     words: Mapping[str, Any]
 
 
-def _load(code: str, name: str) -> dict[str, Any]:
+def load_table(code: str, name: str, *, optional: bool = False) -> dict[str, Any]:
+    """A file of a language; empty where an `optional` one is left out. Raises DataFileError."""
     path = language_folders().joinpath(code, f"{name}.yaml")
+    if optional and not path.is_file():
+        return {}
     try:
         with path.open(encoding="utf-8") as stream:
             loaded = yaml.load(stream, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
@@ -101,10 +104,6 @@ def _load(code: str, name: str) -> dict[str, Any]:
     except yaml.YAMLError as fault:
         raise DataFileError(f"extraction/languages/{code}/{name}.yaml: {fault}") from fault
     return loaded  # type: ignore[no-any-return]
-
-
-def _has(code: str, name: str) -> bool:
-    return language_folders().joinpath(code, f"{name}.yaml").is_file()
 
 
 def languages() -> tuple[str, ...]:
@@ -339,8 +338,7 @@ def load_language(code: str) -> Language:
     """A language by its code. Raises DataFileError where it has no folder or a file of it is wrong."""
     if code not in languages():
         raise DataFileError(f"language {code!r} can't be read yet; known: {', '.join(languages())}")
-    data = {name: _load(code, name) for name in FILES}
-    data.update({name: _load(code, name) if _has(code, name) else {} for name in OPTIONAL})
+    data = {name: load_table(code, name, optional=name in OPTIONAL) for name in (*FILES, *OPTIONAL)}
     language = data["language"]
     words = {name: frozenset(found) for name, found in language.items() if isinstance(found, list)}
     words["switches"] = frozenset(name for name, value in language.items() if value is True)

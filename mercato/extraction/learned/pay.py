@@ -10,11 +10,10 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
-from mercato.model import LADDER, LOANS, Claim, ClaimKind, Document, Evidence, EvidenceRole, Stage, Terms
+from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, Document, Evidence, EvidenceRole, Stage, Terms
 
 _SIGNED = (ClaimKind.MOVE, ClaimKind.STAY)
 _OFFERING = frozenset({"renew", "offer_contract", "offered", "bid"})
-_NEARLY_SIGNED = (Stage.ADVANCED, Stage.AGREED, Stage.DONE)
 _LIMIT_REACH = 24  # characters from "until the summer of" to its year
 _LOOKS_BACK = 2  # sentences in which he is named for whom "a four-year deal is ready"
 
@@ -91,7 +90,7 @@ class Pay:
 
     def _may_have(self, claim: Claim, words: Evidence, reading: Reading) -> bool:
         """A loan's length is no contract's, and what was signed in the past belongs to no move that is still open."""
-        if words.role is EvidenceRole.END and (claim.kind is not ClaimKind.MOVE or claim.stage not in _NEARLY_SIGNED):
+        if words.role is EvidenceRole.END and (claim.kind is not ClaimKind.MOVE or claim.stage not in AT_HAND):
             return False
         lent = words.role is not EvidenceRole.WAGE and claim.deal in LOANS
         if lent or any(evidence.role is words.role for evidence in claim.evidence):

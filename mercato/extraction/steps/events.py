@@ -17,9 +17,8 @@ from mercato.extraction.steps.event import (
 )
 from mercato.extraction.steps.parts import Parts
 from mercato.extraction.steps.verbless import Verbless
-from mercato.model import Stage
+from mercato.model import AT_HAND, Stage
 
-_FIRM = frozenset({Stage.ADVANCED, Stage.AGREED, Stage.DONE})
 _TOLD = frozenset({"agree", "settled"})
 
 
@@ -116,11 +115,11 @@ class EventReader(Chains, Parts, Verbless):
             if not node.has("event:unsure"):
                 continue
             event = next((e for e in events if e.at > at), None)
-            if event is not None and event.stage in _FIRM:
+            if event is not None and event.stage in AT_HAND:
                 event.stage = Stage.INTEREST
         if self.fronted and nodes and nodes[-1].key == "?" and nodes[0].kind is NodeKind.EVENT:
             for event in events:  # "Wechselt X zu Y?": a question that opens with its verb leaves the step open
-                event.stage = Stage.INTEREST if event.stage in _FIRM else event.stage
+                event.stage = Stage.INTEREST if event.stage in AT_HAND else event.stage
         words = self.language.words.get("doubtful", frozenset())
         for event in events if words else ():
             if event.entry.name == "future" and any(n.key in words for n in nodes[event.at : event.at + 8]):

@@ -12,7 +12,7 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, Stage
+from mercato.model import LADDER, SETTLED, Stage
 
 _REACH = 5  # words between a cue and its step
 _CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
@@ -51,7 +51,7 @@ class Pending:
                     _hold(step, Stage.INTEREST)
         for step in _led_by(self._doubting, _REACH, text, row, steps):
             _hold(step, Stage.INTEREST)
-            step.unreached = Stage.ADVANCED if step.unreached in (Stage.AGREED, Stage.DONE) else step.unreached
+            step.unreached = Stage.ADVANCED if step.unreached in SETTLED else step.unreached
         answered = list(_led_by(self._answers, _REACH, text, row, steps))  # "await a reply to their offer"
         awaited = (step for step in _led_by(self._before, _REACH, text, row, steps) if step not in answered)
         for step in (*awaited, *_followed_by(self._behind, text, row, steps)):
@@ -60,7 +60,7 @@ class Pending:
             if step.entry.form == "third" and step.entry.get("core") == Stage.DONE:
                 _hold(step, Stage.ADVANCED)
         for step in _led_by(self._nearly, 0, text, row, steps):  # not "after nearly two months"
-            if step.entry.get("core") in (Stage.AGREED, Stage.DONE):
+            if step.entry.get("core") in SETTLED:
                 _hold(step, Stage.ADVANCED)
 
     def is_in_doubt(self, text: str, row: Sentence, nodes: Row, events: list[Event]) -> bool:

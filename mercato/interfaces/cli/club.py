@@ -66,7 +66,7 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
         print_lines(["looked for"])
         print_table(("position", "names"), [(s.position, ", ".join(s.people)) for s in view.sought])
     if view.is_empty:
-        more = "." if everything else " that is still open; --all also shows what is over."
+        more = "." if everything else " that is current; --all also shows what is over."
         say(f"Nothing is said of anybody joining, leaving or staying at {name!r}{more}")
 
 

@@ -14,6 +14,7 @@ from mercato.model import (
     Deal,
     Document,
     EvidenceRole,
+    LinkKind,
     Money,
     MoneyKind,
     Spell,
@@ -65,8 +66,13 @@ def clubs(claim: Claim) -> str:
 
 
 def cited(claim: Claim) -> str:
-    """Whom the text credits, origin first: "Corriere dello Sport, via JuventusNews24"."""
-    return ", via ".join(link.name for link in claim.attribution.chain)
+    """Whom the text credits, origin first: "Corriere dello Sport, via JuventusNews24"; not who is quoted."""
+    return ", via ".join(link.name for link in claim.attribution.chain if link.kind is not LinkKind.VOICE)
+
+
+def voices(claim: Claim) -> str:
+    """Who is quoted in person."""
+    return ", ".join(claim.attribution.voices)
 
 
 def headline(claim: Claim) -> str:
@@ -82,7 +88,8 @@ def headline(claim: Claim) -> str:
         _spell(claim.spell) if claim.spell and claim.kind is ClaimKind.SPELL else "",
         claim.certainty.value if claim.certainty in (Certainty.SPECULATED, Certainty.ASKED) else "",
         f"condition: {claim.condition.text}" if claim.condition else "",
-        f"source: {cited(claim)}" if claim.attribution.chain else "",
+        f"quoted: {voices(claim)}" if voices(claim) else "",
+        f"source: {cited(claim)}" if cited(claim) else "",
     ]
     return " · ".join(part for part in parts if part)
 
@@ -168,6 +175,7 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     yield "fee", money(claim.fee) if claim.fee else "", (role.FEE,)
     yield "until", claim.until or "", (role.UNTIL,)
     yield "certainty", claim.certainty.value, (role.HEDGE,)
+    yield "quoted", voices(claim), (role.VOICE,)
     yield "source", cited(claim), (role.SOURCE,)
     yield "condition", event(claim.condition) or AS_SAID if claim.condition else "", (role.CONDITION,)
     # Where one run of words stands for money and there is a fee, it is the fee's, and no other amount's.

@@ -1,0 +1,39 @@
+"""Where a text quotes somebody's words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import NamedTuple
+
+_MARK = re.compile(r"""["„“”«»]|(?<!\w)['‘‚](?=\w)|(?<=[\w.,!?])['’‘](?!\w)""")
+_CLOSES = {'"': '"”', "„": '“”"', "“": '”"', "«": "»", "»": "«", "'": "'’", "‘": "’'", "‚": "‘’"}
+_SINGLE = "'‘‚"
+_SHORTEST = 3  # words; fewer are a name or a term: "Sky", 'derisory'
+
+
+class Quotation(NamedTuple):
+    """Quoted words, with their marks."""
+
+    start: int
+    end: int
+
+
+def quotations(text: str, start: int, end: int) -> Iterator[Quotation]:
+    """Those of a paragraph. One that is not closed goes on in the next paragraph, and so to the end of this one."""
+    opened: re.Match[str] | None = None
+    for mark in _MARK.finditer(text, start, end):
+        if opened is None:
+            opened = mark if _opens(text, mark, start) else None
+        elif mark[0] in _CLOSES[opened[0]]:
+            if len(text[opened.end() : mark.start()].split()) >= _SHORTEST:
+                yield Quotation(opened.start(), mark.end())
+            opened = None
+    # A lone single mark is more often an apostrophe: "the class of '92".
+    if opened is not None and opened[0] not in _SINGLE:
+        yield Quotation(opened.start(), end)
+
+
+def _opens(text: str, mark: re.Match[str], start: int) -> bool:
+    before = text[mark.start() - 1] if mark.start() > start else " "
+    return mark[0] in _CLOSES and not (before.isalnum() or before in ".,!?")

@@ -1,0 +1,68 @@
+"""The words by which a text tells who speaks: `languages/<code>/speech.yaml`.
+
+They have a lexicon of their own and are looked for in the plain words of a sentence. A word that the other tables knew
+would change what rules and network see of every text that has it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from enum import StrEnum
+from functools import lru_cache
+from typing import NamedTuple
+
+from mercato.errors import DataFileError
+from mercato.extraction.grammar.language import load_table
+from mercato.extraction.grammar.lexicon import Lexicon, PatternError
+
+_WORD = re.compile(r"[^\W_]+(?:['’](?=\w))?|\S")
+
+
+class Act(StrEnum):
+    """What a phrase does; the English table says what each holds."""
+
+    SAYS = "says"
+    TELLS = "tells"
+    ANNOUNCES = "announces"
+    MUTE = "mute"
+    ACCORDING = "according"
+    PRESS = "press"
+    INSIDERS = "insiders"
+
+
+class Cue(NamedTuple):
+    """A phrase of the table in a text."""
+
+    act: Act
+    start: int
+    end: int
+
+
+class Speech:
+    """The phrases of one language."""
+
+    def __init__(self, code: str) -> None:
+        """Raises DataFileError where a key or a pattern of its table is wrong."""
+        self._lexicon = Lexicon({})
+        for name, patterns in load_table(code, "speech", optional=True).items():
+            try:
+                for pattern in patterns:
+                    self._lexicon.add(pattern, Act(name), name)
+            except (PatternError, ValueError) as fault:
+                raise DataFileError(
+                    f"extraction/languages/{code}/speech.yaml, entry {name!r}: {fault}; known keys: {', '.join(Act)}"
+                ) from fault
+
+    def cues(self, text: str, start: int, end: int) -> Iterator[Cue]:
+        """The phrases of a stretch of text in their order, of overlapping ones the first and longest."""
+        words = list(_WORD.finditer(text, start, end))
+        keys = [word[0].lower().replace("’", "'") for word in words]
+        reached, begins = 0, self._lexicon.first_words
+        for at, key in enumerate(keys):
+            if at >= reached and key in begins and (found := self._lexicon.match(keys, at)):
+                reached, entries = found
+                yield Cue(Act(entries.all[0].name), words[at].start(), words[reached - 1].end())
+
+
+speech_of = lru_cache(maxsize=16)(Speech)
