@@ -55,6 +55,8 @@ class _Facts:
     conflicts: tuple[Conflict, ...]
     left: Counter[str]
     """How often he is said to leave each club."""
+    home: str | None
+    """The name of the club that is taken for his, where reports disagree."""
 
 
 def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
@@ -102,15 +104,15 @@ def build_file(
 ) -> list[Rumour]:
     """The rumours of a person in a window, in the order of their first reports."""
     lasts = [before.last for before in earlier.values()]
-    ordered = sorted(entries, key=lambda e: e.order)
-    ordered = with_one_name(with_womens_sides(person, ordered, lasts, names), lasts, names)
+    as_said = {entry.number: entry for entry in sorted(entries, key=lambda e: e.order)}
+    ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, names)
-    found = [
-        _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
-        for pair, group in groups.items()
-    ]
-    found = with_one_signing([_with_aliases(*pair, names) for pair in zip(found, groups.values(), strict=True)])
+    found = []
+    for pair, group in groups.items():
+        rumour = _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
+        found.append(_with_aliases(rumour, (as_said[entry.number] for entry in group), names))
+    found = with_one_signing(found)
     return [with_rivals(rumour, found, lasts) for rumour in found]
 
 
@@ -151,7 +153,7 @@ def _person_facts(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], flo
     contract, clash = conflicts.contract_conflict(conflicts.contract_values(ordered, origins))
     club = conflicts.club_conflict(conflicts.club_values(ordered, origins, names))
     left = Counter(key for key, _ in _from(ordered, names))
-    return _Facts(contract, origins, tuple(c for c in (clash, club) if c), left)
+    return _Facts(contract, origins, tuple(c for c in (clash, club) if c), left, club.chosen if club else None)
 
 
 def _traced(entries: Iterable[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> list[Sourced]:
@@ -183,7 +185,7 @@ def _rumour(
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
-    nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts.left, names)
+    nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts, names)
     id_ = rumour_id(person, kind, club, window)
     timeline = _timeline(report for report in told if report.document_id in heard.turns)
     fees = conflicts.fees_said(entries, told, timeline, nodes)
@@ -225,12 +227,12 @@ def _rumour(
 
 
 def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """Who is in the shipped register has had his id from the first, and needs no other."""
+    """With the ids that its entries would give it by themselves, also without an imported register."""
     ids: set[str] = set()
     for entry in entries:
         person, goal = entry.claim.person, goal_of(entry.claim)
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
-        clubs = {entry.club, *([PLAIN + fold(goal.name)] if goal and not names.is_shipped(goal.id) else [])}
+        clubs = {rumour.club, entry.club, *([PLAIN + fold(goal.name)] if goal and not names.is_shipped(goal.id) else [])}
         people = {rumour.person, entry.node, *plain}
         ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
@@ -332,14 +334,15 @@ def _from(entries: Iterable[Entry], names: Names) -> list[tuple[str, str]]:
     return [(names.club_key(e.claim.from_), e.claim.from_.name) for e in entries if e.claim.from_]
 
 
-def _sellers(entries: Iterable[Entry], left: Counter[str], names: Names) -> dict[str, str]:
+def _sellers(entries: Iterable[Entry], facts: _Facts, names: Names) -> dict[str, str]:
     """The names of the clubs that the person is said to leave, by their keys; the one said most often first.
 
-    Among equals it is the one that is said most often in all his rumours.
+    Among equals it is the one that is said most often in all his rumours. The one that a conflict takes goes before.
     """
     said = _from(entries, names)
     called, here = dict(reversed(said)), Counter(key for key, _ in said)
-    return {key: names.club_name(key, called[key]) for key in sorted(here, key=lambda k: (-here[k], -left[k]))}
+    named = {key: names.club_name(key, called[key]) for key in here}
+    return {key: named[key] for key in sorted(here, key=lambda k: (named[k] != facts.home, -here[k], -facts.left[k]))}
 
 
 def _deals(entries: Sequence[Entry]) -> tuple[Deal, ...]:

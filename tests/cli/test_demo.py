@@ -18,7 +18,7 @@ import pytest
 
 from mercato.interfaces.board import SHOWN_KINDS, Entry, by_club, dated, entries
 from mercato.interfaces.cli import demo as demo_module
-from mercato.interfaces.cli.demo import NEXT, read_samples, temporary_ledger
+from mercato.interfaces.cli.demo import FIRST_LOOK, NEXT, read_samples, temporary_ledger
 from mercato.interfaces.cli.main import main
 from mercato.interfaces.samples import manifest, open_sample
 from mercato.interfaces.wording.news import LONGEST_WORDS, words
@@ -79,6 +79,7 @@ def test_json_gives_one_row_an_entry_with_its_evidence(tmp_path: Path) -> None:
     assert any("Perin" in item["words"] and item["outlet"] == "JuveFC" for item in perin["evidence"])
     newest = [max(item["published"] for item in row["evidence"]) for row in rows]
     assert newest == sorted(newest, reverse=True)
+    assert {published[:7] for published in newest} == set(FIRST_LOOK)
 
 
 def test_a_limit_takes_the_newest_and_says_so(tmp_path: Path) -> None:
@@ -93,7 +94,7 @@ def test_what_cannot_be_read_yet_is_counted_by_language(
 ) -> None:
     monkeypatch.setattr("mercato.extraction.RuleReader.reads", lambda self, language: language == "it")
     monkeypatch.setattr("mercato.extraction.RuleReader.read", lambda self, document: [])
-    assert main(["demo"]) == 0
+    assert main(["demo", "--all"]) == 0
     err = capsys.readouterr().err
     shown = [row for row in manifest() if not row.get("held_out")]
     texts = Counter(d.language for row in shown for d in open_sample(row) if isinstance(d, Document))

@@ -26,7 +26,7 @@ from mercato.register import load_shipped
 from mercato.sources import Declared, open_source
 from tests.shared_data import SHARED, needs_shared
 
-pytestmark = needs_shared
+pytestmark = [needs_shared, pytest.mark.long]
 
 FLOORS = {"auc": 0.78, "skill": 0.15}
 CEILING = 0.04

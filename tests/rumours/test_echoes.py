@@ -41,6 +41,7 @@ def test_short_texts_are_never_copies(register: Register, text: str) -> None:
 
 
 @needs_shared
+@pytest.mark.long
 def test_precision_and_recall_on_the_held_out_half(register: Register) -> None:
     """At least 0.95 of what it calls a copy is one, and it finds at least 0.85 of them; so too with half hard pairs."""
     made = pairs(register, SHARED / "data" / "gossip_2021_02_to_09.jsonl")

@@ -69,6 +69,7 @@ def test_fifty_megabytes_of_text(tmp_path: Path) -> None:
     assert time.process_time() - begun < 5
 
 
+@pytest.mark.long
 def test_fifty_megabytes_are_read_where_the_setting_allows_it(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MERCATO_MAX_BYTES", "60000000")
     path = tmp_path / "huge.txt"
@@ -94,6 +95,7 @@ def test_one_line_of_ten_megabytes(tmp_path: Path) -> None:
     assert time.process_time() - begun < 30
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("filler", [b"(", b"(Photo by ", b"a\n", b"- \n", b"1. \n", b"A: ", b"@ - "])
 def test_ten_megabytes_of_one_mark_end_soon(filler: bytes, tmp_path: Path) -> None:
     path = tmp_path / "marks.txt"

@@ -17,7 +17,7 @@ from mercato.extraction.citations.utterances import PARTING, OwnWords, Utterance
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.speech import Act, Cue
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.phrases.nodes import NodeKind, Row
+from mercato.extraction.phrases.nodes import Row
 from mercato.model import SETTLED, Attribution, Claim, Document, Evidence, EvidenceRole, Link, LinkKind, Stage
 
 _NAMELESS = {
@@ -104,10 +104,10 @@ class Speakers:
 
 
 def _covers(sentence: OwnWords, cue: Cue, place: int) -> bool:
-    """Whether a cue stands in the clause of a step, or is a tag at the end of its sentence."""
+    """Whether a cue stands in the clause of a step, or is a tag behind it that brings in no further club."""
     between = [node for node in sentence.nodes if min(cue.end, place) <= node.start < max(cue.start, place)]
     if cue.start > place and between and between[-1].key in PARTING:
-        return all(node.kind is not NodeKind.EVENT for node in sentence.nodes if node.start >= cue.end)
+        return not any(node.clubs for node in sentence.nodes if node.start >= cue.end and node.role is None)
     return not any(joins(node) or node.has("background") for node in between)
 
 

@@ -31,18 +31,21 @@ NEXT = (
     "Next: `mercato read FILE` (or an address) keeps an article of your own in your ledger;",
     "then `mercato claims` lists what was found, and `mercato explain ID` shows the words behind it.",
 )
+FIRST_LOOK = ("2025-05", "2025-06")
+"""The months of the samples that are read by default: one window's beginning in six languages, in some seconds."""
 SHOWN_TEXTS = 3
 """Texts whose words stand under an entry; further ones are counted."""
 
 
 @click.command()
 @json_option
+@click.option("--all", "everything", is_flag=True, help="All samples, not only those of May and June 2025.")
 @click.option("--limit", type=WholeNumber(1), help="Only the newest so many entries.")
 @click.option(
     "--keep", type=click.Path(path_type=Path), metavar="FILE",
-    help="Keep the samples, each as seen on its date, in a new ledger to try other commands on.",
+    help="Keep all samples, each as seen on its date, in a new ledger to try other commands on.",
 )  # fmt: skip
-def demo(as_json: bool, limit: int | None, keep: Path | None) -> None:
+def demo(as_json: bool, everything: bool, limit: int | None, keep: Path | None) -> None:
     """Read the sample articles and print a board of what they say, by club and person.
 
     Nothing is fetched, and without --keep nothing is kept; your own ledger is not touched. The samples tell real events
@@ -54,7 +57,8 @@ def demo(as_json: bool, limit: int | None, keep: Path | None) -> None:
     if keep is not None and keep.expanduser().exists():
         raise Misused(f"{keep} is there already, and the samples must not mix with news. Give --keep a new name.")
     with open_ledger(keep, create=True) if keep else temporary_ledger() as ledger:
-        report, later = read_samples(ledger, as_published=keep is not None)
+        months = None if everything or keep else FIRST_LOOK
+        report, later = read_samples(ledger, months, as_published=keep is not None)
         found = entries(ledger.claims())
         if as_json:
             for entry in islice(found, limit):
@@ -84,8 +88,10 @@ def temporary_ledger() -> Iterator[Ledger]:
         yield ledger
 
 
-def read_samples(ledger: Ledger, *, as_published: bool = False) -> tuple[Report, Counter[str]]:
-    """Read the samples into a ledger: the report, and how many of which language were left for later."""
+def read_samples(
+    ledger: Ledger, months: tuple[str, ...] | None = None, *, as_published: bool = False
+) -> tuple[Report, Counter[str]]:
+    """Read the samples, or those of some months: the report, and how many of which language were left for later."""
     from mercato.extraction import RuleReader
     from mercato.interfaces.ingest import ingest
     from mercato.interfaces.samples import manifest, open_sample
@@ -93,7 +99,8 @@ def read_samples(ledger: Ledger, *, as_published: bool = False) -> tuple[Report,
 
     reader = RuleReader(load_register(user=False))
     # What is kept aside to judge the reader by is not looked at here either.
-    rows = {row["id"]: row for row in manifest() if not row.get("held_out")}
+    shown = (row for row in manifest() if not row.get("held_out"))
+    rows = {row["id"]: row for row in shown if months is None or str(row["date"]).startswith(months)}
     later: Counter[str] = Counter()
 
     def readable(id_: str, _: Declared | None) -> Iterable[Document | DocumentSkipped]:

@@ -99,8 +99,14 @@ def _key(book: RumourBook, person: str) -> str:
 
 
 def _called(register: Register, key: str) -> str:
-    """A key with the name that the register has for it."""
-    return f"{register.people[key].name} ({key})" if key in register.people else key
+    """A key as a user would write it; one of the register's with its name."""
+    from mercato.rumours.names import PLAIN
+
+    if key in register.people:
+        return f"{register.people[key].name} ({key})"
+    name, _, club = key.removeprefix(PLAIN).partition("@")
+    at = register.clubs[club].name if club in register.clubs else club.removeprefix(PLAIN).title()
+    return f"{name.title()} @ {at}" if club else name.title()
 
 
 def _undo(ledger_file: Path | str | None, number: int, author: str | None, as_json: bool) -> None:

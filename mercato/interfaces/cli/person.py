@@ -51,7 +51,7 @@ def show(book: RumourBook, name: str, as_json: bool) -> None:
             print_lines([f"{theirs[0].person_name} ({key}) · named as: {', '.join(names)}{contract}"])
     show_rumours(book, found, as_json)
     if not as_json:
-        _show_prices(book, name)
+        show_prices(book, name)
     if not found:
         say(
             f"Nothing is said of {name!r} moving or staying in {book.ledger.place}. `mercato claims --person` has "
@@ -59,7 +59,7 @@ def show(book: RumourBook, name: str, as_json: bool) -> None:
         )
 
 
-def _show_prices(book: RumourBook, name: str) -> None:
+def show_prices(book: RumourBook, name: str) -> None:
     """Print what was last said to be asked for somebody, and his release clause: these are of no single rumour."""
     from mercato.interfaces.claims import claims_asked
     from mercato.interfaces.wording.claims import SHORT_ID, cited, money
@@ -75,5 +75,5 @@ def _show_prices(book: RumourBook, name: str) -> None:
         if (fee := told.claim.fee)
     ]
     if rows:
-        print_lines(["latest prices"])
+        print_lines(["", "latest prices"])
         print_table(("claim", "published", "person", "kind", "sum", "said by"), rows)

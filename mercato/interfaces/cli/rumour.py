@@ -12,6 +12,7 @@ import click
 from mercato.interfaces.cli.book_options import as_of_option, open_book
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines
+from mercato.interfaces.cli.person import show_prices
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import Stage
 from mercato.model.counting import counted
@@ -43,6 +44,7 @@ def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of:
         print_lines(one_line(line) if line.strip() else "" for line in _head(found, standing))
         print_lines(_path(found))
         print_lines(_facts(found, standing))
+        show_prices(book, found.person if found.person in book.register.people else found.person_name)
         print_lines(_evidence(book, found))
 
 
