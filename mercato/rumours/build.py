@@ -232,7 +232,8 @@ def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rum
     for entry in entries:
         person, goal = entry.claim.person, goal_of(entry.claim)
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
-        clubs = {rumour.club, entry.club, *([PLAIN + fold(goal.name)] if goal and not names.is_shipped(goal.id) else [])}
+        unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
+        clubs = {rumour.club, entry.club, *unlisted}
         people = {rumour.person, entry.node, *plain}
         ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))

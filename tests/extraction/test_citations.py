@@ -89,7 +89,7 @@ def test_each_source_stands_once_and_a_journalist_with_his_outlet(language: str,
         ("it", "{} (foto Ansa).", []),
         ("fr", "{} (Photo AFP), selon Le Parisien.", ["Le Parisien"]),
         ("en", "Pictures have come out that show {}, according to Marca.", ["Marca"]),
-        ("de", "{}, heißt es in der Presse.", []),
+        ("de", "{}, heißt es in der Presse.", ["unnamed media"]),
         ("es", "El periódico portugués Record sostiene que {}.", ["Record"]),
         ("en", "Renowned journalist Chris Quorley says {}.", ["Chris Quorley"]),
         ("en", "{}, according to Twitter.", []),
@@ -144,7 +144,7 @@ def test_a_preposition_makes_no_outlet_of_an_unknown_club(language: str, text: s
 
 def test_whoever_is_quoted_is_a_person_however_strange_his_name() -> None:
     (claim,) = steps('"I want to leave Everton," says Zorzetto.')
-    assert (claim.person.name, claim.attribution.chain) == ("Zorzetto", ())
+    assert (claim.person.name, claim.attribution.sources) == ("Zorzetto", ())
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, without_doubted_fee
+from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with_purchase, without_doubted_fee
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
@@ -240,6 +240,8 @@ class Decisions:
             confidence=self._confidence(at),
         )
         evidence = grounds.evidence(claim, base, home, sum_, date) + add_ons
+        claim, price = with_purchase(claim, sum_, terms.values()) if sum_ else (claim, None)
+        evidence += (Evidence(EvidenceRole.FEE, self.document.span(price.start, price.end)),) if price else ()
         certainty = held(claim.certainty, kind, stage, cited=bool(claim.attribution.chain))
         return replace(claim, certainty=certainty, evidence=evidence)
 

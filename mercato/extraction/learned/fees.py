@@ -6,8 +6,13 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 
 from mercato.extraction.learned.trace import Mention
-from mercato.extraction.terms.money_kinds import may_top_up, topped_up
+from mercato.extraction.terms.money_kinds import is_purchase_beside, may_top_up, topped_up
 from mercato.model import PURCHASES, Claim, Deal, Money, MoneyKind, Terms
+
+_PURCHASE_OF: dict[Deal | None, MoneyKind] = {
+    Deal.LOAN_OPTION: MoneyKind.OPTION,
+    Deal.LOAN_OBLIGATION: MoneyKind.OBLIGATION,
+}
 
 
 def _sums(terms: Iterable[Mention]) -> list[tuple[Mention, Money]]:
@@ -56,3 +61,24 @@ def loan_fee(sum_: Mention, terms: Iterable[Mention]) -> Mention:
     if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
         return before[-1][0]
     return sum_
+
+
+def with_purchase(claim: Claim, sum_: Mention, terms: Iterable[Mention]) -> tuple[Claim, Mention | None]:
+    """A loan that may or must become a sale, with the price of that, and its words where they are not the fee's.
+
+    Of two sums the far greater one behind buys him. So does a lone one, unless the text calls it the loan's fee.
+    """
+    fee, kind = claim.fee, _PURCHASE_OF.get(claim.deal)
+    if fee is None or kind is None or any(one.kind in PURCHASES for one in (fee, *claim.terms.amounts)):
+        return claim, None
+    for told, more in _sums(terms):
+        if told.start > sum_.start and told.sentence - sum_.sentence <= 1 and is_purchase_beside(more, fee):
+            return _with_sums(claim, replace(fee, kind=MoneyKind.LOAN_FEE), replace(more, kind=kind)), told
+    return _with_sums(claim, replace(fee, kind=kind)) if fee.kind is MoneyKind.FEE else claim, None
+
+
+def _with_sums(claim: Claim, fee: Money, *more: Money) -> Claim:
+    """The claim with this fee and further sums, each in the place of the same amount of another kind."""
+    named = {(one.low, one.high) for one in (fee, *more)}
+    others = (one for one in claim.terms.amounts if (one.low, one.high) not in named)
+    return replace(claim, fee=fee, terms=replace(claim.terms, amounts=(fee, *more, *others)))

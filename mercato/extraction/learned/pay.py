@@ -5,15 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.tenses import tenses_of
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.phrases.nodes import CLAUSE_WORDS
+from mercato.extraction.terms.extras import Range, in_years
+from mercato.extraction.terms.term_tools import LINK_REACH, gap
 from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, Document, Evidence, EvidenceRole, Stage, Terms
 
 _SIGNED = (ClaimKind.MOVE, ClaimKind.STAY)
+_OFFERED = (Stage.BID, *AT_HAND)
 _OFFERING = frozenset({"renew", "offer_contract", "offered", "bid"})
+_BINDING = _OFFERING | {"agree", "accept", "join", "acquire", "stay"}
+_OTHER_YEARS = frozenset({"when", "careers", "contracts", "lengths_running"})  # gone by, to wait, or left to run
+_LONGEST = 7  # years of a contract that is told by its length alone
+_LENGTH_REACH = 40  # characters from a step to such a length
 _LIMIT_REACH = 24  # characters from "until the summer of" to its year
 _LOOKS_BACK = 2  # sentences in which he is named for whom "a four-year deal is ready"
 
@@ -42,14 +51,12 @@ class Pay:
         return claims
 
     def _offered(self, reading: Reading) -> Iterator[tuple[Evidence, Terms]]:
-        """The lengths and wages of a sentence. Pay that is told alone is as often what he has now."""
+        """The lengths and wages of a sentence."""
         extras, items = self._candidates.trace.extras, reading.row.items
-        lengths = list(extras.lengths(items, reading.marks))
-        for span, years in lengths:
+        for span, years in list(extras.lengths(items, reading.marks)) or _bare_lengths(reading):
             yield Evidence(EvidenceRole.LENGTH, self._document.span(*span)), Terms(length_years=years)
-        if lengths or any(event.frame in _OFFERING for event in reading.events):
-            for span, wage in extras.wages(items, reading.marks):
-                yield Evidence(EvidenceRole.WAGE, self._document.span(*span)), Terms(wage=wage)
+        for span, wage in extras.wages(items, reading.marks):
+            yield Evidence(EvidenceRole.WAGE, self._document.span(*span)), Terms(wage=wage)
 
     def _ends(self, sentence: int) -> Iterator[tuple[Evidence, Terms]]:
         """ "signs until 2029": the dates of a sentence that are a limit in a later year, and no claim's `until`."""
@@ -69,8 +76,13 @@ class Pay:
             m
             for m in trace.mentions
             if isinstance(m.value, Being) and 0 <= sentence - m.sentence <= _LOOKS_BACK
-            if m.value in claimed or trace.resolver.is_player(m.value)
+            if m.value in claimed or (trace.resolver.is_player(m.value) and (m.value.people or m.value.positions))
         ]
+        if not near:  # a report on one deal goes on without naming him
+            offered = [
+                at for at, (_, claim) in enumerate(self._told) if claim.kind in _SIGNED and claim.stage in _OFFERED
+            ]
+            return offered[0] if len(offered) == 1 else None
         last = min(near, key=lambda m: (-m.sentence, m.start > place, abs(m.start - place)), default=None)
         ranks = {
             at: self._rank(candidate, claim, sentence, place)
@@ -90,8 +102,12 @@ class Pay:
 
     def _may_have(self, claim: Claim, words: Evidence, reading: Reading) -> bool:
         """A loan's length is no contract's, and what was signed in the past belongs to no move that is still open."""
-        if words.role is EvidenceRole.END and (claim.kind is not ClaimKind.MOVE or claim.stage not in AT_HAND):
+        is_joining = claim.kind is ClaimKind.MOVE and claim.stage in AT_HAND
+        if words.role is EvidenceRole.END and not (is_joining and _binds(reading)):
             return False
+        keeps_contract = claim.stage is Stage.INTEREST or claim.deal in LOANS
+        if words.role is EvidenceRole.WAGE and keeps_contract and not _offers(reading):
+            return False  # of one who is only wanted, or borrowed, pay is mostly what he has now
         lent = words.role is not EvidenceRole.WAGE and claim.deal in LOANS
         if lent or any(evidence.role is words.role for evidence in claim.evidence):
             return False
@@ -99,6 +115,37 @@ class Pay:
         stretches = tenses.stretches(self._document.text, row.start, row.end)
         past = any(stretch.is_past and stretch.start <= words.span.start < stretch.end for stretch in stretches)
         return claim.stage is Stage.DONE or not past
+
+
+def _offers(reading: Reading) -> bool:
+    has_length = any(mark.entry.category == "lengths" for mark in reading.marks)
+    return has_length or any(event.frame in _OFFERING for event in reading.events)
+
+
+def _binds(reading: Reading) -> bool:
+    """Whether a sentence tells of a signing or a contract: else "until 2025" may be his club's hold on him."""
+    has_contract = any(mark.entry.category in ("contracts", "lengths") for mark in reading.marks)
+    return has_contract or any(event.frame in _BINDING for event in reading.events)
+
+
+def _bare_lengths(reading: Reading) -> Iterator[tuple[Range, float]]:
+    """ "ha accettato cinque anni": years without a word for a contract, in the clause of a step that binds."""
+    others = [(mark.start, mark.end) for mark in reading.marks if mark.entry.category in _OTHER_YEARS]
+    steps = [event.span for event in reading.events if event.frame in _BINDING and not event.background]
+    for item in reading.row.items:
+        if item.kind is ItemKind.LENGTH and isinstance(item.value, Figure):
+            span, years = (item.start, item.end), in_years(item.value)
+            is_free = 0 < years <= _LONGEST and all(gap(span, other) > LINK_REACH for other in others)
+            if is_free and any(_is_joined(reading, step, span) for step in steps):
+                yield span, years
+
+
+def _is_joined(reading: Reading, step: Range, words: Range) -> bool:
+    """Whether words follow a step closely, with nothing between that begins a clause or tells a point in time."""
+    between = [node for node in reading.nodes if step[1] <= node.start < words[0]]
+    parted = any(node.key in ",;:" or not node.categories.isdisjoint(CLAUSE_WORDS) for node in between)
+    is_point = bool(between) and (between[-1].has("prep", "place") or between[-1].has("prep", "source"))
+    return step[0] <= words[0] <= step[1] + _LENGTH_REACH and not parted and not is_point
 
 
 def _with(claim: Claim, terms: Terms, words: Evidence) -> Claim:

@@ -35,7 +35,7 @@ Range = tuple[int, int]
 HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
 AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
-_EARNED_REACH = 7  # words from "who" to the sum that he earns
+_EARNED_REACH = 7  # words from "earns" to the sum
 _CUES = frozenset({"costs", "lengths", "sell_on", "speculation", "reporting"})
 _FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT})
 _STEPS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
@@ -72,7 +72,7 @@ class ExtrasReader:
         self.links = words.get("cost_links", frozenset())
         self.net = words.get("net", frozenset())
         self.earning = words.get("earning", frozenset())
-        self.relatives = words["relatives"]
+        self.possessives = words["person_of"]
         self.gross = words.get("gross", frozenset())
 
     def bind(self, said: Said, drafts: list[Draft]) -> None:
@@ -188,7 +188,7 @@ class ExtrasReader:
                     draft.spans.append((EvidenceRole.WAGE, span))
 
     def wages(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Range, Wage]]:
-        """The pay that a sentence tells, whoever's it is, but for what somebody is said in passing to earn now."""
+        """The pay that a sentence tells, whoever's it is, but for what somebody earns now: "his £300,000 a week"."""
         for at, item in enumerate(items):
             figure = item.value
             if not isinstance(figure, Figure) or figure.money is None or figure.word in ("", OTHER):
@@ -196,7 +196,7 @@ class ExtrasReader:
             clause = {
                 i.key for i in takewhile(lambda i: i.key != ",", reversed(items[max(at - _EARNED_REACH, 0) : at]))
             }
-            if clause & self.earning and clause & self.relatives:
+            if clause & self.earning or (at and items[at - 1].key in self.possessives):
                 continue
             mark = next((m for m in marks if m.entry.category == "wages" and m.start <= item.start < m.end), None)
             span = (item.start, max(mark.end, item.end) if mark else item.end)
@@ -220,7 +220,7 @@ class ExtrasReader:
             figure = figure_in(items, mark.start, mark.end, ItemKind.LENGTH)
             years = mark.entry.get("years")
             if figure is not None and figure.number:
-                years = figure.number if figure.word == "year" else round(figure.number / 12, 2)
+                years = in_years(figure)
             if years is not None and not any(m.start <= mark.start < m.end for m in running):
                 yield (mark.start, mark.end), years
 
@@ -256,6 +256,11 @@ class ExtrasReader:
             for move in drafts:
                 if move.kind is ClaimKind.MOVE and move.being is exit_.being:
                     take_terms(move, exit_)
+
+
+def in_years(length: Figure) -> float:
+    """A length of time, which is told in years or months."""
+    return (length.number or 0) if length.word == "year" else round((length.number or 0) / 12, 2)
 
 
 def hedges(marks: list[Mark], events: list[Event], step: Range) -> Iterator[Mark]:

@@ -62,10 +62,15 @@ def _note_loan_fee(sums: list[Figure]) -> None:
     """ "for £2m with an option to buy for £20m": the small sum before the price of the purchase is the loan's."""
     for first, second in pairwise(sums):
         loan, purchase = first.money, second.money
-        if not loan or not purchase or loan.currency != purchase.currency:
+        if not loan or not purchase:
             continue
-        if loan.kind is MoneyKind.FEE and purchase.kind in PURCHASES and loan.low <= _LOAN_SHARE * purchase.low:
+        if loan.kind is MoneyKind.FEE and purchase.kind in PURCHASES and is_purchase_beside(purchase, loan):
             _give(first, MoneyKind.LOAN_FEE)
+
+
+def is_purchase_beside(more: Money, loan: Money) -> bool:
+    """Whether a sum is so much greater than another that the one may buy whom the other borrows."""
+    return more.currency == loan.currency and loan.low <= _LOAN_SHARE * more.low
 
 
 def or_usual(money: Money, claim: ClaimKind, deal: Deal | None) -> Money:

@@ -43,7 +43,7 @@ wages:
   season: ["<money> pro saison", "<money> netto|brutto pro saison", "<money> gehalt"]
 net: ["netto"]
 gross: ["brutto"]
-lengths: ["vertrag über <length>", "kontrakt über <length>", "für <length> unterschrieben", "<length> - vertrag|kontrakt", "{unterschreiben}|{unterzeichnen} für <length>", "vertrag|kontrakt für <length>", "um weitere? <length>"]
+lengths: ["vertrag über <length>", "kontrakt über <length>", "für <length> unterschrieben", "<length> - vertrag|kontrakt", "{unterschreiben}|{unterzeichnen} für <length>", "vertrag|kontrakt für <length>", "um weitere? <length>", "{binden} sich .. für je? <length>", "für <length> .. gebunden|unterschrieben|unterzeichnen"]
 lengths_in_words: {einjahresvertrag: 1, zweijahresvertrag: 2, dreijahresvertrag: 3, vierjahresvertrag: 4, fünfjahresvertrag: 5, sechsjahresvertrag: 6, "zweijahres-vertrag|zweijahreskontrakt": 2, "dreijahres-vertrag|dreijahreskontrakt": 3, "vierjahres-vertrag|vierjahreskontrakt": 4, "fünfjahres-vertrag|fünfjahreskontrakt": 5, zweieinhalbjahresvertrag: 2.5, dreieinhalbjahresvertrag: 3.5, viereinhalbjahresvertrag: 4.5}
 sell_on: ["weiterverkauf", "weiterverkaufsbeteiligung", "am weiterverkauf", "an einem weiterverkauf"]
 speculation: ["könnte", "könnten", "möglicherweise", "vielleicht", "gerüchte", "spekulationen", "eventuell", "womöglich"]

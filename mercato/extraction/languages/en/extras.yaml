@@ -31,7 +31,7 @@ money_kinds:
   fee: ["deal|bid|offer|move|package|transfer worth", "fee worth", "fee estimated|valued at"]
   loan_fee: ["loan fee", "fee for the loan", "to loan him|her"]
   option: ["option to buy|purchase", "buy option", "purchase option", "buy clause", "right to buy", "option to make", "option to sign", "option of", "<money> option"]
-  obligation: ["obligation to buy|purchase", "buy obligation", "mandatory purchase|buy", "compulsory purchase", "obligation"]
+  obligation: ["obligation to buy|purchase", "buy obligation", "mandatory purchase|buy", "compulsory purchase", "obligation", "must then? buy", "commitment to buy|purchase"]
   add_ons: ["add-ons", "addons", "in bonuses", "bonuses", "in variables", "variables"]
   asking_price: ["asking price", "price tag", "price-tag", "{demand}", "{hold} out for"]
   valuation: ["valuation", "{value}", "valued at", "rated at", "estimated at", "market value", "worth"]
@@ -51,7 +51,7 @@ wages:
 net: ["net", "after tax"]
 gross: ["gross", "before tax"]
 # A contract that is signed or offered for so long; one with so much of it left is another thing.
-lengths: ["<length> contract", "<length> deal", "<length> agreement", "<length> extension", "contract of <length>", "deal of <length>", "<length> contract|deal offer", "contract|deal for <length>", "contract|deal worth .. over <length>", "contract|deal|stay by a? further? <length>"]
+lengths: ["<length> contract", "<length> deal", "<length> agreement", "<length> extension", "contract of <length>", "deal of <length>", "<length> contract|deal offer", "contract|deal for <length>", "contract|deal worth .. over <length>", "contract|deal|stay by a? further? <length>", "{sign}|{commit} for <length>"]
 # The length of a contract that is running already.
 lengths_running: ["<length> contract|deal left|remaining", "left|remaining on .. <length>", "through|into a|an|his|her <length> contract|deal", "year|<length> of a|an|his|her <length> contract|deal"]
 sell_on: ["sell-on", "sell-on clause|fee", "sell on clause|fee", "of any|a future|next sale|transfer|fee|profit", "of any sale|profit", "future sale", "next sale"]

@@ -70,7 +70,7 @@ be_infinitives: ["essere", "venire", "esser"]
 # Roles of the prepositions by which somebody is at a club.
 at_club_roles: ["place", "of"]
 have: ["ha", "hanno", "aveva", "avevano", "ebbe", "avrà", "avranno", "avrebbe", "avrebbero", "abbia", "abbiano", "avesse", "avessero", "avere", "aver", "avendo", "ho", "abbiamo"]
-until_words: ["fino"]
+until_words: ["fino", "sino"]
 site_words: ["a", "vicino", "fuori", "in", "nel", "nella", "nell'", "presso"]
 previous: ["già", "precedentemente", "in precedenza"]
 ahead: ["prima di", "prima del", "prima della", "prima dell'", "in vista di"]

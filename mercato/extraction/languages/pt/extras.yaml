@@ -44,7 +44,7 @@ wages:
   season: ["<money> limpos|brutos por época|temporada", "<money> por época|temporada"]
 net: ["limpos", "líquidos"]
 gross: ["brutos"]
-lengths: ["contrato de|por|válido <length>", "assinou|assina por <length>", "acordo por|de <length>", "vínculo de|por <length>"]
+lengths: ["contrato de|por|válido <length>", "assinou|assina por <length>", "acordo por|de <length>", "vínculo de|por <length>", "<length> de contrato|vínculo", "por mais <length>"]
 sell_on: ["futura venda", "futura transferência", "mais-valia", "venda futura"]
 speculation: ["poderia", "poderiam", "talvez", "possivelmente", "rumores", "especula-se", "não está descartada", "eventual"]
 reporting: ["alegadamente", "supostamente", "segundo", "teria", "estaria", "terá", "ao que parece"]

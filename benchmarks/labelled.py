@@ -1,0 +1,45 @@
+"""Labels on the claims of the reports retold, beside what the reader makes of those claims."""
+
+from __future__ import annotations
+
+import csv
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from itertools import groupby
+from pathlib import Path
+
+from mercato.evaluation.matching import same_claim
+from mercato.evaluation.runner import corpus_sets
+from mercato.extraction import RuleReader
+from mercato.model import Claim, Document
+from mercato.model.schema import claim_to_schema
+from mercato.register import load_register
+
+ROOT = Path(__file__).resolve().parents[1]
+PARTS = {"dev": ROOT / "retold" / "reports", "aside": ROOT / "retold" / "held_out" / "reports"}
+REGISTER = load_register(user=False)
+Label = dict[str, str]
+
+
+def labelled(name: str, part: str) -> Iterator[tuple[Label, Document, Claim]]:
+    """Every claim of a part that the reader finds, with its row of a table in tests/extraction."""
+    reader, path = RuleReader(REGISTER), ROOT / "tests" / "extraction" / name
+    (reports,) = corpus_sets(PARTS[part])
+    with path.open(encoding="utf-8") as file:
+        rows = [label for label in csv.DictReader(file) if label["part"] == part]
+    for text, labels in groupby(rows, key=lambda label: label["text"]):
+        document = reports.document(text)
+        if document is None:
+            raise SystemExit(f"{path}: {text} is no text of {PARTS[part]}.")
+        claims = reader.read(document)
+        for label in labels:
+            if claim := next((c for c in claims if same_claim(label, claim_to_schema(c))), None):
+                yield label, document, claim
+
+
+def print_shares(what: str, counts: Mapping[tuple[str, str], Counter[str]]) -> None:
+    """A row for each part and kind of label, of which so many are "labelled", "told" and "right"."""
+    print(f"| part | {what} | labelled | told | precision | recall |\n|---|---|---:|---:|---:|---:|")
+    for (part, kind), n in counts.items():
+        shares = " | ".join(f"{n['right'] / n[of]:.2f}" if n[of] else "" for of in ("told", "labelled"))
+        print(f"| {part} | {kind} | {n['labelled']} | {n['told']} | {shares} |")
