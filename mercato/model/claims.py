@@ -288,6 +288,7 @@ class EvidenceRole(StrEnum):
     APPEARANCES = "appearances"
     AGE = "age"
     BORN_PLACE = "born_place"
+    POSITION = "position"
 
 
 @dataclass(frozen=True, slots=True)
@@ -300,12 +301,16 @@ class Evidence:
 
 @dataclass(frozen=True, slots=True)
 class PersonFacts:
-    """What the document says of a person besides clubs: age in years, year of birth, birthplace as it is written."""
+    """What the document says of a person besides clubs.
+
+    Age in years, year of birth, birthplace as it is written, and position as the register would write it.
+    """
 
     age: int | None = None
     born: str | None = None
     born_place: str | None = None
     evidence: tuple[Evidence, ...] = ()
+    position: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

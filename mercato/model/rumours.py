@@ -167,6 +167,7 @@ class Rumour:
     `post` is "coach" or "director", empty for a player;
     `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
     would have, by the names of single reports: before a merge, an import, or a fuller name.
+    `position` is the register's for the person, else the one that this window's texts give him most often.
     """
 
     id: str
@@ -207,6 +208,7 @@ class Rumour:
     post: str = ""
     taken: str | None = None
     aliases: tuple[str, ...] = ()
+    position: str = ""
 
     @property
     def is_loan(self) -> bool:

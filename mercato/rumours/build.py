@@ -112,8 +112,14 @@ def build_file(
     for pair, group in groups.items():
         rumour = _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
         found.append(_with_aliases(rumour, (as_said[entry.number] for entry in group), names))
-    found = with_one_signing(found)
+    position = names.position(person) or _position_said(ordered)
+    found = with_one_signing([replace(rumour, position=position) for rumour in found])
     return [with_rivals(rumour, found, lasts) for rumour in found]
+
+
+def _position_said(entries: Iterable[Entry]) -> str:
+    said = Counter(facts.position for entry in entries if (facts := entry.claim.person_facts) and facts.position)
+    return said.most_common(1)[0][0] if said else ""
 
 
 def _earlier(pair: Pair, earlier: Mapping[Pair, Earlier]) -> Earlier | None:

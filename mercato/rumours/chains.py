@@ -217,7 +217,8 @@ class _Graph:
         return EventState.OPEN, "", known
 
     def need(self, club: str, club_name: str, person: str | None, around: Rumour) -> str:
-        position = _position(self.names.position(person)) if person else ""
+        known = self.of_person.get(person or "")
+        position = _position(known[0].position if known else self.names.position(person or ""))
         wanted = position or "successor"
         words = f"{club_name} need {'an' if wanted[0] in 'aeiou' else 'a'} {wanted}"
         key = f"need {club} {position or person}"
@@ -276,8 +277,7 @@ class _Graph:
         arrivals = [
             (signed, _words(rumour))
             for rumour in self._signings.get(need.club, ())
-            if (signed := rumour.timeline[-1].at.latest) > since
-            and _position(self.names.position(rumour.person)) == need.position
+            if (signed := rumour.timeline[-1].at.latest) > since and _position(rumour.position) == need.position
         ]
         return min(arrivals)[1] if arrivals else None
 

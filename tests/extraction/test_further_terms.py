@@ -23,7 +23,7 @@ def move(language: str, text: str) -> Claim:
         ),
         (
             "es",
-            "El Betis logra la cesión con opción de compra de Tom Harkin. Paga 2 millones ahora y 14 millones en junio.",
+            "El Betis logra la cesión con opción de compra de Tom Harkin. Paga 2 millones ya y 14 millones en junio.",
             {MoneyKind.LOAN_FEE: 2e6, MoneyKind.OPTION: 14e6},
         ),
         (
@@ -73,3 +73,16 @@ def test_pay_is_the_new_clubs_unless_he_has_it_now(language: str, text: str, wag
 )
 def test_an_end_is_the_new_contracts_where_one_is_told_of(behind: str, until: str | None) -> None:
     assert move("fr", f"Lille a trouvé un accord pour Tom Harkin. {behind}").terms.contract_until == until
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "position"),
+    [
+        ("en", "Fulham want Celtic's left-back Tom Harkin.", "left-back"),
+        ("de", "Mainz will Tom Harkin. Der Torhüter soll zwei Millionen Euro kosten.", "goalkeeper"),
+        ("en", "Fulham need a striker and a winger, and want Tom Harkin.", None),
+    ],
+)
+def test_a_player_has_the_position_that_he_is_called_by(language: str, text: str, position: str | None) -> None:
+    said = [claim.person_facts.position for claim in read(text, "2025-07-10", language) if claim.person_facts]
+    assert said == ([position] if position else [])

@@ -80,7 +80,7 @@ def test_allegris_career_and_person(row: dict[str, Any]) -> None:
         ("Juventus", "coach", "2024-05", True, False, None),
     }
     people = {person["person"]: (person["age"], person["born_place"]) for person in row["more"]["people"]}
-    assert people == {"Massimiliano Allegri": (57, "Livorno")}
+    assert people == {"Massimiliano Allegri": (57, "Livorno"), "Andrea Cambiaso": (None, None)}  # he has a position
 
 
 def test_what_perin_would_cost(row: dict[str, Any], article: str) -> None:

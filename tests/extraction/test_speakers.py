@@ -25,6 +25,7 @@ def steps(language: str, text: str) -> list[Claim]:
         ("en", "Fulham have made a bid for Tom Harkin, says Celtic chairman Peter Lawwell.", "Peter Lawwell"),
         ("en", "Celtic winger Tom Harkin will not join Fulham, his agent has said.", "his agent"),
         ("en", "Tom Harkin's agent says the winger wants to stay at Celtic.", "Tom Harkin's agent"),
+        ("en", "Celtic chairman Peter Lawwell has denied that Fulham want Tom Harkin.", "Peter Lawwell"),
         ("en", "Fulham have announced the signing of Tom Harkin from Celtic.", "Fulham"),
         ("en", 'Marco Silva faced the cameras. "We have made a bid for Tom Harkin," he said of Fulham.', "Marco Silva"),
         ("it", "«Il Torino ha fatto un'offerta per Tom Harkin», ha detto il ds Davide Vagnati.", "Davide Vagnati"),
@@ -112,3 +113,8 @@ def test_a_wrong_key_of_the_table_is_named(monkeypatch: pytest.MonkeyPatch) -> N
     monkeypatch.setattr(speech, "load_table", lambda *_, optional: {"whispers": ["whispers"]})
     with pytest.raises(DataFileError, match=r"en/speech\.yaml, entry 'whispers'.*known keys: says"):
         speech.Speech("en")
+
+
+def test_who_speaks_to_an_outlet_stands_before_it() -> None:
+    (claim,) = steps("en", '"Tom Harkin will stay at Celtic," Brendan Rodgers told Sky Sports.')
+    assert [link.name for link in claim.attribution.chain] == ["Brendan Rodgers", "Sky Sports"]

@@ -6,8 +6,9 @@ import pytest
 
 from mercato.errors import NotFound
 from mercato.ledger import Ledger
+from mercato.model import PersonFacts
 from mercato.register import Register
-from mercato.rumours.club_view import club_view
+from mercato.rumours.club_view import Sought, club_view
 from mercato.rumours.verdicts import VerdictKind, record
 from tests.rumours.made import book, move, say
 
@@ -56,3 +57,10 @@ def test_a_club_has_this_windows_signings_and_this_weeks_refusals(
     say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Arsenal", "Lecce", "done"))
     say(ledger, "2024-07-02", "Marca", move("Bea Castellan", "Arsenal", "Lecce", "rejected"))
     assert {rumour.person_name for rumour in club_view(book(ledger, register, moment), "Arsenal").ins} == shown
+
+
+def test_the_position_of_a_stranger_is_what_most_texts_say(ledger: Ledger, register: Register) -> None:
+    for day, position in enumerate(("forward", "winger", "winger"), 1):
+        facts = PersonFacts(position=position)
+        say(ledger, f"2024-07-0{day}", "Marca", move("Ada Novello", "Arsenal", person_facts=facts))
+    assert club_view(book(ledger, register, "2024-07-05"), "Arsenal").sought == (Sought("winger", ("Ada Novello",)),)

@@ -20,6 +20,7 @@ from mercato.extraction.phrases.nodes import Mark, NodeKind, PersonMention, Row
 from mercato.extraction.steps.event import Club, Event
 from mercato.extraction.terms.scene import INSIDE, NEAR, REACH, TIME_REACH, Scene, times_of
 from mercato.model import Claim, Document, EvidenceRole, PersonFacts, ReaderVersion
+from mercato.register.tables import POSITIONS
 
 Span = tuple[int, int]
 NUMBER_REACH = 24  # between a number and what it counts
@@ -87,7 +88,7 @@ class CareerReader:
                         self._from_phrase(mention, club, SpellDraft(being, club, ended=True, weak=True))
                 for club in mention.youth_clubs:
                     self._from_phrase(mention, club, SpellDraft(being, club, youth=True))
-                if mention.age is not None or mention.born or mention.native_of:
+                if mention.age is not None or mention.born or mention.native_of or mention.positions:
                     self._note_facts(being, mention, items)
 
     def _from_phrase(self, mention: PersonMention, club: ClubName, draft: SpellDraft) -> None:
@@ -110,6 +111,9 @@ class CareerReader:
         if mention.born and facts.born is None:
             facts.born = mention.born
             facts.spans.append((EvidenceRole.AGE, span))
+        if mention.positions and facts.position is None and being.role == "player":
+            facts.position = next((one for one in mention.positions if one in POSITIONS), "defender")  # a full-back
+            facts.spans.append((EvidenceRole.POSITION, (mention.start, mention.end)))
         if mention.native_of:
             at = self.document.text.find(mention.native_of, mention.start, mention.end)
             self._place(facts, at, at + len(mention.native_of))

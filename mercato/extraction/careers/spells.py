@@ -161,14 +161,15 @@ def spell_claim(
 
 @dataclass(slots=True, eq=False)
 class FactsDraft:
-    """Age and birthplace of a person, as the document gives them."""
+    """Age, birthplace and position of a person, as the document gives them."""
 
     age: int | None = None
     born: str | None = None
     born_place: str | None = None
+    position: str | None = None
     spans: list[tuple[EvidenceRole, Span]] = field(default_factory=list)
 
     def told(self, document: Document) -> PersonFacts:
         """The facts with their words."""
         evidence = tuple(Evidence(role, document.span(*span)) for role, span in self.spans)
-        return PersonFacts(self.age, self.born, self.born_place, evidence)
+        return PersonFacts(self.age, self.born, self.born_place, evidence, self.position)

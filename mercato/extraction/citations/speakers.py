@@ -18,7 +18,7 @@ from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.speech import Act, Cue
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Row
-from mercato.model import SETTLED, Attribution, Claim, Document, Evidence, EvidenceRole, Link, LinkKind, Stage
+from mercato.model import SETTLED, Attribution, Claim, Document, Evidence, EvidenceRole, Link, LinkKind, Span, Stage
 
 _NAMELESS = {
     Act.PRESS: Link(LinkKind.PRESS, "unnamed media"),
@@ -40,10 +40,10 @@ class Speakers:
         return [self._credited(claim) if claim.stage else claim for claim in claims]
 
     def _credited(self, claim: Claim) -> Claim:
-        places = [e.span.start for e in claim.evidence if e.role is EvidenceRole.STAGE]
-        places = places or [e.span.start for e in claim.evidence if e.role is EvidenceRole.TRIGGER]
-        voice = self._voice(claim, places)
-        nameless = None if claim.attribution.sources else next(filter(None, map(self._nameless, places)), None)
+        steps = [e.span for e in claim.evidence if e.role is EvidenceRole.STAGE]
+        steps = steps or [e.span for e in claim.evidence if e.role is EvidenceRole.TRIGGER]
+        voice = self._voice(claim, steps)
+        nameless = None if claim.attribution.sources else next(filter(None, map(self._nameless, steps)), None)
         links = {role: link for role, link in ((EvidenceRole.VOICE, voice), (EvidenceRole.SOURCE, nameless)) if link}
         if not links:
             return claim
@@ -51,13 +51,13 @@ class Speakers:
         chain = (*links.values(), *claim.attribution.chain)
         return replace(claim, attribution=Attribution(chain), evidence=(*claim.evidence, *words))
 
-    def _nameless(self, place: int) -> Link | None:
-        sentence = self._utterances.sentences[self._number(place)]
-        cue = next((cue for cue in sentence.cues if cue.act in _NAMELESS and _covers(sentence, cue, place)), None)
+    def _nameless(self, step: Span) -> Link | None:
+        sentence = self._utterances.sentences[self._number(step.start)]
+        cue = next((c for c in sentence.cues if c.act in _NAMELESS and _covers(sentence, c, step.start)), None)
         return cue and replace(_NAMELESS[cue.act], span=self._document.span(cue.start, cue.end))
 
-    def _voice(self, claim: Claim, places: list[int]) -> Link | None:
-        said = self._telling(claim, places)
+    def _voice(self, claim: Claim, steps: list[Span]) -> Link | None:
+        said = self._telling(claim, steps)
         if said is None or (voice := said.speaker.voice) is None:
             return None
         if any(voice.name in name for name in claim.attribution.sources):
@@ -71,13 +71,15 @@ class Speakers:
         is_stranger = being is not None and being.role == "player" and not being.people and not being.current
         return None if is_stranger and voice.name != claim.person.name else voice
 
-    def _telling(self, claim: Claim, places: list[int]) -> Utterance | None:
+    def _telling(self, claim: Claim, steps: list[Span]) -> Utterance | None:
         """What is said with a claim's step in it; else a club's announcement that names the person."""
-        for place in places:
-            number = self._number(place)
-            is_aside = _is_aside(self._utterances.sentences[number], place)
+        for step in steps:
+            number = self._number(step.start)
+            is_aside = _is_aside(self._utterances.sentences[number], step.start)
             for said in self._utterances.said[number]:
-                if said.start <= place < said.end and (said.is_direct or not is_aside):
+                # The verb of speech may be the step itself: "has denied".
+                is_in = said.start <= step.start if said.is_direct else said.start < step.end and not is_aside
+                if is_in and step.start < said.end:
                     return said
         return self._announced.get(claim.person.name) if claim.stage in _ANNOUNCED else None
 

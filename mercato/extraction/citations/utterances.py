@@ -156,10 +156,10 @@ class Utterances:
         before = [at for at, node in enumerate(nodes) if node.end <= cue.start]
         subjects = [at for at in before if _may_speak(nodes[at])]
         is_inverted = behind is not None and _may_speak(nodes[behind])
-        if behind is not None and is_inverted and nodes[behind].kind is NodeKind.OUTLET:
-            return behind
         if own := [at for at in subjects if nodes[at].start >= clause]:
             return own[-1]
+        if behind is not None and is_inverted and nodes[behind].kind is NodeKind.OUTLET and cue.act is not Act.TELLS:
+            return behind
         if len(before) > 2 and nodes[before[-1]].key == nodes[before[-3]].key == "," and _is_named(nodes[before[-2]]):
             return before[-2]  # "the president, Herbert Hainer, says"
         if any(nodes[at].has("relatives") for at in before if nodes[at].start >= clause):

@@ -128,7 +128,7 @@ def _by_position(visit: Visit, book: RumourBook, found: Sequence[Rumour]) -> lis
     """Cards by the position of the person, from the goal forward; those without one last."""
     groups: dict[str, list[dict[str, Any]]] = {}
     for card in visit.cards(book, found):
-        groups.setdefault(book.names.position(card["rumour"].person), []).append(card)
+        groups.setdefault(card["rumour"].position, []).append(card)
     return sorted(groups.items(), key=lambda group: LINE_UP.index(group[0]) if group[0] in LINE_UP else 99)
 
 
@@ -164,7 +164,7 @@ def _one_person(
         "key": key,
         "name": found[0].person_name,
         "names": [name for name in names if name != found[0].person_name],
-        "position": book.names.position(key),
+        "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
         "contract": (held.situation.until, held.rumour) if (held := contract_held(found)) else None,
         "forecast": said,

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from mercato.model import (
+    PURCHASES,
     BlockKind,
     Certainty,
     Claim,
@@ -172,7 +173,8 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     staged = any(item.role is role.STAGE for item in claim.evidence)
     yield "stage", claim.stage.value if claim.stage else "", (role.STAGE if staged else role.TRIGGER,)
     yield "deal", claim.deal.value if claim.deal else "", (role.DEAL,)
-    yield "fee", money(claim.fee) if claim.fee else "", (role.FEE,)
+    to_buy = " to buy" if claim.fee and claim.fee.kind in PURCHASES else ""
+    yield "fee", money(claim.fee) + to_buy if claim.fee else "", (role.FEE,)
     yield "until", claim.until or "", (role.UNTIL,)
     yield "certainty", claim.certainty.value, (role.HEDGE,)
     yield "quoted", voices(claim), (role.VOICE,)

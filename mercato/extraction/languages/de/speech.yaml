@@ -3,6 +3,6 @@ says: ["sagt|sagte|gesagt|erklärt|erklärte|betont|betonte|meint|meinte|verrät
 tells: []
 announces: ["bestätigt|bestätigte|bestätigten|dementiert|dementierte|dementierten|bestreitet|bestritt|verkündet|verkündete|verkündeten|vermeldet|vermeldete|vermeldeten|mitteilte|mitteilt|mitteilten|mitgeteilt|bekanntgab|bekanntgaben|bekanntgegeben", "teilt|teilte|teilten", "bekannt gab|gaben|gegeben", "gab|gaben|gibt .. bekannt"]
 mute: ["ja|nein gesagt", "sagt|sagte .. ab|zu|ja|nein", "wird|wurde gesagt|bestätigt|verkündet", "sich teilt|teilte|teilten", "teilt|teilte|teilten sich"]
-according: ["laut", "so", "nach angaben|aussage"]
+according: ["laut", ", so", "nach angaben|aussage"]
 press: ["medienberichten|berichten|gerüchten|presseberichten zufolge", "laut|nach .. medienberichten|berichten|medienbericht|medien|presse|lokalpresse|presseberichten|medieninformationen|medienangaben", "dem vernehmen nach", "medien .. berichten|melden|schreiben|spekulieren", "berichten|melden|schreiben .. medien|zeitungen", "in der .. presse", "gemunkelt|munkelt|kolportiert", "berichten nach", "die .. presse"]
 insiders: ["aus .. vereinskreisen|klubkreisen|kreisen|verhandlungskreisen", "aus dem umfeld", "insidern zufolge", "laut insidern"]

@@ -1,5 +1,5 @@
 # Who speaks in a text besides outlets; the keys are explained in the English file.
-says: ["dit|disait|déclare|déclaré|explique|expliqué|expliquait|admet|admis|reconnaît|reconnu|affirme|affirmé|assure|assuré|confie|confié|confiait|révèle|révélé|ajoute|ajouté|précise|précisé|indique|indiqué|avoue|avoué|raconte|raconté|souligne|souligné|commente|commenté|répond|répondu|conclut|conclu|tempère|martèle|martelé|glisse|glissé|réagi|écrit|concède|concédé", "s' exprime|exprimait", "s' est exprimé"]
+says: ["dit|disait|déclare|déclaré|explique|expliqué|expliquait|admet|admis|reconnaît|reconnu|affirme|affirmé|assure|assuré|confie|confié|confiait|révèle|révélé|ajoute|ajouté|précise|précisé|indique|indiqué|avoue|avoué|raconte|raconté|souligne|souligné|commente|commenté|répond|répondu|conclut|conclu|tempère|martèle|martelé|réagi|écrit|concède|concédé", "s' exprime|exprimait", "s' est exprimé"]
 tells: []
 announces: ["annonce|annoncent|confirme|confirment|dément|démentent|nie|nient|officialise|officialisent", "a|ont|avait|ayant .. annoncé|confirmé|démenti|nié|officialisé|communiqué", "fait savoir"]
 mute: ["dit oui|non|adieu", "s' annonce|ajoute|assure|explique", "se confirme|précise", "est|été|être annoncé|confirmé|officialisé|assuré|conclu", "conclu|conclut un|une|le|la|l'", "conférence de presse", "à|devant la presse", "devant les médias"]

@@ -3,6 +3,6 @@ says: ["dice|disse|dichiara|spiega|ammette|afferma|racconta|rivela|svela|assicur
 tells: ["fa|fatto sapere", "parla|parlando|parlato"]
 announces: ["annuncia|annunciato|comunica|comunicato|conferma|confermato|smentisce|smentito|nega|negato|ufficializza|ufficializzato", "rende|reso noto", "lieta|lieto di annunciare|comunicare"]
 mute: ["dice|disse sì|no|addio", "dice|disse di sì|no", "ha|aveva .. detto sì|no|addio", "ha|aveva .. detto di sì|no", "si parla|conferma|aggiunge|conclude|annuncia", "il|un comunicato", "è|stato|stata confermato|annunciato|ufficializzato|negato", "ha|aveva .. concluso il|l'|la|un|una", "conferenza|sala stampa", "alla|con la? stampa"]
-according: ["secondo", "a detta di|del|dell'|dello", "parole|parola di|del|dell'|dello", "così"]
+according: ["secondo", "a detta di|del|dell'|dello", "parole|parola di|del|dell'|dello"]
 press: ["secondo|stando|per .. indiscrezioni|voci|rumors|rumours|media|stampa|giornali|tabloid", "si vocifera|mormora|dice", "voci|indiscrezioni che|provenienti|dalla|dall'|insistenti", "dalle voci", "la|dalla|sulla stampa", "i|dai|sui|alcuni|diversi media|giornali|tabloid|quotidiani", "rimbalza|rimbalzano"]
 insiders: ["fonti vicine|interne|del|della|di", "secondo|stando .. fonti", "ambienti vicini", "filtra|trapela"]
