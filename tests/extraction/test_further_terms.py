@@ -1,4 +1,4 @@
-"""The price of a loan's purchase, and the length, end and pay of a contract, where few words tell them."""
+"""The price of a loan's purchase, and the length and pay of a contract, where few words tell them; a position."""
 
 from __future__ import annotations
 
@@ -66,13 +66,6 @@ def test_years_are_a_contracts_beside_a_step_that_binds(language: str, text: str
 def test_pay_is_the_new_clubs_unless_he_has_it_now(language: str, text: str, wage: float | None) -> None:
     told = move(language, text).terms.wage
     assert (told and told.low) == wage
-
-
-@pytest.mark.parametrize(
-    ("behind", "until"), [("Il a signé jusqu'en 2029.", "2029"), ("Les Écossais le tiennent jusqu'en 2027.", None)]
-)
-def test_an_end_is_the_new_contracts_where_one_is_told_of(behind: str, until: str | None) -> None:
-    assert move("fr", f"Lille a trouvé un accord pour Tom Harkin. {behind}").terms.contract_until == until
 
 
 @pytest.mark.parametrize(

@@ -45,7 +45,7 @@ class Pay:
         taken = {(evidence.role, evidence.span) for claim in claims for evidence in claim.evidence}
         for number, reading in enumerate(self._candidates.trace.sentences):
             for words, terms in (*self._offered(reading), *self._ends(number)):
-                at = None if (words.role, words.span) in taken else self._owner(number, words.span.start)
+                at = None if (words.role, words.span) in taken else self._owner(number, words)
                 if at is not None and self._may_have(claims[at], words, reading):
                     claims[at] = _with(claims[at], terms, words)
         return claims
@@ -69,16 +69,18 @@ class Pay:
                 words = self._document.span(mention.start, mention.end)
                 yield Evidence(EvidenceRole.END, words), Terms(contract_until=date)
 
-    def _owner(self, sentence: int, place: int) -> int | None:
+    def _owner(self, sentence: int, words: Evidence) -> int | None:
         """Of the claims on whoever is spoken of last the one that ranks first; none where two rank alike."""
         trace, claimed = self._candidates.trace, {candidate.being for candidate, _ in self._told}
+        place = words.span.start
         near = [
             m
             for m in trace.mentions
             if isinstance(m.value, Being) and 0 <= sentence - m.sentence <= _LOOKS_BACK
             if m.value in claimed or (trace.resolver.is_player(m.value) and (m.value.people or m.value.positions))
         ]
-        if not near:  # a report on one deal goes on without naming him
+        # A report on one deal goes on without naming him; but "until 2027" is then as often his own club's hold.
+        if not near and words.role is not EvidenceRole.END:
             offered = [
                 at for at, (_, claim) in enumerate(self._told) if claim.kind in _SIGNED and claim.stage in _OFFERED
             ]
@@ -102,8 +104,7 @@ class Pay:
 
     def _may_have(self, claim: Claim, words: Evidence, reading: Reading) -> bool:
         """A loan's length is no contract's, and what was signed in the past belongs to no move that is still open."""
-        is_joining = claim.kind is ClaimKind.MOVE and claim.stage in AT_HAND
-        if words.role is EvidenceRole.END and not (is_joining and _binds(reading)):
+        if words.role is EvidenceRole.END and (claim.kind is not ClaimKind.MOVE or claim.stage not in AT_HAND):
             return False
         keeps_contract = claim.stage is Stage.INTEREST or claim.deal in LOANS
         if words.role is EvidenceRole.WAGE and keeps_contract and not _offers(reading):
@@ -120,12 +121,6 @@ class Pay:
 def _offers(reading: Reading) -> bool:
     has_length = any(mark.entry.category == "lengths" for mark in reading.marks)
     return has_length or any(event.frame in _OFFERING for event in reading.events)
-
-
-def _binds(reading: Reading) -> bool:
-    """Whether a sentence tells of a signing or a contract: else "until 2025" may be his club's hold on him."""
-    has_contract = any(mark.entry.category in ("contracts", "lengths") for mark in reading.marks)
-    return has_contract or any(event.frame in _BINDING for event in reading.events)
 
 
 def _bare_lengths(reading: Reading) -> Iterator[tuple[Range, float]]:
