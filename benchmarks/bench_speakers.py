@@ -9,11 +9,10 @@ are told only where no outlet is named, so other claims are not asked about them
 
 from __future__ import annotations
 
-import argparse
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 
-from labelled import PARTS, REGISTER, Label, labelled, print_shares
+from labelled import PARTS, REGISTER, Label, labelled, print_shares, wants_errors
 
 from mercato.evaluation.matching import same_club, same_person
 from mercato.model import Claim, Link, LinkKind
@@ -38,15 +37,13 @@ def _is_called(voice: Link, name: str) -> bool:
 
 def main() -> None:
     """Print precision and recall by part and kind of speaker."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--errors", action="store_true", help="show what is wrong in the part dev")
-    options = parser.parse_args()
+    errors = wants_errors(__doc__)
     counts: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for part in PARTS:
         for label, _, claim in labelled("speakers.csv", part):
             for kind, wanted, told, right in judged(label, claim):
                 counts[part, kind].update(labelled=wanted, told=told, right=right)
-                if options.errors and part == "dev" and (wanted or told) and not right:
+                if errors and part == "dev" and (wanted or told) and not right:
                     print(*label.values(), f"got {[link.name for link in claim.attribution.chain]}", sep=" | ")
     print_shares("speaker", counts)
 

@@ -9,11 +9,10 @@ counted. Add-ons are right as a sum of their own, or as what the fee has above i
 
 from __future__ import annotations
 
-import argparse
 import math
 from collections import Counter, defaultdict
 
-from labelled import PARTS, labelled, print_shares
+from labelled import PARTS, labelled, print_shares, wants_errors
 
 from mercato.model import PURCHASES, Claim, MoneyKind
 
@@ -46,16 +45,14 @@ def judged(label: dict[str, str], claim: Claim) -> dict[str, tuple[bool, bool, b
 
 def main() -> None:
     """Print precision and recall by part and term."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--errors", action="store_true", help="show what is wrong in the part dev")
-    options = parser.parse_args()
+    errors = wants_errors(__doc__)
     counts: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for part in PARTS:
         for label, _, claim in labelled("terms.csv", part):
             for term, (wanted, is_told, right) in judged(label, claim).items():
                 for row in (term, "all"):
                     counts[part, row].update(labelled=wanted, told=is_told, right=right)
-                if options.errors and part == "dev" and (wanted or is_told) and not right:
+                if errors and part == "dev" and (wanted or is_told) and not right:
                     print(label["text"], label["person"], term, label[term], f"got {told(claim)[term]}", sep=" | ")
     print_shares("term", dict(sorted(counts.items(), key=lambda row: (row[0][0] != "dev", row[0][1] == "all"))))
 

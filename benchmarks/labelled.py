@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import csv
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -19,6 +20,13 @@ ROOT = Path(__file__).resolve().parents[1]
 PARTS = {"dev": ROOT / "retold" / "reports", "aside": ROOT / "retold" / "held_out" / "reports"}
 REGISTER = load_register(user=False)
 Label = dict[str, str]
+
+
+def wants_errors(description: str) -> bool:
+    """Whether the command line asks for the errors of the part that rules are made on."""
+    parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--errors", action="store_true", help="show what is wrong in the part dev")
+    return bool(parser.parse_args().errors)
 
 
 def labelled(name: str, part: str) -> Iterator[tuple[Label, Document, Claim]]:

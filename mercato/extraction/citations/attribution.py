@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from itertools import pairwise
 
 import msgspec
@@ -239,35 +240,32 @@ class AttributionReader:
         told: dict[int, set[int]] = {}
         for draft in drafts:
             told.setdefault(draft.sentence, set()).add(id(draft.being))
+        citing = sorted(number for number, citation in self.citations.items() if citation.links)
+        credited = {rows[number].block: number for number in citing if self._ends_item(rows, number)}
         for draft in drafts:
             citation = self.citations.get(draft.sentence)
-            links = list(citation.links) if citation else []
-            if not links:
-                links = self._nearby(draft, rows, short) or self._carried(draft, rows, told)
-            draft.chain = links
+            if citation is None or not citation.links:
+                number = self._nearby(draft, rows, citing) if short else credited.get(rows[draft.sentence].block)
+                number = self._carried(draft, rows, citing, told) if number is None else number
+                citation = None if number is None else self.citations[number]
+            draft.chain = list(citation.links) if citation else []
         for draft, citation in self.covered:
             draft.chain = draft.chain or list(citation.links)
 
-    def _nearby(self, draft: Draft, rows: list[Sentence], short: bool) -> list[Link]:
+    def _nearby(self, draft: Draft, rows: list[Sentence], citing: list[int]) -> int | None:
+        """Of a post's sentences that cite somebody the nearest."""
         block = rows[draft.sentence].block
-        for number in sorted(self.citations, key=lambda n: abs(n - draft.sentence)):
-            citation = self.citations[number]
-            if short and rows[number].block > block > rows[0].block:
-                continue  # a credit in a later paragraph covers nothing before it but the headline
-            if citation.links and (short or (rows[number].block == block and self._ends_item(rows, number))):
-                return list(citation.links)
-        return []
+        # A credit in a later paragraph covers nothing before it but the headline.
+        covering = (number for number in citing if not rows[number].block > block > rows[0].block)
+        return min(covering, key=lambda number: abs(number - draft.sentence), default=None)
 
-    def _carried(self, draft: Draft, rows: list[Sentence], told: dict[int, set[int]]) -> list[Link]:
+    def _carried(self, draft: Draft, rows: list[Sentence], citing: list[int], told: dict[int, set[int]]) -> int | None:
         """What the same paragraph goes on to say of a person after "according to": still by that source."""
-        for number in range(draft.sentence - 1, -1, -1):
-            if rows[number].block != rows[draft.sentence].block:
-                return []
-            citation = self.citations.get(number)
-            if citation is not None and citation.links:
-                people = told.get(number, set())
-                return list(citation.links) if id(draft.being) in people or not people else []
-        return []
+        at = bisect_left(citing, draft.sentence)
+        if not at or rows[number := citing[at - 1]].block != rows[draft.sentence].block:
+            return None
+        people = told.get(number, set())
+        return number if id(draft.being) in people or not people else None
 
     def _ends_item(self, rows: list[Sentence], number: int) -> bool:
         """A bracketed credit at the end of a paragraph covers the paragraph."""

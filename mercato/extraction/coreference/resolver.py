@@ -58,8 +58,8 @@ class Resolver(Fitting):
         self.prepositions = prepositions
         self.beings: list[Being] = []
         # The beings whose name has a word, and those who may be a person of the register.
-        self._by_word: dict[bytes, list[Being]] = {}
-        self._by_id: dict[str, list[Being]] = {}
+        self._by_word: dict[bytes, set[Being]] = {}
+        self._by_id: dict[str, set[Being]] = {}
         self.recent: list[Being] = []
         self.recent_clubs: list[ClubName] = []
         self.last_plural_from: ClubName | None = None
@@ -284,9 +284,9 @@ class Resolver(Fitting):
     def _note(self, being: Being) -> None:
         """Makes a being findable by every word of the name and as every person of the register."""
         for word in fold_name(being.name).split():
-            self._by_word.setdefault(word, []).append(being)
+            self._by_word.setdefault(word, set()).add(being)
         for person in being.people:
-            self._by_id.setdefault(person.id, []).append(being)
+            self._by_id.setdefault(person.id, set()).add(being)
 
     def known(self, name: PersonName) -> Being | None:
         """The last being of whom the name may speak: who shares a word of it, or is the same in the register."""
