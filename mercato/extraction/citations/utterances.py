@@ -77,7 +77,7 @@ class Utterances:
         self.said.append(said[::-1])
         speaker = said[0].speaker if said else self._beside_quotation(sentence)
         self._last = speaker or self._last
-        named = [node for node in sentence.nodes if _is_named(node) and _may_speak(node)]
+        named = [node for node in sentence.nodes if _is_named_subject(node)]
         staff = (node for node in named if (being := node.people[0].being) and being.role != "player")
         self._subject_met, self._staff_met = next(iter(named), self._subject_met), next(staff, self._staff_met)
         return speaker
@@ -104,11 +104,12 @@ class Utterances:
         if not sentence.quotations or self._media.search(" ".join(self._text[n.start : n.end] for n in nodes)):
             return None
         first = sentence.quotations[0]
-        named = [at for at, node in enumerate(nodes) if _is_named(node) and _may_speak(node)]
+        named = [at for at, node in enumerate(nodes) if _is_named_subject(node)]
+        if len(named) != 1:
+            return None
         if first.start <= row.start:
-            is_tagged = named and _TAG.match(self._text, first.end - 2) and len(named) == 1
-            return self._speaker(sentence, named[0]) if is_tagged else None
-        if len(named) != 1 or not self._text[row.start : first.start].rstrip().endswith(":"):
+            return self._speaker(sentence, named[0]) if _TAG.match(self._text, first.end - 2) else None
+        if not self._text[row.start : first.start].rstrip().endswith(":"):
             return None
         speaker = self._speaker(sentence, named[0])
         is_topic = self._last and speaker and speaker.being and speaker.being.role == "player"
@@ -122,7 +123,8 @@ class Utterances:
             return None
         clause = _clause_start(sentence, cue)
         at = self._subject(sentence, cue, clause)
-        if self._is_of_media(cue, clause, nodes[at] if at is not None else None):
+        subject = nodes[at] if at is not None else None
+        if self._is_of_media(cue, clause, subject):
             speaker: Speaker | None = Speaker(None)
         elif at is None:
             speaker = self._last if sentence.quotations and cue.act is not Act.ACCORDING else None
@@ -132,7 +134,6 @@ class Utterances:
             speaker = self._speaker(sentence, at)
         if speaker is None:
             return None
-        subject = nodes[at] if at is not None else None
         opening = [node for node in nodes if clause <= node.start < cue.start]
         is_tag = clause > row.start and (subject is None or subject.start >= clause) and not any(map(joins, opening))
         if is_tag and all(node.kind is not NodeKind.EVENT for node in behind):
@@ -188,7 +189,7 @@ class Utterances:
             return self._person(node, node)
         if node.people and node.people[0].role == "player":
             return self._person(self._meant(sentence, node), node)
-        apposed = (n for n in nodes[at + 1 : at + 1 + _APPOSED] if _is_named(n) and _may_speak(n))
+        apposed = (n for n in nodes[at + 1 : at + 1 + _APPOSED] if _is_named_subject(n))
         if named := next(apposed, None):
             return self._person(named, named)
         return self._by_post(nodes, at)
@@ -197,7 +198,7 @@ class Utterances:
         """Who "he" is that speaks: whom the writer has named last as a subject, not whom the news is about."""
         if not node.people[0].pronoun:
             return node
-        here = (n for n in sentence.nodes if n.end <= node.start and _is_named(n) and _may_speak(n))
+        here = (n for n in sentence.nodes if n.end <= node.start and _is_named_subject(n))
         return next(here, self._subject_met or node)
 
     def _person(self, meant: Node, words: Node) -> Speaker | None:
@@ -265,6 +266,10 @@ def _is_plain(subject: Node, cue: Cue) -> bool:
 
 def _is_named(node: Node) -> bool:
     return bool(node.people) and node.people[0].name is not None
+
+
+def _is_named_subject(node: Node) -> bool:
+    return _is_named(node) and _may_speak(node)
 
 
 def _may_speak(node: Node, *, any_role: bool = False) -> bool:

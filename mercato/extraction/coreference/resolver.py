@@ -8,11 +8,10 @@ from datetime import date
 from mercato.extraction.coreference.fitting import Fitting
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, PersonName
-from mercato.extraction.phrases.nodes import CLAUSE_WORDS, ClubMention, Node, NodeKind, PersonMention, Row
+from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, ClubMention, Node, NodeKind, PersonMention, Row
 from mercato.register import Journalist, Person, Register
 from mercato.register.index import fold_name
 
-_CLAUSE_MARKS = frozenset({",", ";", ":"})
 # Roles of the prepositions before somebody whom the sentence is not about.
 _ASIDE_ROLES = frozenset(
     {"goal", "of", "partner", "against", "without", "agent", "former", "between", "place", "aside"}
@@ -112,11 +111,11 @@ class Resolver(Fitting):
             governed = before is not None and before.kind is NodeKind.EVENT and self._ends_in_preposition(before)
             before = node
             acted = acted or node.kind is NodeKind.EVENT
-            if node.key in _CLAUSE_MARKS or not node.categories.isdisjoint(CLAUSE_WORDS):
+            if node.key in CLAUSE_MARKS or not node.categories.isdisjoint(CLAUSE_WORDS):
                 self.in_clause = None
                 actor = None
                 fragment = node is nodes[0] and not any(n.key == "," for n in nodes)
-                aside = (aside or not (fragment or node.key in _CLAUSE_MARKS)) and node.key not in (";", ":")
+                aside = (aside or not (fragment or node.key in CLAUSE_MARKS)) and node.key not in (";", ":")
                 if node is nodes[0]:
                     opening = True  # "If X leaves, Y is the plan": what is behind the comma is the sentence
                 elif opening and node.key == ",":

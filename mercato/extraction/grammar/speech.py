@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import load_table
-from mercato.extraction.grammar.lexicon import Lexicon, PatternError
+from mercato.extraction.grammar.lexicon import Lexicon
 
 _WORD = re.compile(r"[^\W_]+(?:['’](?=\w))?|\S")
 
@@ -49,7 +49,7 @@ class Speech:
             try:
                 for pattern in patterns:
                     self._lexicon.add(pattern, Act(name), name)
-            except (PatternError, ValueError) as fault:
+            except ValueError as fault:
                 raise DataFileError(
                     f"extraction/languages/{code}/speech.yaml, entry {name!r}: {fault}; known keys: {', '.join(Act)}"
                 ) from fault

@@ -11,7 +11,7 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.phrases.nodes import CLAUSE_WORDS
+from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS
 from mercato.extraction.terms.extras import Range, in_years
 from mercato.extraction.terms.term_tools import LINK_REACH, gap
 from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, Document, Evidence, EvidenceRole, Stage, Terms
@@ -138,7 +138,7 @@ def _bare_lengths(reading: Reading) -> Iterator[tuple[Range, float]]:
 def _is_joined(reading: Reading, step: Range, words: Range) -> bool:
     """Whether words follow a step closely, with nothing between that begins a clause or tells a point in time."""
     between = [node for node in reading.nodes if step[1] <= node.start < words[0]]
-    parted = any(node.key in (",", ";", ":") or not node.categories.isdisjoint(CLAUSE_WORDS) for node in between)
+    parted = any(node.key in CLAUSE_MARKS or not node.categories.isdisjoint(CLAUSE_WORDS) for node in between)
     is_point = bool(between) and (between[-1].has("prep", "place") or between[-1].has("prep", "source"))
     return step[0] <= words[0] <= step[1] + _LENGTH_REACH and not parted and not is_point
 

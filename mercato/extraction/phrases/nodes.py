@@ -123,7 +123,8 @@ class Node(msgspec.Struct, eq=False):
         return (category if name is None else f"{category}:{name}") in self.senses
 
 
-# The meanings of words that open a clause.
+# The marks that open a clause, and the meanings of words that do.
+CLAUSE_MARKS = frozenset({",", ";", ":"})
 CLAUSE_WORDS = frozenset({"breaks", "conditions", "background", "relatives"})
 
 NO_ENTRIES = Entries()

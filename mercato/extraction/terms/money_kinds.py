@@ -84,7 +84,7 @@ def may_top_up(more: Money, fee: Money, deal: Deal | None) -> bool:
     """Whether a sum may be the add-ons of a fee, or its total with them. Twice a loan's fee is the purchase's price."""
     if fee.low < fee.high >= more.high:  # it has its add-ons; a range may still get a total
         return False
-    purchase = more.kind in PURCHASES or (deal in LOANS and fee.low <= _LOAN_SHARE * more.low)
+    purchase = more.kind in PURCHASES or (deal in LOANS and is_purchase_beside(more, fee))
     return more.currency == fee.currency and not purchase and fee.low != more.high <= _MOST_IN_ALL * fee.low
 
 
