@@ -8,12 +8,11 @@ from typing import Literal, NamedTuple
 
 from mercato.extraction.assembly import READER_VERSION, Assembler
 from mercato.extraction.citations.outlet_names import OutletNamer
-from mercato.extraction.citations.speakers import Speakers
-from mercato.extraction.conditions.binding import ConditionReader
 from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.drafter import Drafter, cap, targets
 from mercato.extraction.drafts.opinions import without_opinions
+from mercato.extraction.finishing import finished
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
 from mercato.extraction.learned import LONGEST, Judge, chosen_judge
@@ -28,21 +27,16 @@ from mercato.extraction.phrases.chunker import Chunker
 from mercato.extraction.phrases.nodes import Node, NodeKind, Row
 from mercato.extraction.steps.events import EventReader
 from mercato.extraction.steps.pending import Pending
-from mercato.extraction.terms.dating import Dating
 from mercato.model import BlockKind, Claim, Document
 from mercato.register import Register
 
 
 class _Ruled(NamedTuple):
-    """What the rules make of a document: claims, by their ids how each was found, and what the later steps need."""
+    """What the rules make of a document: its claims, and what the later steps need."""
 
     claims: list[Claim]
-    traits: dict[str, dict[str, float]]
-    trace: Trace | None
-    conditions: ConditionReader
-    dating: Dating
-    speakers: Speakers
-    document: Document  # as it was read: see `plainly`
+    rules: Assembler  # its document is the one that was read: see `plainly`
+    read: list[Reading]
 
 
 class RuleReader:
@@ -74,25 +68,30 @@ class RuleReader:
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document, in the order of the text. A language that can't be read gives none."""
-        ruled = self._read(document, traced=self.judge is not None and len(document.text) <= LONGEST)
+        judge = self.judge if len(document.text) <= LONGEST else None
+        ruled = self._read(document, traced=judge is not None)
         if ruled is None:
             return []
-        claims = ruled.claims
-        if self.judge is not None and ruled.trace is not None:
-            claims = self.judge.judged(ruled.document, ruled.trace, claims, self.threshold)
+        claims, rules, read = ruled
+        if judge is not None:
+            claims = judge.judged(rules.document, Trace(rules, read), claims, self.threshold)
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
-        claims = ruled.speakers.credited(ruled.dating.dated([ruled.conditions.finished(claim) for claim in sure]))
-        return claims if ruled.document is document else [as_written(claim, document.text) for claim in claims]
+        claims = [rules.conditions.finished(claim) for claim in sure]
+        claims = finished(claims, rules.document, rules.language, read, rules.terms.by_calendar_year)
+        return claims if rules.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
         """All claims of the rules, however sure, each with how it was found: what confidence is fitted on."""
         ruled = self._read(document)
-        return [(claim, ruled.traits[claim.id]) for claim in ruled.claims if claim.id in ruled.traits] if ruled else []
+        if ruled is None:
+            return []
+        traits = ruled.rules.traits
+        return [(claim, traits[claim.id]) for claim in ruled.claims if claim.id in traits]
 
     def proposed(self, document: Document) -> tuple[list[Claim], Trace | None]:
         """What the rules propose, and what the learned step sees of the document: what it is trained on."""
         ruled = self._read(document, traced=True)
-        return (ruled.claims, ruled.trace) if ruled else ([], None)
+        return (ruled.claims, Trace(ruled.rules, ruled.read)) if ruled else ([], None)
 
     def _read(self, document: Document, traced: bool = False) -> _Ruled | None:
         if not self.reads(document.language):
@@ -145,11 +144,7 @@ class RuleReader:
         drafts = [draft for reading in read for draft in reading.drafts]
         if drafter.capped:
             cap(drafts)
-        claims = assembler.claims(drafts, drafter.presupposed)
-        dating = Dating(document, language, [(one.row, one.marks) for one in read], assembler.terms.by_calendar_year)
-        speakers = Speakers(document, language, [(one.row, one.nodes) for one in read])
-        trace = Trace(assembler, read) if traced else None
-        return _Ruled(claims, assembler.traits, trace, assembler.conditions, dating, speakers, document)
+        return _Ruled(assembler.claims(drafts, drafter.presupposed), assembler, read)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

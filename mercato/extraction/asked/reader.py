@@ -11,10 +11,9 @@ from mercato.errors import DocumentSkipped
 from mercato.extraction.asked.answer import AnswerReader, BrokenAnswer, claims_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import answer_schema, messages, parts, prompt_version
-from mercato.extraction.citations.speakers import Speakers
+from mercato.extraction.finishing import finished
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.reader import RuleReader
-from mercato.extraction.terms.dating import Dating
 from mercato.model import Claim, ClubRef, Document, ReaderVersion
 from mercato.register import Register
 
@@ -111,9 +110,7 @@ class ModelReader:
                     document, placer, self.register, trace, language.figures, self.version, self.tally.dropped
                 )
                 claims |= {claim_key(claim): claim for claim in answer.read(rows)}  # of two the later one holds
-        dating = Dating(document, language, [(one.row, one.marks) for one in trace.sentences], trace.by_calendar_year)
-        speakers = Speakers(document, language, [(one.row, one.nodes) for one in trace.sentences])
-        return speakers.credited(dating.dated(list(claims.values())))
+        return finished(list(claims.values()), document, language, trace.sentences, trace.by_calendar_year)
 
     def _answers(self, document: Document, start: int, end: int) -> Iterator[_Answer]:
         question = messages(document, document.text[start:end])
