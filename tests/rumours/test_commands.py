@@ -17,7 +17,7 @@ from mercato.interfaces.cli.main import cli
 from mercato.interfaces.cli.serve import make_app
 from mercato.interfaces.wording.rumours import lead_words
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, Money, MoneyKind
+from mercato.model import ClaimKind, Deal, Money, MoneyKind
 from mercato.model.reports import Lead
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
@@ -393,3 +393,23 @@ def test_a_person_has_his_price(run: Run, tmp_path: Path) -> None:
 def test_a_verdict_that_is_taken_back_is_told_in_json(run: Run) -> None:
     (verdict,) = rows(run("merge", "--json", "Tomo Brankovic", "Tommy Brancowitz"))
     assert rows(run("merge", "--json", "--undo", str(verdict["number"]))) == [{"withdrawn": verdict["number"]}]
+
+
+def test_a_rumour_shows_what_its_person_costs(run: Run, tmp_path: Path) -> None:
+    clause = Money(6e7, 6e7, "EUR", MoneyKind.RELEASE_CLAUSE)
+    price = move("Ada Novello", None, stage=None, kind=ClaimKind.PRICE, club="Roma", fee=clause)
+    loan = move("Ada Novello", "Fulham", "Roma", deal=Deal.LOAN_OPTION, fee=Money(2e7, 2e7, "EUR", MoneyKind.OPTION))
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-07-01", "Bild", price)
+        say(ledger, "2024-07-02", "Marca", loan)
+    (rumour,) = rows(run("rumours", "--json", "--person", "Novello"))
+    shown = " ".join(run("rumour", str(rumour["id"])).stdout.split())
+    assert "release clause EUR 60,000,000 Bild" in shown
+    assert "to buy: EUR 20.0m (option, Marca" in shown
+
+
+def test_verdicts_call_people_as_a_user_would(run: Run) -> None:
+    assert run("split", "Tomo Brankovic @ Fulham", "Tomo Brankovic @ Celtic").exit_code == 0
+    listed = " ".join(run("merge", "--list").stdout.split())
+    assert "Tomo Brankovic @ Fulham" in listed
+    assert "Tomo Brankovic @ Celtic" in listed
