@@ -1,4 +1,4 @@
-"""Labels on the claims of the reports retold, beside what the reader makes of those claims."""
+"""Labels on the claims of annotated texts, beside what the reader makes of those claims."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from mercato.register import load_register
 
 ROOT = Path(__file__).resolve().parents[1]
 PARTS = {"dev": ROOT / "retold" / "reports", "aside": ROOT / "retold" / "held_out" / "reports"}
+FOLDERS = {**PARTS, "chains": ROOT / "corpus" / "held_out" / "chains"}
 REGISTER = load_register(user=False)
 Label = dict[str, str]
 
@@ -32,13 +33,13 @@ def wants_errors(description: str) -> bool:
 def labelled(name: str, part: str) -> Iterator[tuple[Label, Document, Claim]]:
     """Every claim of a part that the reader finds, with its row of a table in tests/extraction."""
     reader, path = RuleReader(REGISTER), ROOT / "tests" / "extraction" / name
-    (reports,) = corpus_sets(PARTS[part])
+    (reports,) = corpus_sets(FOLDERS[part])
     with path.open(encoding="utf-8") as file:
         rows = [label for label in csv.DictReader(file) if label["part"] == part]
     for text, labels in groupby(rows, key=lambda label: label["text"]):
         document = reports.document(text)
         if document is None:
-            raise SystemExit(f"{path}: {text} is no text of {PARTS[part]}.")
+            raise SystemExit(f"{path}: {text} is no text of {FOLDERS[part]}.")
         claims = reader.read(document)
         for label in labels:
             if claim := next((c for c in claims if same_claim(label, claim_to_schema(c))), None):

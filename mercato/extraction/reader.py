@@ -76,7 +76,7 @@ class RuleReader:
         if judge is not None:
             claims = judge.judged(rules.document, Trace(rules, read), claims, self.threshold)
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
-        claims = [rules.conditions.finished(claim) for claim in sure]
+        claims = rules.conditions.finished(sure)
         claims = finished(claims, rules.document, rules.language, read, rules.terms.by_calendar_year)
         return claims if rules.document is document else [as_written(claim, document.text) for claim in claims]
 

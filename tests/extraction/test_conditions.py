@@ -254,3 +254,57 @@ def test_a_condition_ends_at_the_dash_before_other_news() -> None:
     text = "Leeds will move for Celtic's Tom Harkin if Jan Keller leaves - with Chelsea having shown interest."
     (condition,) = (claim.condition for claim in steps(text) if claim.condition)
     assert condition.text == "if Jan Keller leaves"
+
+
+def hangs_on(text: str, language: str, surname: str) -> tuple[str, str, str, bool] | None:
+    """The event in the condition of somebody's move: kind, surname, destination, and whether it must fail."""
+    moves = (c for c in steps(text, "2025-07-15", language) if c.person.name.endswith(surname) and c.condition)
+    condition = next(moves).condition
+    assert condition is not None
+    if condition.kind is None or condition.person is None:
+        return None
+    to = condition.to.name if condition.to else ""
+    return condition.kind.value, condition.person.name.split()[-1], to, condition.negated
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Napoli are in talks for Tom Harkin. If the deal collapses, they will turn to Rui Valente."),
+        ("it", "Il Napoli tratta Tom Harkin. Qualora il negoziato fallisse, gli azzurri virerebbero su Rui Valente."),
+        ("es", "El Nápoles negocia por Tom Harkin. Si la operación fracasa, irá a por Rui Valente."),
+        ("de", "Neapel verhandelt mit Tom Harkin. Platzt der Deal, will Neapel Rui Valente holen."),
+        ("fr", "Naples négocie pour Tom Harkin. En cas d'échec, le club visera Rui Valente."),
+        ("fr", "Naples visera Rui Valente s'il rate Tom Harkin."),
+        ("pt", "O Nápoles negocia Tom Harkin. Se o negócio abortar, o clube avança para Rui Valente."),
+    ],
+)
+def test_a_plan_b_hangs_on_the_deal_that_was_told_before(language: str, text: str) -> None:
+    assert hangs_on(text, language, "Valente") == ("move", "Harkin", "Napoli", True)
+
+
+def test_a_deal_that_falls_through_is_none_of_another_club() -> None:
+    text = "Celtic are in talks for Tom Harkin. Napoli will move for Rui Valente if their other deals fall through."
+    assert hangs_on(text, "en", "Valente") is None
+
+
+def test_a_sale_may_hang_on_a_signing_that_goes_through() -> None:
+    text = "Napoli are in talks for Tom Harkin. If it goes through, Napoli will sell Rui Valente."
+    assert hangs_on(text, "en", "Valente") == ("move", "Harkin", "Napoli", False)
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Argentina striker Tom Harkin may leave Napoli. They will move for Rui Valente if the Argentine goes."),
+        ("fr", "Naples visera Rui Valente s'il perdait Tom Harkin."),
+        ("es", "El Nápoles sigue a Rui Valente por si se le va Tom Harkin."),
+    ],
+)
+def test_plain_words_for_losing_somebody_tell_his_exit(language: str, text: str) -> None:
+    assert hangs_on(text, language, "Valente") == ("exit", "Harkin", "", False)
+
+
+def test_the_right_offer_is_nobodys_move() -> None:
+    text = "Rennes cherche à vendre Tom Harkin. Rui Valente pourrait aussi partir si le chèque est beau."
+    assert hangs_on(text, "fr", "Valente") is None

@@ -224,7 +224,8 @@ class AnswerReader:
         span = found[1]
         events, people = found_in(self.trace, span, Event), found_in(self.trace, span, Being)
         named: list[Being | str] = [*people, *(club.key for club in found_in(self.trace, span, ClubName))]
-        return self.trace.conditions.told(Clause((span.start, span.end), events, people=people, named=named)), span
+        clause = Clause((span.start, span.end), events, people=people, named=named)
+        return self.trace.conditions.happenings.told(clause), span
 
     def _sources(self, rows: object, near: int | None) -> list[Link]:
         """The chain as the rules would write it: a journalist and his outlet are one link."""

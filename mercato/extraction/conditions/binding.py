@@ -9,30 +9,21 @@ from dataclasses import replace
 
 from mercato.extraction.conditions.aims import Aims
 from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
+from mercato.extraction.conditions.happenings import Happenings
 from mercato.extraction.conditions.hints import Hints, Parsed
 from mercato.extraction.conditions.verb_first import VerbFirst
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.thesaurus import load_thesaurus
-from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.beings import Being, is_alike
-from mercato.extraction.mentions.names import ClubName, club_ref
+from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, Claim, ClaimKind, ClubRef, Condition, Evidence, EvidenceRole, Span, Stage
+from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Stage
 
-_WORD = re.compile(r"[^\W\d_]+(?:-\w+|'t)?")
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
-# What a condition tells, by the frame of its step or the class of one of its words; of several the first.
-_KINDS = {
-    **dict.fromkeys(("leave", "sell", "dismiss"), ClaimKind.EXIT),
-    **dict.fromkeys(("stay", "keep", "renew", "offer_contract"), ClaimKind.STAY),
-    **dict.fromkeys(("sign", "arrive", "collapse", "lose_race"), ClaimKind.MOVE),
-}
 _OWN = (EvidenceRole.TRIGGER, EvidenceRole.PERSON, EvidenceRole.TO)
-_REFUSALS = frozenset({"reject", "withdraw", "collapse"})
 _OPEN = LADDER[:-1]  # what is done waits for nothing
 HEIRS_REACH = 8  # sentences after the one in which a club is said to look for who may follow somebody
 
@@ -42,10 +33,7 @@ class ConditionReader:
 
     def __init__(self, text: str, language: Language, facts: RegisterFacts) -> None:
         self.text = text
-        self._facts = facts
-        self.failing = any_of(language.words.get("failing", frozenset()) | language.words.get("otherwise", frozenset()))
-        self._going = any_of(language.words.get("going", frozenset()))
-        self.thesaurus = load_thesaurus(language.code)
+        self.happenings = Happenings(text, language, facts)
         # Words by which what a clause tells has happened: "once X had been signed".
         self.behind = language.words.get("pluperfect", frozenset())
         self.clauses: list[Clause] = []
@@ -197,13 +185,16 @@ class ConditionReader:
         known = set(being.positions) | {p.position for p in being.people}
         return any(position.split()[-1] in families for position in known if position)
 
-    def finished(self, claim: Claim) -> Claim:
-        """A claim with its condition as only the whole claim tells it, whether the rules or the network found it."""
-        claim = self._apart(claim)
+    def finished(self, claims: Iterable[Claim]) -> list[Claim]:
+        """Claims with their conditions as only the whole of them tell them, whoever has found them."""
+        found = [self._apart(claim) for claim in claims]
+        return [self._finished(claim, found) for claim in found]
+
+    def _finished(self, claim: Claim, claims: list[Claim]) -> Claim:
         if claim.condition is not None:
-            return replace(claim, condition=_seen_from(claim, claim.condition))
+            return replace(claim, condition=self.happenings.seen_from(claim, claim.condition, claims))
         means = self._aims.means_of(claim) if claim.stage in _OPEN else None
-        if means is None or (condition := self.told(means)).kind is None:
+        if means is None or (condition := self.happenings.told(means)).kind is None:
             return claim
         return with_condition(claim, condition)
 
@@ -218,7 +209,8 @@ class ConditionReader:
         for begins in sorted(own[role] for role in _OWN if role in own) if span.end <= row.end else ():
             kept = [n.end for n in nodes if span.start <= n.start and n.end <= begins and not _is_small(n)]
             if len(kept) > 1:
-                return with_condition(claim, self.told(clause_of((span.start, max(kept)), nodes, events, number)))
+                clause = clause_of((span.start, max(kept)), nodes, events, number)
+                return with_condition(claim, self.happenings.told(clause))
         return with_condition(claim, None)
 
     def _whole(self, span: Range) -> Range:
@@ -229,65 +221,9 @@ class ConditionReader:
 
     def condition(self, span: Range | None) -> Condition | None:
         """The condition in the clause of these characters."""
-        return self.told(next((c for c in self.clauses if c.span == span), Clause(span, []))) if span else None
-
-    def told(self, clause: Clause) -> Condition:
-        """The condition in a clause: its words, and the event in them where it is plain."""
-        start, end = clause.span
-        words = Span(start, end, self.text[start:end])
-        text = " ".join(words.text.split())
-        if clause.being is not None:  # whose future is in doubt may leave
-            return Condition(text, words, ClaimKind.EXIT, clause.being.ref, from_=club_ref(clause.being.club))
-        kind, being, event = self._happening(clause, text)
-        if being is None or kind is None:
-            return Condition(text, words)
-        said = Condition(text, words, kind, being.ref, negated=self._is_negated(clause, event))
-        if kind is ClaimKind.STAY:
-            return replace(said, club=self._home(being, being.club, clause))
-        if kind is ClaimKind.EXIT:
-            seller = event.sellers[0].name if event and event.sellers else being.club
-            return replace(said, from_=self._home(being, seller, clause))
-        goal = event.buyers[0].name if event and event.buyers else None
-        if goal and (being.is_at(goal) or (said.negated and goal.key not in clause.named)):
-            goal = None  # who "they" are that may miss out on him, the claim knows better
-        return replace(said, to=club_ref(goal), from_=club_ref(being.club))
-
-    def _is_negated(self, clause: Clause, event: Event | None) -> bool:
-        """Whether a claim hangs on the step's failing; of a step that is looked back on only "otherwise" says so."""
-        turns = len(self.failing.findall(self.text, *(clause.recalled_by or clause.span)))
-        if not turns and not clause.recalled_by:
-            return event is not None and event.entry.get("frame") in _REFUSALS
-        return turns % 2 == 1
-
-    def _home(self, being: Being, club: ClubName | None, clause: Clause) -> ClubRef | None:
-        """His club, unless it is a guess at who "they" are, and the register has him elsewhere."""
-        guessed = club is not None and club.key not in clause.named and club is not being.employer
-        if club and guessed and being.person and being.person.spells and not self._facts.was_at(being, club):
+        if span is None:
             return None
-        return club_ref(club)
-
-    def _happening(self, clause: Clause, text: str) -> tuple[ClaimKind | None, Being | None, Event | None]:
-        """What a clause tells of whom, and by which step."""
-        event = next((e for e in clause.events if e.people or e.replaced), None)
-        bound_for = event and any(club.name.key in clause.named for club in event.buyers)
-        if clause.people and not bound_for and self._going.search(text):
-            return ClaimKind.EXIT, next((one for one in clause.named if isinstance(one, Being)), clause.people[0]), None
-        if event is None:
-            words = _WORD.findall(text.lower().replace("’", "'"))
-            return self._kind_of(words), next(iter(clause.people), None), None
-        taking_part = [being for being, _ in event.people]
-        if event.replaced and set(taking_part).isdisjoint(clause.people):
-            return ClaimKind.EXIT, event.replaced[0][0], None  # "should they replace their coach"
-        named = [being for being in taking_part if being in clause.named]  # "sign his compatriot Joe Marsh"
-        spoken_of = [being for being in taking_part if being in clause.people]
-        being = (named or spoken_of or clause.people or taking_part)[0]
-        # By the verb's own frame: the event's has a "not" worked in already.
-        return _KINDS.get(event.entry.get("frame"), ClaimKind.MOVE), being, event
-
-    def _kind_of(self, words: list[str]) -> ClaimKind | None:
-        """ "in case Maignan goes": a word too plain to be a step elsewhere is one behind "if"."""
-        classes = {name for word in words for name in self.thesaurus.classes(word)} if self.thesaurus else set()
-        return next((kind for name, kind in _KINDS.items() if name in classes), None)
+        return self.happenings.told(next((c for c in self.clauses if c.span == span), Clause(span, [])))
 
 
 def with_condition(claim: Claim, condition: Condition | None) -> Claim:
@@ -296,15 +232,6 @@ def with_condition(claim: Claim, condition: Condition | None) -> Claim:
     if condition and condition.span:
         evidence.append(Evidence(EvidenceRole.CONDITION, condition.span))
     return replace(claim, condition=condition, evidence=tuple(evidence))
-
-
-def _seen_from(claim: Claim, condition: Condition) -> Condition:
-    """No move hangs on itself, and a plan B is that of the club that may miss out on its first choice."""
-    if condition.kind is not ClaimKind.MOVE or condition.person is None:
-        return condition
-    if condition.person.name == claim.person.name:
-        return Condition(condition.text, condition.span) if condition.to in (None, claim.to) else condition
-    return replace(condition, to=claim.to) if condition.negated and condition.to is None else condition
 
 
 def _is_small(node: Node) -> bool:

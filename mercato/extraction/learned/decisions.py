@@ -294,7 +294,7 @@ class Decisions:
         said = said or self._term(terms, Clause, _HANGS)
         if said is None or not isinstance(said.value, Clause):
             return claim
-        return with_condition(claim, self.candidates.trace.conditions.told(said.value))
+        return with_condition(claim, self.candidates.trace.conditions.happenings.told(said.value))
 
     def _role(self, at: int, candidate: Candidate) -> Role:
         proposed = candidate.proposed is not None and candidate.proposed.role is Role.COACH

@@ -57,7 +57,10 @@ upon: ["wenn", "sobald"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt", "absage", "nein", "ablehnen", "scheiterte"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["geht", "gehen", "ginge"]
+going: ["geht", "gehen", "ginge", "verliert", "verlieren", "verlöre", "stuhl räumt", "abgeht"]
+# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+falling_through: ["scheitert", "scheitern", "scheitere", "scheiterte", "platzt", "platzen", "platzte", "absagt", "absagen", "absage", "zerschlägt", "zerschlagen", "klappt es nicht", "klappt das nicht", "nicht klappt", "nicht klappen", "nicht zustande"]
+going_through: ["klappt", "klappen", "zustande", "über die bühne"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["voraussetzung", "bedingung", "muss erst", "müssen erst", "muss zunächst", "müssen zunächst", "muss zuerst", "müssen zuerst", "zunächst muss", "zuerst muss", "zuvor muss", "vorher muss", "erst muss", "zunächst müssen", "zuvor müssen", "erst nach", "nur bei", "bei einem abstieg", "bei einem aufstieg", "bei einem angebot", "bei einem passenden", "scheitert", "platzt", "gelingt", "klappt", "bleibt es", "unter dem vorbehalt", "unter vorbehalt", "vorbehaltlich", "zuerst müssen", "erst müssen", "vorher müssen", "müsste zunächst", "müsste erst", "müsste zuerst", "gekoppelt", "geknüpft", "davon abhängig", "im abstiegsfall", "im aufstiegsfall", "bei einem nein", "bei einer absage", "bei einem verkauf", "bei einem abgang", "bei einem wechsel", "bei einer niederlage", "bei einer weiteren", "bei klassenerhalt", "bei abstieg", "bei aufstieg", "nur nach", "nur mit", "nur über", "solange", "je nachdem", "für den fall", "verkauft werden"]
 # At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.

@@ -80,7 +80,10 @@ apposing: ["a", "an"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "fall through", "collapse", "collapses", "break down", "breaks down", "refuses", "rejects", "says no", "say no", "nowhere", "to nothing", "turns down", "reject", "refuse", "lose out", "loses out", "failure"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["were to go"]
+going: ["were to go", "went", "goes", "does go", "be shot of", "get rid of", "walks", "cut loose", "walk away"]
+# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+falling_through: ["fall through", "falls through", "fell through", "collapse", "collapses", "collapsed", "break down", "breaks down", "broke down", "that fail", "that fails", "this fails", "it fails", "failing that", "miss out", "misses out", "missed out", "get away", "gets away", "slip away", "slips away", "to nothing", "not come off", "doesn't come off", "not work out", "doesn't work out", "not materialise", "not get him", "cannot get him", "say no", "says no", "said no", "deal fail", "deal fails", "move fail", "move fails", "talks fail", "bid fail", "bid fails", "prove unsuccessful", "proves unsuccessful", "are unsuccessful"]
+going_through: ["goes through", "go through", "went through", "comes off", "come off", "is completed", "be completed", "goes ahead", "go ahead"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["must first", "first have to", "first need to", "first needs to", "need to first", "have to first", "but first", "first they", "first he", "first the", "sell first", "sold first", "leave first", "go first", "before they can", "before he can", "before a deal", "before making", "before moving", "only after", "only when", "not until", "until they", "rests on", "rest on", "reliant on", "relies on", "contingent on", "tied to", "need to sell", "have to sell", "must sell", "make room", "assuming", "providing", "so long as", "were he to", "were they to", "pending", "barring", "in the absence of", "without first", "as soon as", "nothing can happen", "cannot happen", "can't happen", "cannot go ahead", "would require", "requires", "one condition", "the condition", "a condition", "rides on", "ride on", "stands or falls", "presupposes", "conditional on", "conditional upon", "subject to", "has to leave", "have to leave", "needs to leave", "must leave", "before it can", "before they have", "before they find", "relegation would", "promotion would", "failure to", "a sale would", "a sale of", "defeat would", "whose exit would", "until a", "until the club", "in the event"]
 # At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.
@@ -101,7 +104,9 @@ answers: ["answer", "reply", "response", "verdict"]
 pending_behind: ["is still far off", "is some way off", "is a long way off", "remains some way off"]
 nearly: ["almost", "nearly", "all but", "virtually", "practically"]
 # The step behind one of these is in doubt altogether.
-doubting: ["unclear whether", "unclear if", "not known whether", "not known if", "to be seen whether", "to be seen if"]
+doubting: ["unclear whether", "unclear if", "not known whether", "not known if", "to be seen whether", "to be seen if", "have to wait to", "has to wait to", "made to wait to", "forced to wait to"]
+# What is told so is settled, and not yet signed.
+imminent: ["have won the race", "has won the race"]
 # A step in the present tense behind one of these lies ahead.
 until_then: ["before", "until"]
 # A question with one of these takes its steps for granted; any other leaves them open.

@@ -59,7 +59,10 @@ upon: ["quand", "lorsque"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse", "refus", "faute de", "faute d'", "à défaut"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["s'en va", "s'en allait", "s'en aille"]
+going: ["s'en va", "s'en allait", "s'en aille", "perdait", "perdaient", "perd", "perdre", "perdent", "passait la main", "passe la main", "s'en aller", "s'en vont"]
+# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+falling_through: ["échec", "échoue", "échouait", "échouent", "échouaient", "échouer", "capote", "capotait", "capoter", "rate", "ratait", "ratent", "rataient", "à défaut", "tombe à l'eau", "tombait à l'eau", "n'aboutit pas", "n'aboutissait pas", "ne se fait pas", "ne se faisait pas", "dit non", "disait non", "échappe", "échappait"]
+going_through: ["aboutit", "aboutissait", "se confirme", "se confirmait", "se concrétise", "se concrétisait"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["doit d'abord", "doivent d'abord", "devra d'abord", "devront d'abord", "faudra d'abord", "faut d'abord", "mais d'abord", "au préalable", "qu'après", "seulement après", "tant que", "tant qu'", "passe par", "passera par", "encore faut-il", "la condition", "une condition", "faute de", "à défaut", "éventuel", "éventuelle", "faute d'", "à moins d'", "à moins qu'", "pourvu qu'", "pour autant que", "du moment que", "pour le cas où", "moyennant", "préalable", "pas avant", "au prix d'", "conditionne", "conditionné", "conditionnée", "soumis à", "soumise à", "suppose", "il faudrait", "doit être vendu", "doit vendre", "devra vendre", "doit partir", "d'avoir d'abord", "lié à", "liée à", "sans le départ", "sans un départ", "sauf départ", "dans l'impossibilité", "selon que", "admettons"]
 # At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.

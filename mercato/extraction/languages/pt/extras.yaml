@@ -58,7 +58,10 @@ upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar", "recusa", "negativa", "fracasso", "impossibilidade"]
 # In a condition that names no destination, one of these tells that somebody leaves.
-going: ["embora", "ficar sem"]
+going: ["embora", "ficar sem", "perder", "perca", "percam", "perderem"]
+# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+falling_through: ["falhe", "falhar", "falhando", "falharem", "falhem", "fracasse", "fracassar", "fracassando", "fracasso", "abortar", "aborte", "cair por terra", "caia por terra", "melar", "mele", "não der certo", "não dê certo", "não dando certo", "não avançar", "não avance", "não se concretize", "não se concretizar", "não fechar", "não fecharem", "disser não", "diga não"]
+going_through: ["der certo", "dê certo", "se concretize", "se concretizar", "se confirme", "se confirmar", "a confirmar-se", "confirmando-se"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
 prerequisites: ["precisa primeiro", "precisam primeiro", "tem primeiro", "terá primeiro", "primeiro precisa", "primeiro tem", "primeiro terá", "mas antes", "antes precisa", "antes terá", "só depois", "só após", "apenas depois", "apenas após", "só quando", "desde que", "passa pela", "passa por", "a condição", "precisa vender", "precisa de vender", "eventual", "possível venda", "possível saída", "na eventualidade", "no pressuposto", "na impossibilidade", "para o caso de", "uma condição", "uma única condição", "é condição", "sujeito a", "sujeita a", "sujeita à", "sujeito à", "sujeito ao", "sujeita ao", "contanto que", "sem que", "sem antes", "basta que", "enquanto não", "faz depender", "tem de sair", "precisa sair", "sair primeiro", "só com", "apenas com", "não antes", "sem a venda", "sem a saída"]
 # At the head of a clause they may suppose what it tells; "-ndo" is any word that ends so.

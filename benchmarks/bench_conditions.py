@@ -1,0 +1,53 @@
+"""Is a condition read as the event that it tells, so that chains can follow it?
+
+    python benchmarks/bench_conditions.py [--errors]
+
+The labels are in tests/extraction/conditions.csv, on the annotated claims that have a condition. Rules are made on the
+part "dev" of the reports retold; the errors of the part "aside" and of the made-up "chains" are never shown. Only
+claims for which the reader finds some condition are counted: how many those are, bench_quality.py says.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+
+from labelled import FOLDERS, labelled, print_shares, wants_errors
+
+from mercato.evaluation.matching import same_person
+from mercato.model import Claim, ClaimKind
+
+
+def told(claim: Claim) -> str:
+    """The event in a claim's condition as the labels call it; empty where it has words alone."""
+    condition = claim.condition
+    if condition is None or condition.kind is None:
+        return ""
+    if condition.kind is not ClaimKind.MOVE:
+        return "leaves" if (condition.kind is ClaimKind.EXIT) is not condition.negated else "stays"
+    if condition.negated:
+        return "fails"
+    return "leaves" if condition.from_ is not None and condition.from_ == claim.to else "joins"
+
+
+def main() -> None:
+    """Print precision and recall by part and event."""
+    errors = wants_errors(__doc__)
+    counts: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
+    for part in FOLDERS:
+        for label, _, claim in labelled("conditions.csv", part):
+            if claim.condition is None:
+                continue
+            wanted, event, whose = label["event"], told(claim), claim.condition.person
+            right = wanted == event and whose is not None and same_person(label["whose"], whose.name)
+            for name, count, holds in ((wanted, "labelled", True), (event, "told", True), (event, "right", right)):
+                for row in (name, "all") if name and holds else ():
+                    counts[part, row][count] += 1
+            if errors and part == "dev" and (wanted or event) and not right:
+                got = f"got {event} {whose.name if whose else ''}"
+                print(label["text"], label["person"], claim.condition.text, wanted, label["whose"], got, sep=" | ")
+    order = list(FOLDERS)
+    print_shares("event", dict(sorted(counts.items(), key=lambda row: (order.index(row[0][0]), row[0][1]))))
+
+
+if __name__ == "__main__":
+    main()
