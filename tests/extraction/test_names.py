@@ -8,10 +8,11 @@ import pytest
 
 from mercato.extraction import RuleReader
 from mercato.extraction.grammar.word_lists import name_words
+from mercato.model import Stage
 from mercato.register import Club, Person
 from mercato.register.index import fold_name
 from mercato.sources import document_from_text
-from tests.extraction.reading import document, reader
+from tests.extraction.reading import document, reader, steps
 
 
 @pytest.mark.parametrize(
@@ -128,3 +129,45 @@ def test_an_owner_is_one_though_his_surname_alone_came_first() -> None:
     _, trace = reader().proposed(document("Perez speaks out\n\nFlorentino Perez is in talks with Arsenal."))
     assert trace is not None
     assert [being.role for being in trace.resolver.beings] == ["official"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "name"),
+    [
+        ("de", "Frankfurt will Jean-Luc Dompé verpflichten.", "Jean-Luc Dompé"),
+        ("en", "Leeds want Celtic midfielder Park Ji-hwan.", "Park Ji-hwan"),
+    ],
+)
+def test_a_first_name_with_a_hyphen_is_whole(language: str, text: str, name: str) -> None:
+    assert [claim.person.name for claim in steps(text, "2025-07-15", language)] == [name]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "name"),
+    [
+        ("it", "Il Verona ha chiesto al Milan Terracciano.", "Terracciano"),
+        ("pt", "O Bahia quer contratar o Milan Terracciano.", "Milan Terracciano"),
+    ],
+)
+def test_a_club_behind_its_article_is_no_first_name_unless_people_take_one(language: str, text: str, name: str) -> None:
+    assert [claim.person.name for claim in steps(text, "2025-07-15", language)] == [name]
+
+
+def test_a_short_word_in_capitals_is_nobody() -> None:
+    assert [(c.person.name, c.stage) for c in steps("Tom Harkin's move to Leeds is OFF.")] == [
+        ("Tom Harkin", Stage.WITHDRAWN)
+    ]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [("en", "Tom Harkin has signed a five-year deal with Adidas."), ("pt", "Tom Harkin renovou com a Nike.")],
+)
+def test_an_outfitter_is_no_club(language: str, text: str) -> None:
+    assert [c for c in steps(text, "2025-07-15", language) if c.to or c.club] == []
+
+
+@pytest.mark.parametrize("credit", ["(Athletic)", "(Athletic - subscription required)"])
+def test_a_credit_without_its_article_is_the_outlet_and_no_club(credit: str) -> None:
+    (claim,) = steps(f"Leeds want Celtic midfielder Tom Harkin, 23. {credit}")
+    assert claim.attribution.sources == ("The Athletic",)

@@ -79,13 +79,15 @@ class OutletNamer:
                     item.value = self._meant(item.value, word, self._nations_beside(row.items, at), of_clubs)
 
     def _behind_articles(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
-        """Names whose own article has become the sentence's, or that are declined, where a source would stand."""
+        """Names whose own article is dropped or the sentence's, or that are declined, where a source would stand."""
         for run in capitalised:
             first = run[0]
             outlet = self._bent.get(fold_name(text[first.start : run[-1].end]))
             if outlet is None or (len(run) == 1 and (first.kind is ItemKind.GROUND or isinstance(first.value, Outlet))):
                 continue
             at = items.index(first)
+            if at == 1 and items[0].key == "(":  # a credit by itself: "(Athletic - subscription required)"
+                yield run, outlet
             article = next((item for item in reversed(items[:at]) if item.key not in QUOTES), None)
             if article is None or article.key not in self._articles:
                 continue

@@ -350,7 +350,8 @@ def load_language(code: str) -> Language:
             word for name in _CLUB_HEADS for word in data["people"].get(name, ()) if " " not in word
         )
         words["subject_heads"] = _subject_heads(data) - words.get("object_pronouns", frozenset())
-    words["capital_words"] = words.get("capital_words", frozenset()) | name_words()["owners"]
+    firms = name_words()["owners"] | name_words()["outfitters"]
+    words["capital_words"] = words.get("capital_words", frozenset()) | firms
     compiler = _Compiler(code, data)
     compiler.compile()
     words["staff_nouns"] = frozenset(w for name in ("coaches", "officials") for w in data["people"].get(name, ()))

@@ -44,3 +44,5 @@ site_endings: [com, net, org, london]
 pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]
 # Groups that own clubs; no club, no person and no source.
 owners: [ineos, blueco, clearlake, fsg, kse, enic, pif, qsi, redbird, oaktree, exor, suning]
+# Makers of boots and shirts, with whom players sign as with clubs; likewise none of these.
+outfitters: [nike, adidas, puma, umbro, skechers, castore, kappa, hummel, joma, reebok, mizuno, diadora, uhlsport, reusch, asics, errea]

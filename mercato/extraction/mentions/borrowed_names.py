@@ -99,7 +99,9 @@ class BorrowedNames(NameShapes):
             return False
         listed = fold_name(written).decode() in self.words["given_names"]
         given = listed or (item.kind is not ItemKind.CLUB and self.parts.is_given_name(written))
-        described = item.kind is ItemKind.DEMONYM and self.parts.is_definite(items, at)  # "the Dane Eriksen"
+        bare_people = self.joined and "articles_before_names" not in self.language.words["switches"]
+        takes_article = item.kind is ItemKind.DEMONYM or (item.kind is ItemKind.CLUB and bare_people)
+        described = takes_article and self.parts.is_definite(items, at)  # "the Dane Eriksen", "chiesto al Milan Gabbia"
         follow = items[at + 1].key  # "Milan van Ewijk"; where "van" is a word of the language, it is Milan's
         particled = listed and follow not in self.language.lexicon.vocabulary and self._is_particle(text, items, at + 1)
         return given and not described and (particled or self._is_name_word(text, items, at + 1))

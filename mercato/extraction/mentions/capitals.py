@@ -8,6 +8,7 @@ from dataclasses import fields, is_dataclass, replace
 from functools import lru_cache
 from typing import Any, TypeVar, cast
 
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language, load_language
 from mercato.extraction.grammar.tokens import LINK, one_of
 from mercato.extraction.mentions.date_lines import without_places
@@ -83,6 +84,25 @@ def _is_loud(sentence: str, parts: WordParts) -> bool:
     own = [word[1] for word in words if not any(hit.start <= word.start() < hit.end for hit in hits)]
     large = len([word for word in own if word[0].isupper()])
     return large >= _LEAST and large >= len(own) - large
+
+
+def is_title_case(text: str, items: list[Item], parts: WordParts) -> bool:
+    """Whether a sentence still has a capital on nearly every word, so that no name can be told by one."""
+    if not items or parts.nouns:
+        return False
+    word = ItemKind.WORD
+    upper = sum(1 for i in items if i.kind is word and len(i.key) > 3 and text[i.start].isupper())
+    if upper < 3:
+        return False
+    # The words that no table knows are no items; they count here all the same.
+    lower = sum(len(word) > 3 and word[0].islower() for word in text[items[0].start : items[-1].end].split())
+    if upper + lower <= 3 or upper <= 0.7 * (upper + lower):
+        return False
+    known = parts.language.lexicon.first_words
+    common = [text[i.start : i.end] for i in items[1:] if i.kind is word and i.key in known]
+    if not text[items[0].start : items[-1].end].isupper():  # some words in capitals are a run-in heading
+        common = [written for written in common if written.istitle()]
+    return len(common) > 1 + lower
 
 
 def _is_word(key: str, parts: WordParts) -> bool:

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import re
+
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import last_names, name_words
+from mercato.extraction.mentions.capitals import is_title_case
 from mercato.extraction.mentions.club_edges import club_end, opens_club
 from mercato.extraction.mentions.name_company import (
     is_introduced,
@@ -43,7 +46,7 @@ class NameShapes:
 
     def _join_unknown(self, text: str, row: Sentence) -> list[Item]:
         items, suffixes = row.items, self.suffixes
-        shouting = self._is_title_case(text, items)
+        shouting = is_title_case(text, items, self.parts)
         out: list[Item] = []
         at, count = 0, len(items)
         while at < count:
@@ -99,22 +102,6 @@ class NameShapes:
             elif item.kind is ItemKind.WORD and item.key not in self.vocabulary and self._is_name_word(text, items, at):
                 found += [item] if stands_like_a_club(text, items, at, self.parts) else []
         return [item for item in found if not is_staff_or_agency(text, item, self.language)]
-
-    def _is_title_case(self, text: str, items: list[Item]) -> bool:
-        if not items or self.parts.nouns:
-            return False
-        word = ItemKind.WORD
-        upper = sum(1 for i in items if i.kind is word and len(i.key) > 3 and text[i.start].isupper())
-        if upper < 3:
-            return False
-        # The words that no table knows are no items; they count here all the same.
-        lower = sum(len(word) > 3 and word[0].islower() for word in text[items[0].start : items[-1].end].split())
-        if upper + lower <= 3 or upper <= 0.7 * (upper + lower):
-            return False
-        common = [text[i.start : i.end] for i in items[1:] if i.kind is word and i.key in self.known_first]
-        if not text[items[0].start : items[-1].end].isupper():  # some words in capitals are a run-in heading
-            common = [written for written in common if written.istitle()]
-        return len(common) > 1 + lower
 
     def _is_well_known(self, surname: str) -> bool:
         return any(person.shipped for person in self.parts.by_surname(surname))
@@ -326,6 +313,8 @@ class NameShapes:
         words = {word.lower() for word in name.replace("-", " ").split()}
         if end - at > 1 and self.parts.is_given_name(text[start : items[at].end]):
             words -= self.words["surnames"] - {items[at].key}
+        if _SURNAME_FIRST.fullmatch(name):
+            words -= self.words["surnames"]
         opened = name.lower().startswith(tuple(self.words["particles"] & self.words["club"]))
         if not opened or (items[at].key in self.particles and self.parts.is_surname(items[end - 1].key)):
             words -= self.words["particles"]  # "Al-Fateh" is a club; "Ameen Al-Dakhil" and "Al Musrati" are not
@@ -338,7 +327,7 @@ class NameShapes:
         full = end - at == 2 and self._opens_full_name(text, items, at)
         if name.isupper() and len(name) > 3 and (full or self.parts.is_surname(name)):
             name = name.title()  # an item of a live blog, "RANOCCHIA, FIRMATO", or a tabloid's first words
-        if len(name) < 3 or (name.isupper() and (len(name) > 3 or "." in name)):
+        if len(name) < 3 or (name.isupper() and (len(name) > 3 or "." in name or name.lower() in self.parts.common)):
             return None
         people = self.parts.by_surname(name) if end - at == 1 else self.register.people_called(name)
         if not people and end - at > 1:
@@ -393,6 +382,7 @@ def opens(items: list[Item], at: int) -> bool:
     return at == 0 or items[at - 1].key in _OPENERS
 
 
+_SURNAME_FIRST = re.compile(r"\w+ [A-Z][a-z]{1,5}-[A-Za-z][a-z]{1,5}")  # as in Korea: "Park Ji-hwan"
 _NAMESAKES = frozenset({ItemKind.CITY, ItemKind.CLUB, ItemKind.GROUND, ItemKind.DATE})
 _SETTLED = frozenset(
     {ItemKind.MARK, ItemKind.NUMBER, ItemKind.MONEY, ItemKind.AGE, ItemKind.DATE, ItemKind.LENGTH, ItemKind.OUTLET}

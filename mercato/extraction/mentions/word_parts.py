@@ -68,6 +68,8 @@ class WordParts:
                     out.append(Item(ItemKind.MARK, item.end, item.end + 1, "'s"))
                 continue
             first, _, tail = item.key.rpartition("-")
+            if first and tail not in self.vocabulary and self.is_given_name(first) and self.is_given_name(tail):
+                continue  # "Jean-Luc"
             # "der Hollbeck-Wechsel"
             if first and (self.is_surname(first) or self.is_surname_in(text, item.start, len(first))):
                 if (head := self._head(tail)) in self.vocabulary:

@@ -333,7 +333,8 @@ class PersonPhrases(PhraseTools):
         follow = cells[at + 1]
         if follow.start - cells[at].end > 1 or follow.tag is ItemKind.MARK:
             return True  # a word that no table knows stands between, or the phrase ends
-        return not used[at + 1] and not follow.categories.isdisjoint(VERB_LIKE)
+        is_no_noun = not self.after_demonyms.isdisjoint((follow.key, f"-{follow.key[-2:]}"))
+        return not used[at + 1] and (is_no_noun or not follow.categories.isdisjoint(VERB_LIKE))
 
     def _is_plural_nation(self, cells: list[Node], at: int) -> bool:
         """ "the Italians have raised their offer": several of a nation are its club, by the word's ending."""

@@ -45,6 +45,7 @@ class PhraseTools:
         self._possessor_words: frozenset[str] = words["person_of"] | words["club_of"]
         self.describes_after = "describes_after" in language.words["switches"]
         self.demonym_people: frozenset[str] = language.words.get("demonym_people", frozenset())
+        self.after_demonyms: frozenset[str] = language.words.get("after_demonyms", frozenset())
         self.demonym_clubs: frozenset[str] = language.words.get("demonym_clubs", frozenset())
         self.describing: frozenset[str] = language.words.get("describing_prepositions", frozenset())
         self.joined: frozenset[str] = language.words.get("joined_articles", frozenset())

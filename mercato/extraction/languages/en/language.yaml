@@ -92,6 +92,8 @@ ahead: ["before", "prior to", "ahead of"]
 contrasts: ["but", "while", "although", "though"]
 # Endings by which "the Italians" are several: the club of that nation that the text speaks of.
 plural_demonyms: ["s"]
+# Behind these words, or one with such an ending of two letters, a nationality is a person: "the Dane scored".
+after_demonyms: ["-ed", "goes", "go", "went", "comes", "come", "came", "arrives", "arrive", "says", "said", "does", "did", "doesn't", "didn't", "not", "can't", "won't", "cost", "costs", "earns", "won", "spent", "felt", "feels", "thought", "thinks", "believes", "knows", "knew", "looks", "seems", "stood", "began", "broke", "gave", "gives", "got", "gets", "makes", "made", "took", "takes", "told", "plays", "turns", "misses", "remains", "too", "also", "only", "still", "now", "never", "already", "currently", "previously", "reportedly", "recently", "instead", "himself", "herself", "if"]
 # Words by which somebody is said to be a club's player from now on.
 becoming: ["become", "becomes", "became"]
 # Pronouns that are never the subject.
