@@ -16,7 +16,7 @@ import torch
 from mercato.errors import Misused
 from mercato.evaluation.network.descent import batches, by_text, first_model, train
 from mercato.evaluation.network.examples import example
-from mercato.evaluation.network.fitting import Recipe, blended, compacted, how_often, train_network
+from mercato.evaluation.network.fitting import Recipe, blended, compacted, how_often, train_network, visits_by_set
 from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
 from mercato.evaluation.network.muon import Muon
@@ -130,6 +130,14 @@ def test_each_text_is_read_once_at_first_and_later_as_often_as_it_is_due() -> No
 def test_a_set_four_times_as_large_counts_twice_as_much() -> None:
     assert how_often(400_000, stressed=False) == pytest.approx(2 * how_often(1_600_000, stressed=False))
     assert how_often(10, stressed=False) == how_often(1_000, stressed=False) < how_often(10, stressed=True)
+
+
+def test_beside_a_new_set_the_others_are_only_rehearsed() -> None:
+    tokens = {"old": 400_000, "mine": 400_000}
+    usual, later = visits_by_set(tokens, Recipe()), visits_by_set(tokens, Recipe(new=("mine",)))
+    assert 0 < later["old"] < usual["old"] == usual["mine"] < later["mine"]
+    with pytest.raises(Misused, match=r"--new mine: no such set"):
+        train_network([sample_set()], reader(), Recipe(new=("mine",)), print)
 
 
 def test_a_set_to_be_stressed_must_be_there() -> None:

@@ -42,9 +42,10 @@ ASIDE = 20  # every so many-th text is kept aside
 _USUAL = 120_000  # tokens of a set that is read once in each epoch
 _OFTENEST = 2  # times that a small set is read in an epoch
 _STRESS = 3
+_REHEARSED = 0.25  # of its usual visits that a set has while another one is new
 _GRAIN = 2**-9  # the finest that weights are rounded to
 _COARSEST, _FINER = 2, 0.4  # a vector's grain is so many standard deviations, over this power of its number of texts
-_HISTORY = ("trained", "epochs", "rate", "keep", "encoder", "stressed", "texts", "after")
+_HISTORY = ("trained", "epochs", "rate", "keep", "encoder", "stressed", "new", "texts", "after")
 _LOG_ODDS = "log odds"
 
 
@@ -59,6 +60,8 @@ class Recipe:
     """How many are to read together: by default one, or as many as are fine-tuned."""
     stressed: tuple[str, ...] = ()
     """The names of the sets that are nearest to what is to be read: they are looked at more often."""
+    new: tuple[str, ...] = ()
+    """The names of the sets that are to be learned now; the others are only rehearsed (Robins, 1995)."""
     encoder: str | None = None
     """The name or folder of a pretrained encoder that tells what words mean."""
     after: Path | None = None
@@ -93,7 +96,7 @@ class Trained:
             "slope": record.slope, "offset": record.offset, "threshold": record.threshold,
             "trained": datetime.now(tz=UTC).date().isoformat(), "epochs": self.recipe.epochs, "rate": self.recipe.rate,
             "keep": self.recipe.keep, "encoder": self.recipe.encoder, "stressed": list(self.recipe.stressed),
-            "texts": dict(self.texts), "after": dict(self.after),
+            "new": list(self.recipe.new), "texts": dict(self.texts), "after": dict(self.after),
             "kept aside": {
                 "texts": f"one in {ASIDE}", "claims": judged.gathered.wanted, "chances": judged.folds.plain(),
                 "f1 by threshold": {str(threshold): value for threshold, value in judged.f1.items()},
@@ -149,8 +152,9 @@ def train_network(sets: Sequence[GoldSet], reader: RuleReader, recipe: Recipe, t
     folder to begin from holds no network.
     """
     names = [some.name for some in sets]
-    if unknown := [name for name in recipe.stressed if name not in names]:
-        raise Misused(f"--stress {unknown[0]}: no such set. Name one of {', '.join(names)}.")
+    for option, asked in (("--stress", recipe.stressed), ("--new", recipe.new)):
+        if unknown := [name for name in asked if name not in names]:
+            raise Misused(f"{option} {unknown[0]}: no such set. Name one of {', '.join(names)}.")
     try:
         from mercato.evaluation.network.descent import first_model, train
         from mercato.evaluation.network.model import FINE_TUNING, Settings
@@ -161,7 +165,7 @@ def train_network(sets: Sequence[GoldSet], reader: RuleReader, recipe: Recipe, t
     encoder = load_encoder(recipe.encoder) if recipe.encoder else None
     by_set = _read(sets, reader, tell)
     read = [(lesson.text.document, lesson.given) for lessons in by_set.values() for lesson in lessons]
-    visits, texts = _visits(by_set, recipe.stressed), {name: len(lessons) for name, lessons in by_set.items()}
+    visits, texts = _visits(by_set, recipe), {name: len(lessons) for name, lessons in by_set.items()}
     settings = FINE_TUNING if starts else Settings()
     settings = replace(settings, epochs=recipe.epochs or settings.epochs, rate=recipe.rate or settings.rate)
     examples, meanings = [given for _, given in read], word_vectors(read, encoder) if encoder else NO_VECTORS
@@ -194,10 +198,20 @@ def _read(sets: Sequence[GoldSet], reader: RuleReader, tell: Callable[[str], Non
     return read
 
 
-def _visits(read: Mapping[str, Sequence[Lesson]], stressed: Sequence[str]) -> list[float]:
+def _visits(read: Mapping[str, Sequence[Lesson]], recipe: Recipe) -> list[float]:
     """How often each text is read in an epoch."""
     tokens = {name: sum(len(lesson.given["token.party"]) for lesson in lessons) for name, lessons in read.items()}
-    return [how_often(tokens[name], name in stressed) for name, lessons in read.items() for _ in lessons]
+    times = visits_by_set({name: count for name, count in tokens.items() if count}, recipe)
+    return [times[name] for name, lessons in read.items() for _ in lessons]
+
+
+def visits_by_set(tokens: Mapping[str, int], recipe: Recipe) -> dict[str, float]:
+    """How often each set of so many tokens is read in an epoch. A new set is stressed."""
+    others = _REHEARSED if recipe.new else 1.0
+    return {
+        name: how_often(count, True) if name in recipe.new else others * how_often(count, name in recipe.stressed)
+        for name, count in tokens.items()
+    }
 
 
 def how_often(tokens: int, stressed: bool) -> float:

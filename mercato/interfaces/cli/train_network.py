@@ -40,6 +40,9 @@ from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets, judged_l
 @click.option(
     "--keep", type=click.FloatRange(0, 1), default=0.0, help="With --after: the share of the old weights in the new."
 )
+@click.option(
+    "--new", metavar="SET", multiple=True, help="With --after: a set to learn now, while the others are only rehearsed."
+)
 @click.option("--compact", is_flag=True, help="Write small files, without the words that these texts hardly have.")
 @json_option
 def train_network(
