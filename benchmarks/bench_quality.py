@@ -35,6 +35,7 @@ SETS = {
     "held_out/stages": "corpus, stages",
     "held_out/chains": "corpus, chains",
     "held_out/parts": "corpus, parts",
+    "held_out/idioms": "corpus, idioms",
     "held_out/other": "corpus, other news",
     "held_out/headlines": "corpus, headlines",
 }

@@ -54,7 +54,15 @@ class Vetoes:
             *self._too_far_for_all_that_is_told(candidate, heeded),
             *(LADDER[_BID:] if self._is_wanted_next(candidate, heeded) else ()),
             *self._still_going_on(candidate, heeded),
+            *((Stage.INTEREST,) if self._is_foretold(candidate, heeded) else ()),
         )
+
+    def _is_foretold(self, candidate: Candidate, sentence: int) -> bool:
+        """Whether all that is told of somebody is a signing in the future tense: "fichará" is more than a wish."""
+        drafts = self._of(candidate)
+        plain = (d.event and d.event.frame == "acquire" and d.event.entry.form == "future" for d in drafts)
+        is_near = bool(drafts) and all(plain) and all(draft.stage is Stage.ADVANCED for draft in drafts)
+        return is_near and self._is_only_in(candidate, sentence)
 
     def _still_going_on(self, candidate: Candidate, sentence: int) -> Collection[Stage]:
         """What is about to be announced is not done, what drags on not over; unless the rules have found the end."""
