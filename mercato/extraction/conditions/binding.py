@@ -25,6 +25,7 @@ from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, Evidenc
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
 _OWN = (EvidenceRole.TRIGGER, EvidenceRole.PERSON, EvidenceRole.TO)
 _OPEN = LADDER[:-1]  # what is done waits for nothing
+_NEAR = 50  # claims on either side that may tell more of a condition; with all, a long text would cost its square
 HEIRS_REACH = 8  # sentences after the one in which a club is said to look for who may follow somebody
 
 
@@ -188,7 +189,7 @@ class ConditionReader:
     def finished(self, claims: Iterable[Claim]) -> list[Claim]:
         """Claims with their conditions as only the whole of them tell them, whoever has found them."""
         found = [self._apart(claim) for claim in claims]
-        return [self._finished(claim, found) for claim in found]
+        return [self._finished(claim, found[max(at - _NEAR, 0) : at + _NEAR]) for at, claim in enumerate(found)]
 
     def _finished(self, claim: Claim, claims: list[Claim]) -> Claim:
         if claim.condition is not None:
