@@ -97,12 +97,16 @@ def test_one_line_of_ten_megabytes(tmp_path: Path) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("filler", [b"(", b"(Photo by ", b"a\n", b"- \n", b"1. \n", b"A: ", b"@ - "])
-def test_ten_megabytes_of_one_mark_end_soon(filler: bytes, tmp_path: Path) -> None:
-    path = tmp_path / "marks.txt"
-    path.write_bytes(b"Milan want Perin.\n\n" + filler * (2_000_000 // len(filler)))
-    begun = time.process_time()
-    assert isinstance(one(path), Document)
-    assert time.process_time() - begun < 30
+def test_megabytes_of_one_mark_do_not_cost_their_square(filler: bytes, tmp_path: Path) -> None:
+    def seconds(size: int) -> float:
+        path = tmp_path / "marks.txt"
+        path.write_bytes(b"Milan want Perin.\n\n" + filler * (size // len(filler)))
+        begun = time.process_time()
+        assert isinstance(one(path), Document)
+        return time.process_time() - begun
+
+    # A tenth of the text would take a hundredth of the time. The seconds added are for a machine's hiccups.
+    assert seconds(2_000_000) < 40 * seconds(200_000) + 2
 
 
 @pytest.mark.parametrize(
