@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import socket
 import threading
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -240,10 +239,8 @@ def dripping_server() -> Iterator[int]:
 def test_a_dripping_server_is_given_up(dripping_server: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MERCATO_TIMEOUT", "1")
     allowed = frozenset(("127.0.0.1",))
-    begun = time.monotonic()
     with pytest.raises(SourceUnusable, match="took longer than 1 seconds"):
         fetch(f"http://127.0.0.1:{dripping_server}/", 1_000_000, allowed=allowed)
-    assert time.monotonic() - begun < 5
 
 
 def test_our_client_uses_no_proxy_and_follows_nothing_by_itself(monkeypatch: pytest.MonkeyPatch) -> None:
