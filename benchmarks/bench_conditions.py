@@ -39,9 +39,10 @@ def main() -> None:
                 continue
             wanted, event, whose = label["event"], told(claim), claim.condition.person
             right = wanted == event and whose is not None and same_person(label["whose"], whose.name)
-            for name, count, holds in ((wanted, "labelled", True), (event, "told", True), (event, "right", right)):
-                for row in (name, "all") if name and holds else ():
-                    counts[part, row][count] += 1
+            for row in (wanted, "all") if wanted else ():
+                counts[part, row].update(labelled=1)
+            for row in (event, "all") if event else ():
+                counts[part, row].update(told=1, right=right)
             if errors and part == "dev" and (wanted or event) and not right:
                 got = f"got {event} {whose.name if whose else ''}"
                 print(label["text"], label["person"], claim.condition.text, wanted, label["whose"], got, sep=" | ")

@@ -64,18 +64,18 @@ class Happenings:
         return replace(said, to=club_ref(goal), from_=club_ref(being.club))
 
     def seen_from(self, claim: Claim, condition: Condition, claims: Sequence[Claim]) -> Condition:
-        """A claim's condition as the document's other `claims` make it plain.
-
-        No move hangs on itself, and a plan B is that of the club that may miss out on its first choice.
-        """
-        if condition.kind is ClaimKind.MOVE and condition.person is not None:
-            if condition.person.name != claim.person.name:
-                return replace(condition, to=claim.to) if condition.negated and condition.to is None else condition
-            if condition.to not in (None, claim.to):
-                return condition
-            claims = [other for other in claims if other.person == claim.person]  # "if they don't get him"
-            condition = Condition(condition.text, condition.span)
-        return self._looked_back(claim, condition, claims) if condition.kind is None else condition
+        """A claim's condition as the document's other `claims` make it plain."""
+        if condition.kind is None:
+            return self._looked_back(claim, condition, claims)
+        if condition.kind is not ClaimKind.MOVE or condition.person is None:
+            return condition
+        if condition.person.name != claim.person.name:  # a plan B is that of the club that may miss its first choice
+            return replace(condition, to=claim.to) if condition.negated and condition.to is None else condition
+        if condition.to not in (None, claim.to):
+            return condition
+        # No move hangs on itself: "if they don't get him" speaks of another of his.
+        his = [other for other in claims if other.person == claim.person]
+        return self._looked_back(claim, Condition(condition.text, condition.span), his)
 
     def _looked_back(self, claim: Claim, condition: Condition, claims: Sequence[Claim]) -> Condition:
         """ "If that falls through": the open deal that was spoken of last, of the claim's person or of its club."""
@@ -93,14 +93,18 @@ class Happenings:
             return condition
         _, deal = max(told, key=lambda pair: pair[0])
         said = replace(condition, kind=deal.kind, person=deal.person, to=deal.to, from_=deal.from_, club=deal.club)
-        return replace(said, negated=len(self._failing.findall(condition.text)) % 2 == 1)
+        return replace(said, negated=self._turns(condition.text) % 2 == 1)
 
     def _is_negated(self, clause: Clause, event: Event | None) -> bool:
         """Whether a claim hangs on the step's failing; of a step that is looked back on only "otherwise" says so."""
-        turns = len(self._failing.findall(self._text, *(clause.recalled_by or clause.span)))
+        turns = self._turns(self._text[slice(*(clause.recalled_by or clause.span))])
         if not turns and not clause.recalled_by:
             return event is not None and event.entry.get("frame") in _REFUSALS
         return turns % 2 == 1
+
+    def _turns(self, words: str) -> int:
+        """How many of some words say that a step fails; two undo each other: "unless that falls through"."""
+        return len(self._failing.findall(words))
 
     def _home(self, being: Being, club: ClubName | None, clause: Clause) -> ClubRef | None:
         """His club, unless it is a guess at who "they" are, and the register has him elsewhere."""
@@ -138,7 +142,7 @@ class Happenings:
         return next((kind for name, kind in _KINDS.items() if name in classes), None)
 
 
-def _are_related(one: Claim, other: Claim) -> bool:
-    """Whether two claims are of one person, or of comings and goings at one club."""
-    clubs = [{claim.to or claim.from_ or claim.club} - {None} for claim in (one, other)]
-    return one.person == other.person or not clubs[0].isdisjoint(clubs[1] | {other.from_})
+def _are_related(claim: Claim, other: Claim) -> bool:
+    """Whether another claim is of the same person, or of a coming or going at the club that this one is about."""
+    club = claim.to or claim.from_ or claim.club
+    return claim.person == other.person or (club is not None and club in (other.to, other.from_, other.club))

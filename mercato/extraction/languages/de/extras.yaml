@@ -55,10 +55,10 @@ pre_contract: ["vorvertrag", "vorvertrags"]
 bounding: ["seit"]
 upon: ["wenn", "sobald"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["nicht", "kein", "keine", "keinen", "scheitert", "scheitern", "platzt", "platzen", "absagt", "absagen", "ablehnt", "absage", "nein", "ablehnen", "scheiterte"]
+failing: ["nicht", "kein", "keine", "keinen", "ablehnt", "nein", "ablehnen"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["geht", "gehen", "ginge", "verliert", "verlieren", "verlöre", "stuhl räumt", "abgeht"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["scheitert", "scheitern", "scheitere", "scheiterte", "platzt", "platzen", "platzte", "absagt", "absagen", "absage", "zerschlägt", "zerschlagen", "klappt es nicht", "klappt das nicht", "nicht klappt", "nicht klappen", "nicht zustande"]
 going_through: ["klappt", "klappen", "zustande", "über die bühne"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

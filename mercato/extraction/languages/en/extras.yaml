@@ -78,10 +78,10 @@ preceding: ["after", "following", "having", "despite"]
 # Behind a comma one of these begins what has a time of its own: "Harkin, a summer target for Leeds, is in talks".
 apposing: ["a", "an"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "fall through", "collapse", "collapses", "break down", "breaks down", "refuses", "rejects", "says no", "say no", "nowhere", "to nothing", "turns down", "reject", "refuse", "lose out", "loses out", "failure"]
+failing: ["not", "cannot", "can't", "don't", "doesn't", "won't", "isn't", "aren't", "unless", "unable", "unsuccessful", "fail", "fails", "failed", "miss", "misses", "missed", "falls", "refuses", "rejects", "nowhere", "turns down", "reject", "refuse", "lose out", "loses out", "failure"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["were to go", "went", "goes", "does go", "be shot of", "get rid of", "walks", "cut loose", "walk away"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["fall through", "falls through", "fell through", "collapse", "collapses", "collapsed", "break down", "breaks down", "broke down", "that fail", "that fails", "this fails", "it fails", "failing that", "miss out", "misses out", "missed out", "get away", "gets away", "slip away", "slips away", "to nothing", "not come off", "doesn't come off", "not work out", "doesn't work out", "not materialise", "not get him", "cannot get him", "say no", "says no", "said no", "deal fail", "deal fails", "move fail", "move fails", "talks fail", "bid fail", "bid fails", "prove unsuccessful", "proves unsuccessful", "are unsuccessful"]
 going_through: ["goes through", "go through", "went through", "comes off", "come off", "is completed", "be completed", "goes ahead", "go ahead"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

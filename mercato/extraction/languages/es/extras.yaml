@@ -56,10 +56,10 @@ pre_contract: ["precontrato", "pre-contrato"]
 bounding: ["desde"]
 upon: ["cuando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["no", "salvo", "falla", "fallara", "fracasa", "frustra", "tuerce", "cae", "rechaza", "negativa", "imposible", "escapa", "escape", "escapara", "caerse"]
+failing: ["no", "salvo", "frustra", "tuerce", "cae", "rechaza", "negativa", "imposible", "escapa", "escape", "escapara"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["sale", "salga", "saliera", "se marcha", "se marchara", "se marche", "se fuera", "se va", "pierde a", "pierden a", "perdiera a", "se fueran", "se vaya", "se vayan", "se van", "se les va", "se le va", "coloca a", "colocar a", "coloque a", "quitarle a", "perder a", "pierda a"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["falla", "fallara", "fallar", "falle", "fracasa", "fracasara", "fracasar", "fracase", "se frustra", "se frustrara", "frustrarse", "se tuerce", "se torciera", "torcerse", "se cae", "se cayera", "caerse", "se rompe", "se rompiera", "se escapa", "se escape", "se escapara", "no cuaja", "no cuajara", "no prospera", "no prosperara", "no prosperar", "no fructifica", "no se concreta", "no concretarse", "dice que no"]
 going_through: ["cuaja", "cuajara", "prospera", "prosperara", "fructifica", "se concreta", "se concretara", "concretarse", "se cierra", "cerrarse", "sale adelante"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

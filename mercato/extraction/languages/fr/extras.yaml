@@ -57,10 +57,10 @@ pre_contract: ["pré-contrat", "précontrat"]
 bounding: ["depuis"]
 upon: ["quand", "lorsque"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["pas", "sauf", "échec", "échoue", "échouait", "capote", "capotait", "refuse", "refus", "faute de", "faute d'", "à défaut"]
+failing: ["pas", "sauf", "refuse", "refus", "faute de", "faute d'"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["s'en va", "s'en allait", "s'en aille", "perdait", "perdaient", "perd", "perdre", "perdent", "passait la main", "passe la main", "s'en aller", "s'en vont"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["échec", "échoue", "échouait", "échouent", "échouaient", "échouer", "capote", "capotait", "capoter", "rate", "ratait", "ratent", "rataient", "à défaut", "tombe à l'eau", "tombait à l'eau", "n'aboutit pas", "n'aboutissait pas", "ne se fait pas", "ne se faisait pas", "dit non", "disait non", "échappe", "échappait"]
 going_through: ["aboutit", "aboutissait", "se confirme", "se confirmait", "se concrétise", "se concrétisait"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

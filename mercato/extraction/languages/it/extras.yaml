@@ -56,10 +56,10 @@ pre_contract: ["precontratto", "pre-contratto"]
 bounding: ["dal", "dall'", "da", "oltre", "sino"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["non", "mancato", "mancata", "salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "rifiutare", "rifiuto", "rifiutasse", "rifiuterà", "dicesse di no", "dire di no", "fumata nera", "in mancanza"]
+failing: ["non", "mancato", "mancata", "rifiutare", "rifiuto", "rifiutasse", "rifiuterà", "in mancanza"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["se ne va", "se ne andasse", "se ne andrà", "perdesse", "perderà", "dovesse perdere", "perdessero", "dovessero perdere", "dovesse andare", "andasse via", "va via", "andrà via", "divorzio", "separazione"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["salta", "saltare", "saltasse", "salterà", "sfuma", "sfumare", "sfumasse", "sfumerà", "fallire", "fallisse", "fallirà", "falliranno", "fallissero", "si arenasse", "arenarsi", "si arena", "naufragasse", "naufragare", "tramontasse", "tramontare", "fumata nera", "andasse storto", "andare storto", "non andasse in porto", "non andare in porto", "non dovesse andare in porto", "non ci riuscisse", "non ci riuscissero", "dicesse di no", "dire di no", "si complicasse", "complicarsi"]
 going_through: ["andasse in porto", "andare in porto", "andrà in porto", "va in porto", "si concretizzasse", "concretizzarsi", "si concretizzerà", "fumata bianca"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.

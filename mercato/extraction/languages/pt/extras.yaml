@@ -56,10 +56,10 @@ pre_contract: ["pré-contrato"]
 bounding: ["desde"]
 upon: ["quando"]
 # Each of these turns a condition round: "if they fail to sign him".
-failing: ["não", "salvo", "falhe", "falhar", "fracasse", "fracassar", "caia", "cair", "recuse", "recusar", "recusa", "negativa", "fracasso", "impossibilidade"]
+failing: ["não", "salvo", "caia", "cair", "recuse", "recusar", "recusa", "negativa", "impossibilidade"]
 # In a condition that names no destination, one of these tells that somebody leaves.
 going: ["embora", "ficar sem", "perder", "perca", "percam", "perderem"]
-# Said of a deal. In a condition that names nobody, that is the one spoken of last: "if that collapses".
+# Said of a deal, and words of failing too. In a condition that names nobody, that is the one spoken of last: "if that collapses".
 falling_through: ["falhe", "falhar", "falhando", "falharem", "falhem", "fracasse", "fracassar", "fracassando", "fracasso", "abortar", "aborte", "cair por terra", "caia por terra", "melar", "mele", "não der certo", "não dê certo", "não dando certo", "não avançar", "não avance", "não se concretize", "não se concretizar", "não fechar", "não fecharem", "disser não", "diga não"]
 going_through: ["der certo", "dê certo", "se concretize", "se concretizar", "se confirme", "se confirmar", "a confirmar-se", "confirmando-se"]
 # What must come first, told without an "if": "they must first sell him". The learned step weighs whether a claim hangs on it.
