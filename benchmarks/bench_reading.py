@@ -31,7 +31,8 @@ from pathlib import Path
 from typing import Any
 
 from mercato import __version__
-from mercato.engines.lines import LineOptions, Reader, read_lines, row_document
+from mercato.engines.batches import Pace, Reader
+from mercato.engines.lines import LineOptions, read_lines, row_document
 from mercato.extraction import RuleReader
 from mercato.model import Document
 from mercato.register import Person, Register, load_register
@@ -228,7 +229,7 @@ def measure(corpus: Corpus, register: Register, reader: Reader, rules: Reader, s
 
 
 def _read_all(lines: Sequence[bytes], reader: Reader, processes: int) -> None:
-    failed = [r for r in read_lines(lines, reader, LineOptions(), processes) if r.trouble]
+    failed = [r for r in read_lines(lines, reader, LineOptions(), Pace(workers=processes)) if r.trouble]
     if failed:
         raise SystemExit(f"line {failed[0].number}: {failed[0].trouble}: {failed[0].detail}")
 

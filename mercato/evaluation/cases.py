@@ -10,7 +10,8 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Any
 
-from mercato.engines.lines import Reader, row_document
+from mercato.engines.batches import Reader
+from mercato.engines.lines import row_document
 from mercato.errors import DataFileError
 from mercato.evaluation.matching import ClaimRow, place, same_claim, same_club, same_fee, same_outlet, same_person
 from mercato.evaluation.runner import GoldSet

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from datetime import date
 from typing import Literal, NamedTuple
 
@@ -15,7 +16,7 @@ from mercato.extraction.drafts.opinions import without_opinions
 from mercato.extraction.finishing import finished
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
-from mercato.extraction.learned import LONGEST, Judge, chosen_judge
+from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
 from mercato.extraction.learned.trace import Reading, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.capitals import as_written, plainly
@@ -40,7 +41,7 @@ class _Ruled(NamedTuple):
 
 
 class RuleReader:
-    """Reads claims by rules over language data. One reader serves any number of documents, one at a time."""
+    """Reads claims by rules over language data. One reader serves any number of documents, from one thread."""
 
     version = READER_VERSION
 
@@ -68,13 +69,28 @@ class RuleReader:
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document, in the order of the text. A language that can't be read gives none."""
-        judge = self.judge if len(document.text) <= LONGEST else None
-        ruled = self._read(document, traced=judge is not None)
-        if ruled is None:
-            return []
-        claims, rules, read = ruled
-        if judge is not None:
-            claims = judge.judged(rules.document, Trace(rules, read), claims, self.threshold)
+        return self.read_batch([document])[0]
+
+    def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
+        """The claims of each document, as `read` gives them; for some dozen short ones about twice as fast.
+
+        The networks score them in one pass, which may change a confidence in its last digit.
+        """
+        weighed = [self.judge is not None and len(document.text) <= LONGEST for document in documents]
+        ruled = [self._read(document, traced) for document, traced in zip(documents, weighed, strict=True)]
+        claims = [one.claims if one else [] for one in ruled]
+        proposals = {
+            at: Proposal(one.rules.document, Trace(one.rules, one.read), one.claims)
+            for at, one in enumerate(ruled)
+            if one and weighed[at]
+        }
+        if self.judge is not None:
+            for at, judged in zip(proposals, self.judge.judged([*proposals.values()], self.threshold), strict=True):
+                claims[at] = judged
+        return [self._finished(documents[at], one, claims[at]) if one else [] for at, one in enumerate(ruled)]
+
+    def _finished(self, document: Document, ruled: _Ruled, claims: list[Claim]) -> list[Claim]:
+        _, rules, read = ruled
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
         claims = rules.conditions.finished(sure)
         claims = finished(claims, rules.document, rules.language, read, rules.terms.by_calendar_year)

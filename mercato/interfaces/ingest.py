@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
+from contextlib import closing
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING
 
+from mercato.engines.batches import Pace, Reader, pace_for, read_ahead
 from mercato.errors import DocumentSkipped, MercatoError, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
@@ -15,13 +17,6 @@ from mercato.model.languages import is_foreign
 if TYPE_CHECKING:
     from mercato.ledger import Appended, Ledger
     from mercato.sources import Declared
-
-
-class Reader(Protocol):
-    """Whatever turns a document into claims. One with a `version` is also known to have read where it found nothing."""
-
-    def read(self, document: Document) -> list[Claim]:
-        """The claims of one document."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +40,7 @@ class Ingested:
 
 
 Event = Ingested | DocumentSkipped | SourceUnusable
+Opened = Document | DocumentSkipped | SourceUnusable
 Watcher = Callable[[Event], None]
 Opener = Callable[[str, "Declared | None"], Iterable[Document | DocumentSkipped]]
 
@@ -121,40 +117,56 @@ def ingest(
     watch: Watcher | None = None,
     open_with: Opener | None = None,
     as_published: bool = False,
+    workers: int | None = 1,
 ) -> Report:
     """Read every document of every input into the ledger; `watch` is told of each as it is done.
 
-    With `as_published` a text counts as seen on its date: for archives that are read in later.
+    With `as_published` a text counts as seen on its date: for archives that are read in later. `workers` is the
+    number of processes that read, None for what `pace_for` chooses; this one alone writes.
 
     A document is in the ledger, safely, before `watch` hears of it. Raises LedgerError where the ledger itself fails:
     then nothing more can be kept, and what was acknowledged stays.
     """
     report = Report()
     for what in inputs:
-        for event in _events(what, reader, Shelf(ledger, as_published), declared, open_with or _opener()):
-            report.count(event)
-            if watch is not None:
-                watch(event)
+        items = _opened(open_with or _opener(), what, declared)
+        with closing(_events(items, reader, Shelf(ledger, as_published), pace_for(what, reader, workers))) as events:
+            for event in events:
+                report.count(event)
+                if watch is not None:
+                    watch(event)
     return report
 
 
-def _events(what: str, reader: Reader, shelf: Shelf, declared: Declared | None, open_with: Opener) -> Iterator[Event]:
+def _opened(open_with: Opener, what: str, declared: Declared | None) -> Iterator[Opened]:
+    """An input that breaks off tells so last: what was taken from it before is still to be read."""
     try:
-        for item in open_with(what, declared):
-            event = item if isinstance(item, DocumentSkipped) else _ingest_one(item, reader, shelf)
-            if isinstance(event, DocumentSkipped):
-                shelf.ledger.record_skip(event)
-            yield event
+        yield from open_with(what, declared)
     except SourceUnusable as unusable:
         yield unusable
 
 
-def _ingest_one(document: Document, reader: Reader, shelf: Shelf) -> Ingested | DocumentSkipped:
+def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -> Generator[Event]:
+    try:
+        with closing(read_ahead(reader, items, pace)) as read:
+            for item, claims in read:
+                event = _ingest_one(item, claims, reader, shelf) if isinstance(item, Document) else item
+                if isinstance(event, DocumentSkipped):
+                    shelf.ledger.record_skip(event)
+                yield event
+    except SourceUnusable as unusable:
+        yield unusable
+
+
+def _ingest_one(
+    document: Document, claims: list[Claim] | None, reader: Reader, shelf: Shelf
+) -> Ingested | DocumentSkipped:
+    """Store a document with its `claims`; it is read now where it was not read ahead."""
     from mercato.sources.dates import check_published
 
     try:
         check_published(document)
-        claims = _read(document, reader)
+        claims = _read(document, reader) if claims is None else claims
         version = getattr(reader, "version", None)
         known = version if isinstance(version, ReaderVersion) else None
         appended = shelf.append(document, claims, known)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import TYPE_CHECKING
@@ -15,7 +15,7 @@ from mercato.errors import DocumentSkipped, MercatoError, Misused
 from mercato.model.counting import counted
 
 if TYPE_CHECKING:
-    from mercato.engines.lines import Reader
+    from mercato.engines.batches import Reader
     from mercato.extraction.asked import ModelReader, Tally
     from mercato.model import Claim, Document, ReaderVersion
     from mercato.register import Register
@@ -97,6 +97,13 @@ class Forgiving:
         except DocumentSkipped as skip:
             self.unread[skip.reason] += 1
             return []
+
+    def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
+        """The claims of each document."""
+        from mercato.engines.batches import read_together
+
+        found = zip(documents, read_together(self.reader, documents), strict=True)
+        return [self.read(document) if claims is None else claims for document, claims in found]
 
     def lines(self) -> Iterator[str]:
         """What could not be read, and why."""

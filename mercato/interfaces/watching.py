@@ -10,11 +10,12 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from mercato.engines.batches import Reader
 from mercato.engines.watch import Event, Policy, Watch, WatchState
 from mercato.engines.watch.loop import Clock, Fetcher, Ingest, Tools
 from mercato.errors import DocumentSkipped, MercatoError
 from mercato.interfaces.ingest import Event as IngestEvent
-from mercato.interfaces.ingest import Ingested, Reader, ingest
+from mercato.interfaces.ingest import Ingested, ingest
 from mercato.model import Document
 from mercato.settings import USER_AGENT, allowed_hosts, sources_path
 from mercato.sources.fetch import Answer, Known, ask, make_client

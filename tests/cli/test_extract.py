@@ -15,10 +15,14 @@ from typing import Any
 import pytest
 from click.testing import CliRunner, Result
 
-from mercato.engines.lines import FIRST_LINES, LineOptions, Trouble, read_line, read_lines
+from mercato.engines.batches import FIRST_BATCHES, Pace
+from mercato.engines.lines import LineOptions, Trouble, read_line, read_lines
 from mercato.errors import SourceUnusable
 from mercato.interfaces.cli import extract as command
 from mercato.model import Claim, ClaimKind, ClubRef, Document, PersonRef, Stage
+
+TWO_WORKERS = Pace(texts=8, workers=2)
+FIRST_LINES = FIRST_BATCHES * TWO_WORKERS.texts  # no worker gets these
 
 
 class NameReader:
@@ -129,7 +133,7 @@ def test_a_dead_worker_is_no_hang(tmp_path: Path) -> None:
     """A worker killed from outside (out of memory) ends the run with advice instead of waiting for ever."""
     lines = [json.dumps(text("a", "A to B." if n < FIRST_LINES else "die")).encode() for n in range(FIRST_LINES + 1)]
     with pytest.raises(SourceUnusable, match="--workers"):
-        list(read_lines(lines, NameReader(), LineOptions(), workers=2))
+        list(read_lines(lines, NameReader(), LineOptions(), TWO_WORKERS))
 
 
 def test_threshold_leaves_out_the_unsure(tmp_path: Path) -> None:
@@ -196,7 +200,7 @@ def test_an_over_long_line_keeps_its_id(tmp_path: Path, monkeypatch: pytest.Monk
 def test_a_closed_pipe_ends_the_workers(tmp_path: Path) -> None:
     """Whoever stops reading half-way leaves no process behind."""
     lines = (json.dumps(text(f"t{n}", "A to B.")).encode() for n in range(100_000))
-    readings = read_lines(lines, NameReader(), LineOptions(), workers=2)
+    readings = read_lines(lines, NameReader(), LineOptions(), TWO_WORKERS)
     assert [next(readings).number for _ in range(100)] == list(range(1, 101))
     assert len(multiprocessing.active_children()) == 2
     readings.close()
@@ -234,6 +238,7 @@ def test_a_texts_escapes_don_t_reach_the_terminal(tmp_path: Path) -> None:
 
 PARENT = """
 import itertools, json, multiprocessing, sys
+from mercato.engines.batches import Pace
 from mercato.engines.lines import LineOptions, read_lines
 
 class Silent:
@@ -241,7 +246,7 @@ class Silent:
         return []
 
 line = json.dumps({"id": "a", "text": "x", "language": "en"}).encode()
-readings = read_lines(itertools.repeat(line), Silent(), LineOptions(), workers=2)
+readings = read_lines(itertools.repeat(line), Silent(), LineOptions(), Pace(texts=8, workers=2))
 for _ in range(100):
     next(readings)
 print(*(child.pid for child in multiprocessing.active_children()), flush=True)
@@ -288,7 +293,7 @@ def test_workers_leave_html_to_the_guarded_parser_of_their_parent() -> None:
 
     texts = ["A to B."] * (FIRST_LINES + 2) + ["<p>A to B.</p>", "A to B."]
     lines = [json.dumps({"id": n, "text": text, "language": "en"}).encode() for n, text in enumerate(texts)]
-    readings = list(read_lines(lines, NameReader(), LineOptions(parse=parse), workers=2))
+    readings = list(read_lines(lines, NameReader(), LineOptions(parse=parse), TWO_WORKERS))
     assert [(reading.number, reading.trouble) for reading in readings] == [(n + 1, None) for n in range(len(texts))]
     assert parsed == [str(FIRST_LINES + 2)]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from dataclasses import replace
 from itertools import islice
 from pathlib import Path
 
@@ -16,7 +17,7 @@ from mercato.extraction import RuleReader
 from mercato.extraction.grammar.idioms import Idioms
 from mercato.extraction.grammar.language import languages
 from mercato.extraction.grammar.thesaurus import Thesaurus, load_thesaurus
-from mercato.extraction.learned import network
+from mercato.extraction.learned import LONGEST, network
 from mercato.extraction.learned.decisions import Record
 from mercato.extraction.learned.features import named
 from mercato.extraction.learned.judge import SHIPPED, load_judge
@@ -254,3 +255,19 @@ Yoane Wissa, who came from Lorient four years ago, scored in stoppage time as Br
 Former Burnley winger Dwight McNeil had put the visitors ahead, and Jordan Pickford denied Kevin Schade twice before
 half-time. Mikkel Damsgaard headed the equaliser from a corner, and the hosts move up to ninth."""
     assert not [claim for claim in reader().read(document(text, "2025-03-02")) if claim.stage]
+
+
+def test_documents_read_together_get_the_claims_that_they_get_alone() -> None:
+    samples = sample_set()
+    some = [found for text_id in islice(samples.gold, 0, None, 12) if (found := samples.document(text_id))]
+    unweighed = (
+        document("The weather was bad."),  # no candidate
+        replace(document(TEXT), language="tr"),
+        document(TEXT + " The pitch was heavy and few came to see the game." * (LONGEST // 50)),
+    )
+    documents = [*some[:3], *unweighed, *some[3:], document(TEXT)]
+    together, alone = reader().read_batch(documents), [reader().read(one) for one in documents]
+    assert [bool(claims) for claims in together[2:7]] == [True, False, False, True, True]
+    for ours, theirs in zip(together, alone, strict=True):
+        assert [replace(c, confidence=None) for c in ours] == [replace(c, confidence=None) for c in theirs]
+        assert [c.confidence for c in ours] == pytest.approx([c.confidence for c in theirs], abs=2e-4)

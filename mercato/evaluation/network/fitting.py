@@ -25,7 +25,7 @@ from mercato.evaluation.training import Fit, fit, fold, gather
 from mercato.extraction import RuleReader
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Record
-from mercato.extraction.learned.judge import RECORD, Judge, load_judge
+from mercato.extraction.learned.judge import RECORD, Judge, Proposal, load_judge
 from mercato.extraction.learned.layout import Inputs
 from mercato.extraction.learned.network import (
     UNKNOWN,
@@ -134,7 +134,7 @@ class JudgedReader:
         claims, trace = self.reader.proposed(document)
         if trace is None:
             return []
-        judged = self.judge.judged(document, trace, claims)
+        (judged,) = self.judge.judged([Proposal(document, trace, claims)])
         return [(claim, {_LOG_ODDS: _log_odds(claim.confidence)}) for claim in judged if claim.confidence is not None]
 
 

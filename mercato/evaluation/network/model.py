@@ -14,7 +14,7 @@ from torch.nn import functional
 from mercato.evaluation.network.loss import Batch
 from mercato.evaluation.network.word_vectors import WordVectors
 from mercato.extraction.learned.layers import FEATURE_WIDTH, WIDTH, Array
-from mercato.extraction.learned.layout import Inputs, Ints
+from mercato.extraction.learned.layout import Inputs, Ints, as_one
 from mercato.extraction.learned.network import UNKNOWN, feature_rows
 
 _MEANING = "meaning"  # the step from a pretrained vector to ours
@@ -182,13 +182,5 @@ class Model:
 
 
 def batch_of(examples: Sequence[Inputs]) -> dict[str, Array]:
-    """Several documents as one: a column that numbers the rows of a table goes on counting."""
-    sizes = {name.split(".")[0]: [len(example[name]) for example in examples] for name in examples[0]}
-    batch = {}
-    for name in examples[0]:
-        table, *_, target = name.split(".")
-        column = np.concatenate([example[name] for example in examples])
-        if target in sizes:
-            column += np.repeat(np.cumsum([0, *sizes[target][:-1]]), sizes[table])
-        batch[name] = torch.from_numpy(column)
-    return batch
+    """Several documents as one, for PyTorch."""
+    return {name: torch.from_numpy(column) for name, column in as_one(examples).items()}

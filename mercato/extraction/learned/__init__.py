@@ -4,6 +4,6 @@ It looks at every pair of a person and a club that the text speaks of, and at ev
 How it works, what it was trained on and what it is worth: `docs/reading.md`.
 """
 
-from mercato.extraction.learned.judge import LONGEST, Judge, chosen_judge
+from mercato.extraction.learned.judge import LONGEST, Judge, Proposal, chosen_judge
 
-__all__ = ["LONGEST", "Judge", "chosen_judge"]
+__all__ = ["LONGEST", "Judge", "Proposal", "chosen_judge"]

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from importlib.resources import files
 from pathlib import Path
+from typing import NamedTuple
 
 from mercato import settings
 from mercato.errors import DataFileError
@@ -23,25 +24,36 @@ LONGEST = 40_000
 """Characters of the longest text that the network reads; the rules decide alone about a longer one."""
 
 
+class Proposal(NamedTuple):
+    """A document as the rules have read it, and what they claim."""
+
+    document: Document
+    trace: Trace
+    claims: Sequence[Claim]
+
+
 class Judge:
-    """Decides about the claims of one document after another."""
+    """Decides about the claims of documents."""
 
     def __init__(self, ensemble: Ensemble, record: Record | None = None) -> None:
         self.ensemble = ensemble
         self.record = record or Record()
 
-    def judged(self, document: Document, trace: Trace, claims: Sequence[Claim], least: float = 0.0) -> list[Claim]:
-        """The claims of a document in the order of the text, each with the chance that it is what the text says.
+    def judged(self, proposals: Sequence[Proposal], least: float = 0.0) -> Iterator[list[Claim]]:
+        """The claims of each document in the order of the text, each with the chance that it is what the text says.
 
         Those with less than the `least` chance may be left out.
         """
-        candidates = Candidates(trace, claims)
-        if not candidates.all:
-            return list(claims)
-        given = candidates.inputs()
-        decided = Decisions(document, candidates, given, self.ensemble.scores(given), self.record).claims(least)
-        ordered = sorted(decided, key=lambda claim: claim.evidence[0].span.start)
-        return [*ordered, *(claim for claim in claims if claim.kind is ClaimKind.SPELL)]
+        found = [Candidates(proposal.trace, proposal.claims) for proposal in proposals]
+        inputs = [candidates.inputs() for candidates in found if candidates.all]
+        scored = zip(inputs, self.ensemble.scores_of_each(inputs), strict=True)
+        for (document, _, claims), candidates in zip(proposals, found, strict=True):
+            if not candidates.all:
+                yield list(claims)
+                continue
+            decided = Decisions(document, candidates, *next(scored), self.record).claims(least)
+            ordered = sorted(decided, key=lambda claim: claim.evidence[0].span.start)
+            yield [*ordered, *(claim for claim in claims if claim.kind is ClaimKind.SPELL)]
 
 
 def load_judge(folder: Path) -> Judge:

@@ -101,6 +101,14 @@ class Scores(NamedTuple):
     wording: Array
 
 
+_CANDIDATES, _TIES, _TOKENS = "candidate.kind", "tie.cue", "token.party"
+SCORED = Scores(
+    claimed=_CANDIDATES, home=_CANDIDATES, coach=_CANDIDATES, stages=_CANDIDATES, deals=_CANDIDATES,
+    tells=_TIES, belongs=_TIES, besides=_TIES, heeded=_TIES, wording=_TOKENS,
+)  # fmt: skip
+"""For each score a column of the inputs that has as many rows."""
+
+
 class Workings(NamedTuple):
     """What lies on the way to the scores, for training to ask about.
 

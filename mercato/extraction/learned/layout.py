@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 import numpy as np
 from numpy.typing import NDArray
 
@@ -28,6 +30,18 @@ SLOTS = 6
 _AHEAD, _BEHIND = 3, 5  # sentences before and behind a source that are told apart
 _PARAGRAPHS = 3
 COVER_DISTANCES = 1 + (_AHEAD + 1 + _BEHIND) * _PARAGRAPHS * 2
+
+
+def as_one(documents: Sequence[Inputs]) -> Inputs:
+    """Several documents as one: a column that numbers the rows of a table goes on counting."""
+    sizes = {name.split(".")[0]: [len(document[name]) for document in documents] for name in documents[0]}
+    columns = {}
+    for name in documents[0]:
+        table, *_, target = name.split(".")
+        columns[name] = np.concatenate([document[name] for document in documents])
+        if target in sizes:
+            columns[name] += np.repeat(np.cumsum([0, *sizes[target][:-1]]), sizes[table])
+    return columns
 
 
 class Layout:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import reduce
+from itertools import accumulate, pairwise
 from pathlib import Path
 from zipfile import BadZipFile
 
@@ -11,8 +12,8 @@ import numpy as np
 from threadpoolctl import ThreadpoolController
 
 from mercato.errors import DataFileError
-from mercato.extraction.learned.layers import Array, Scores, scores
-from mercato.extraction.learned.layout import Inputs, Ints
+from mercato.extraction.learned.layers import SCORED, Array, Scores, scores
+from mercato.extraction.learned.layout import Inputs, Ints, as_one
 
 Weights = Mapping[str, Array]
 """Those of one network, named as PyTorch names them."""
@@ -58,6 +59,16 @@ class Ensemble:
         with self._threads.limit(limits=1):
             each, _ = scores(self, given)
         return Scores(*(np.add.reduce(part) / len(part) for part in each))
+
+    def scores_of_each(self, documents: Sequence[Inputs]) -> list[Scores]:
+        """Scores documents in one pass. Their company changes a score by no more than the rounding of float32."""
+        if len(documents) < 2:
+            return [self.scores(given) for given in documents]
+        parts = []
+        for part, column in zip(self.scores(as_one(documents)), SCORED, strict=True):
+            ends = accumulate((len(given[column]) for given in documents), initial=0)
+            parts.append([part[start:end] for start, end in pairwise(ends)])
+        return [Scores(*own) for own in zip(*parts, strict=True)]
 
     def _cell(self, name: str) -> tuple[Array, Array, Array]:
         """The weights of an LSTM by gate, network and direction: of its input, of its state, and its biases.

@@ -16,7 +16,7 @@ from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.readers import ReaderName
 
 if TYPE_CHECKING:
-    from mercato.engines.lines import Reader
+    from mercato.engines.batches import Reader
     from mercato.evaluation.cases import TableResult
     from mercato.evaluation.floors import Floor, Verdict
     from mercato.evaluation.runner import GoldSet, Result

@@ -11,12 +11,13 @@ from typing import IO, TYPE_CHECKING
 import click
 
 from mercato.errors import DocumentSkipped, SourceUnusable
-from mercato.interfaces.cli.options import any_language, json_option, parse_apart, reader_option
+from mercato.interfaces.cli.options import any_language, json_option, parse_apart, reader_option, workers_option
 from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.wording.harmless import one_line
 
 if TYPE_CHECKING:
-    from mercato.engines.lines import LineOptions, Reader, Reading
+    from mercato.engines.batches import Reader
+    from mercato.engines.lines import LineOptions, Reading
     from mercato.model import Claim, Document
 
 LINES_SUFFIXES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
@@ -31,7 +32,7 @@ class Options:
     lines: LineOptions
     as_json: bool
     jsonl: bool
-    workers: int
+    workers: int | None
 
 
 @click.command()
@@ -53,7 +54,7 @@ class Options:
     help="Leave out claims less sure than this.  [default: MERCATO_THRESHOLD, else as fitted]",
 )
 @click.option("--no-user-register", is_flag=True, help="Use the shipped register alone, not what you imported.")
-@click.option("--workers", type=click.IntRange(1, 256), default=1, show_default=True, help="Processes for JSON Lines.")
+@workers_option
 @reader_option
 @click.pass_context
 def extract(
@@ -65,7 +66,7 @@ def extract(
     date: str | None,
     threshold: float | None,
     no_user_register: bool,
-    workers: int,
+    workers: int | None,
     reader_name: str,
 ) -> None:
     """Print the claims of a text: who is said to move where, how far it has come, on whose word.
@@ -108,6 +109,7 @@ def _extract_one(name: str, reader: Reader, options: Options) -> bool:
 
 
 def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
+    from mercato.engines.batches import pace_for
     from mercato.engines.lines import read_lines
     from mercato.sources.files import max_bytes
     from mercato.sources.jsonl import bounded_lines
@@ -117,7 +119,7 @@ def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
     sys.stdout.flush()  # what went there as text comes first
     with _open(name) as stream, progress(name, prints_meanwhile=True) as step:
         lines = bounded_lines(stream, max_bytes())
-        for reading in read_lines(lines, reader, options.lines, options.workers):
+        for reading in read_lines(lines, reader, options.lines, pace_for(name, reader, options.workers)):
             if reading.row is not None:
                 output.write(reading.row + b"\n")
                 if name == "-":

@@ -76,6 +76,16 @@ def reader_option(function: F) -> F:
     )(function)
 
 
+def workers_option(function: F) -> F:
+    """`--workers N`."""
+    return click.option(
+        "--workers",
+        metavar="N",
+        type=click.IntRange(1, 256),
+        help="Processes that read JSON Lines.  [default: for a file one for each core, up to 4]",
+    )(function)
+
+
 def language(value: str) -> str:
     """A language given as its code: one of those that are read."""
     from mercato.model.languages import language_codes

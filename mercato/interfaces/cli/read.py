@@ -9,7 +9,14 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.interfaces.cli.options import any_language, json_option, ledger_option, parse_apart, reader_option
+from mercato.interfaces.cli.options import (
+    any_language,
+    json_option,
+    ledger_option,
+    parse_apart,
+    reader_option,
+    workers_option,
+)
 from mercato.interfaces.cli.output import print_json, print_lines, print_marked, progress, say
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
@@ -35,6 +42,7 @@ if TYPE_CHECKING:
     is_flag=True,
     help="For archives: a text counts as seen on its date, and --as-of tells what could be known then. Else from now.",
 )
+@workers_option
 @reader_option
 @click.pass_context
 def read(
@@ -46,6 +54,7 @@ def read(
     date: str | None,
     outlet: str | None,
     as_published: bool,
+    workers: int | None,
     reader_name: str,
 ) -> None:
     """Read articles into the ledger and show what was found in them.
@@ -70,7 +79,9 @@ def read(
             step()
 
         opener = partial(open_source, parse=parse_apart)
-        report = ingest(inputs, reader, ledger, declared, watch=watch, open_with=opener, as_published=as_published)
+        report = ingest(
+            inputs, reader, ledger, declared, watch=watch, open_with=opener, as_published=as_published, workers=workers
+        )
         for line in (*summary(report, ledger.place), *tally_lines(reader)):
             say(line)
     if report.failed:

@@ -1,0 +1,133 @@
+"""Work on many texts, a batch at a time: streamed, in order, in this process or in several.
+
+A reader is about twice as fast on short texts that it gets together. Where a batch ends depends on the texts alone, so
+the number of processes changes nothing in what is read.
+"""
+
+from __future__ import annotations
+
+import itertools
+import os
+from collections import deque
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Protocol, TypeVar, runtime_checkable
+
+from mercato.model import Claim, Document
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+BATCH_TEXTS = 64
+BATCH_CHARACTERS = 16_000
+"""A batch ends at either: half a second of work, and arrays that the processor's cache still holds."""
+FIRST_BATCHES = 2
+"""So many are done in this process: a short input starts no other, and what a reader loads is loaded only once."""
+_USUAL_WORKERS = 4  # one process opens and stores for all, and would keep more of them waiting
+
+
+class Reader(Protocol):
+    """Whatever turns a document into claims. One with a `version` is also known to have read where it found nothing."""
+
+    def read(self, document: Document) -> list[Claim]:
+        """The claims of one document."""
+
+
+@runtime_checkable
+class BatchReader(Protocol):
+    """A reader that gains by getting several documents at once."""
+
+    def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
+        """The claims of each document."""
+
+
+@dataclass(frozen=True, slots=True)
+class Pace:
+    """How many `texts` a batch has at most, and how many processes work on the batches."""
+
+    texts: int = BATCH_TEXTS
+    workers: int = 1
+
+
+ONE_BY_ONE = Pace(texts=1)
+
+
+def pace_for(name: str, reader: Reader, workers: int | None = None) -> Pace:
+    """The pace for an input; without a number of `workers` a file gets one for each core, up to four.
+
+    What comes through a pipe is answered text by text, as its writer may be waiting, unless workers are asked for.
+    """
+    if workers is not None and workers > 1:
+        return Pace(workers=workers)
+    if isinstance(reader, BatchReader) and os.path.isfile(name):  # noqa: PTH113 - Path's raises for a name too long
+        return Pace(workers=workers or min(_cores(), _USUAL_WORKERS))
+    return ONE_BY_ONE
+
+
+def _cores() -> int:
+    """Those that this process may use. Only Linux tells, and only there is it safe to fork unasked."""
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1
+
+
+def in_batches(
+    work: Callable[[list[T]], list[R]], items: Iterable[T], size: Callable[[T], int], pace: Pace
+) -> Generator[tuple[T, R]]:
+    """Each item with what `work` makes of it; `size` tells an item's characters. Memory stays bounded.
+
+    With several workers items and results must be picklable. Raises SourceUnusable if one of them dies.
+    """
+    batches = _batches(items, size, pace.texts)
+    for batch in itertools.islice(batches, FIRST_BATCHES if pace.workers > 1 else None):
+        yield from zip(batch, work(batch), strict=True)
+    if (following := next(batches, None)) is not None:
+        from mercato.engines.processes import in_processes
+
+        with in_processes(work, itertools.chain([following], batches), pace.workers) as done:
+            for batch, results in done:
+                yield from zip(batch, results, strict=True)
+
+
+def _batches(items: Iterable[T], size: Callable[[T], int], most: int) -> Iterator[list[T]]:
+    batch: list[T] = []
+    characters = 0
+    for item in items:
+        batch.append(item)
+        characters += size(item)
+        if len(batch) >= most or characters >= BATCH_CHARACTERS:
+            yield batch
+            batch, characters = [], 0
+    if batch:
+        yield batch
+
+
+def read_together(reader: Reader, documents: Sequence[Document | None]) -> list[list[Claim] | None]:
+    """The claims of each document, where the reader can take them all at once; else None for each.
+
+    One that gets None is to be read by itself: a fault is then raised for the text that it is of, and costs no other.
+    """
+    given = [document for document in documents if document is not None]
+    if len(given) > 1 and isinstance(reader, BatchReader):
+        with suppress(Exception):
+            found = iter(reader.read_batch(given))
+            return [None if document is None else next(found) for document in documents]
+    return [None] * len(documents)
+
+
+def read_ahead(reader: Reader, items: Iterable[T], pace: Pace) -> Generator[tuple[T, list[Claim] | None]]:
+    """Each item, and for a document what `read_together` gives it. Other items never leave this process."""
+    waiting: deque[T] = deque()
+
+    def documents() -> Iterator[Document | None]:
+        for item in items:
+            waiting.append(item)
+            yield item if isinstance(item, Document) else None
+
+    with closing(in_batches(partial(read_together, reader), documents(), _characters, pace)) as read:
+        for _, claims in read:
+            yield waiting.popleft(), claims
+
+
+def _characters(document: Document | None) -> int:
+    return len(document.text) if document else 0

@@ -1,0 +1,97 @@
+"""Texts in batches: the order holds, a fault costs its own text, and nothing that was taken ahead is lost."""
+
+from __future__ import annotations
+
+import multiprocessing
+import os
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import pytest
+
+from mercato.engines.batches import BATCH_CHARACTERS, FIRST_BATCHES, ONE_BY_ONE, Pace, in_batches, pace_for, read_ahead
+from mercato.errors import DocumentSkipped, SourceUnusable
+from mercato.interfaces.ingest import Event, Ingested, ingest
+from mercato.ledger import Ledger
+from mercato.model import Claim, Document
+from mercato.sources import document_from_text
+from tests.cli.support import ARTICLE, WordReader
+
+
+class Together(WordReader):
+    """Takes batches too, and fails where a text says so."""
+
+    def read(self, document: Document) -> list[Claim]:
+        if "crash" in document.text:
+            raise ZeroDivisionError("told to")
+        return super().read(document)
+
+    def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
+        return [self.read(document) for document in documents]
+
+
+def article(number: int, more: str = "") -> Document:
+    return document_from_text(f"{ARTICLE} {number} {more}", key=str(number), language="en", date="2025-06-09")
+
+
+def company(batch: list[int]) -> list[tuple[list[int], int]]:
+    return [(batch, os.getpid()) for _ in batch]
+
+
+@pytest.mark.parametrize("workers", [1, 3])
+def test_a_batch_ends_by_count_or_by_size_however_many_work(workers: int) -> None:
+    sizes = [1, 2, 3, 4, BATCH_CHARACTERS, 5, 6, 7, 8]
+    done = list(in_batches(company, sizes, lambda size: size, Pace(texts=3, workers=workers)))
+    assert [size for size, _ in done] == sizes
+    batches = [[1, 2, 3], [4, BATCH_CHARACTERS], [5, 6, 7], [8]]
+    assert [batch for _, (batch, _) in done] == [batch for batch in batches for _ in batch]
+    here = sum(map(len, batches[:FIRST_BATCHES] if workers > 1 else batches))
+    assert [process == os.getpid() for _, (_, process) in done] == [at < here for at in range(len(sizes))]
+
+
+def test_few_batches_are_taken_ahead() -> None:
+    numbers = iter(range(10_000))
+    done = in_batches(company, numbers, lambda _: 1, Pace(texts=2, workers=2))
+    assert [next(done)[0] for _ in range(50)] == list(range(50))
+    done.close()
+    assert next(numbers) < 100
+    assert not multiprocessing.active_children()
+
+
+def test_a_file_is_read_ahead_and_a_pipe_is_not_kept_waiting(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: {0, 1, 2}, raising=False)
+    file, pipe = tmp_path / "texts.jsonl", tmp_path / "pipe.jsonl"
+    file.touch()
+    os.mkfifo(pipe)
+    assert pace_for(str(file), Together()) == Pace(workers=3)
+    assert pace_for(str(file), Together(), workers=1) == Pace(workers=1)
+    assert pace_for(str(pipe), Together()) == pace_for("-", Together()) == ONE_BY_ONE
+    assert pace_for("-", Together(), workers=2) == Pace(workers=2)
+    assert pace_for(str(file), WordReader()) == ONE_BY_ONE  # as a model is: each answer is kept when it has come
+
+
+def test_a_batch_that_fails_is_left_to_be_read_text_by_text() -> None:
+    items = [article(0), "no document", article(1), article(2), article(3, "crash"), article(4)]
+    read = list(read_ahead(Together(), items, Pace(texts=3)))
+    assert [item for item, _ in read] == items
+    assert [claims and claims[0].document_id for _, claims in read[:3]] == [article(0).id, None, article(1).id]
+    assert [claims for _, claims in read[3:]] == [None] * 3
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+def test_all_that_was_read_ahead_reaches_the_ledger_in_order(tmp_path: Path, workers: int) -> None:
+    """Though a line is broken, the reader fails on a text, and the input breaks off in the middle of a batch."""
+
+    def opened(*_: object) -> Iterator[Document | DocumentSkipped]:
+        for number in range(300):
+            yield DocumentSkipped("200", "broken", "") if number == 200 else article(number, "crash" * (number == 250))
+        raise SourceUnusable("cut off")
+
+    (file := tmp_path / "texts.jsonl").touch()
+    events: list[Event] = []
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        report = ingest([str(file)], Together(), ledger, watch=events.append, open_with=opened, workers=workers)
+        assert (ledger.counts().documents, ledger.counts().claims) == (298, 298)
+    keys = [event.document.key for event in events if isinstance(event, Ingested)]
+    assert keys == [str(number) for number in range(300) if number not in (200, 250)]
+    assert (report.skipped, report.unusable) == ({"broken": 1, "the reader failed": 1}, ["cut off"])
