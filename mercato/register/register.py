@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 
+from mercato.model.folding import fold
 from mercato.register import tables
 from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name, spellings
 from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, Person, Window
@@ -86,6 +87,16 @@ class Register:
             for name in (journalist.name, *(n.text for n in journalist.names)):
                 found.setdefault(name.casefold(), journalist)
         return found
+
+    @cached_property
+    def club_names(self) -> dict[str, tuple[str, ...]]:
+        """Ids of clubs by each of their names, folded. Shipped clubs whose usual name it is outrank all others."""
+        found: dict[str, dict[str, bool]] = {}
+        for club in self.clubs.values():
+            usual = fold(club.name)
+            for name in {usual, *map(fold, {club.official, *(n.text for n in club.names)} - {"", club.name})}:
+                found.setdefault(name, {})[club.id] = name == usual and club.shipped
+        return {name: tuple(id_ for id_, best in ids.items() if best) or tuple(ids) for name, ids in found.items()}
 
     def people_called(self, name: str) -> tuple[Person, ...]:
         """Everybody who has exactly this name."""
@@ -205,8 +216,9 @@ def national_teams(countries: Iterable[Country], nicknames: dict[str, tuple[Name
         )
 
 
+@cache
 def load_shipped() -> Register:
-    """The register that comes with the package."""
+    """The register that comes with the package. It is read once and shared by all who ask: don't change it."""
     countries = {c.code: c for c in tables.read(tables.shipped("countries.csv"), tables.country_from)}
     clubs = {c.id: c for c in tables.read(tables.shipped("clubs"), tables.club_from)}
     clubs.update({c.id: c for c in national_teams(countries.values(), national_nicknames())})

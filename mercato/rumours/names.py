@@ -72,7 +72,7 @@ class Names:
 
     def club_meant(self, name: str) -> str:
         """The key of the club that somebody asks for; of several that are called so, the one that is usually meant."""
-        called = self._clubs.get(fold(name), ())
+        called = self.register.club_names.get(fold(name), ())
         usual = (shared.ids[0] for shared in self.register.shared_names if fold(shared.name) == fold(name))
         return next((id_ for id_ in usual if id_ in called), None) or self.club_key(ClubRef(name))
 
@@ -139,7 +139,7 @@ class Names:
     def _club_key(self, club: ClubRef) -> str:
         if club.id:
             return club.id
-        ids = self._clubs.get(fold(club.name), ())
+        ids = self.register.club_names.get(fold(club.name), ())
         return ids[0] if len(ids) == 1 else PLAIN + fold(club.name)
 
     def _outlet_key(self, name: str | None, address: str | None) -> str:
@@ -154,16 +154,6 @@ class Names:
         if name:
             return self._outlets.get(fold(name)) or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
-
-    @cached_property
-    def _clubs(self) -> dict[str, tuple[str, ...]]:
-        """Clubs by each of their names in any language; shipped ones outrank imported ones of the same name."""
-        found: dict[str, dict[str, bool]] = {}
-        for club in self.register.clubs.values():
-            for name in {club.name, club.official, *(n.text for n in club.names)} - {""}:
-                exact = fold(name) == fold(club.name)
-                found.setdefault(fold(name), {})[club.id] = exact and club.shipped
-        return {name: tuple(id_ for id_, best in ids.items() if best) or tuple(ids) for name, ids in found.items()}
 
     @cached_property
     def _outlets(self) -> dict[str, str]:
