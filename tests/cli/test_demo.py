@@ -10,7 +10,7 @@ import re
 import subprocess
 import sys
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path
 
@@ -18,7 +18,7 @@ import pytest
 
 from mercato.interfaces.board import SHOWN_KINDS, Entry, by_club, dated, entries
 from mercato.interfaces.cli import demo as demo_module
-from mercato.interfaces.cli.demo import FIRST_LOOK, NEXT, read_samples, temporary_ledger
+from mercato.interfaces.cli.demo import FIRST_LOOK, NEXT
 from mercato.interfaces.cli.main import main
 from mercato.interfaces.samples import manifest, open_sample
 from mercato.interfaces.wording.news import LONGEST_WORDS, words
@@ -38,9 +38,8 @@ from tests.ledger.made import TEXT, claim, day, document, evidence
 
 
 @pytest.fixture(scope="module")
-def ledger() -> Iterator[Ledger]:
-    with temporary_ledger() as opened:
-        read_samples(opened)
+def ledger(samples_ledger: Callable[[], Path]) -> Iterator[Ledger]:
+    with Ledger.open(samples_ledger()) as opened:
         yield opened
 
 

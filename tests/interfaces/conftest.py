@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import fcntl
-import os
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -18,7 +16,6 @@ from fastapi import FastAPI
 from starlette.testclient import TestClient
 
 from mercato.interfaces.api.app import create_app
-from mercato.interfaces.cli.demo import read_samples
 from mercato.interfaces.desk import Desk
 from mercato.ledger import Ledger
 from mercato.model import (
@@ -39,6 +36,7 @@ from mercato.model import (
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
 from tests.interfaces.browsing import CHROMIUM, GOSSIP, Site, make_gossip, make_saga, serving, site_of
+from tests.once import made_once
 
 TOKEN = "a-token-for-tests-0123456789"
 SCRIPT = "<script>alert(1)</script>"
@@ -74,11 +72,10 @@ def hostile_document() -> tuple[Document, list[Claim]]:
 
 
 @pytest.fixture(scope="session")
-def ledger_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def ledger_file(samples_ledger: Callable[[], Path]) -> Path:
     """The samples and the hostile article, read once."""
-    path = tmp_path_factory.mktemp("faces") / "ledger.sqlite"
+    path = samples_ledger()
     with Ledger.open(path) as ledger:
-        read_samples(ledger)
         ledger.append(*hostile_document())
     return path
 
@@ -132,15 +129,7 @@ def gossip_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     if not GOSSIP.exists():
         pytest.skip(f"no gossip column at {GOSSIP}; set MERCATO_SHARED to the folder that holds data/")
     pytest.importorskip("numpy", reason="the extra `forecast` is not installed")
-    # Made once for all workers of a run.
-    folder = tmp_path_factory.getbasetemp()
-    path = (folder.parent if "PYTEST_XDIST_WORKER" in os.environ else folder) / "gossip" / "ledger.sqlite"
-    path.parent.mkdir(exist_ok=True)
-    with path.with_name("lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not path.with_name("done").exists():
-            make_gossip(path)
-            path.with_name("done").touch()
+    path = made_once(tmp_path_factory, "gossip", make_gossip)
     made = make_app(path)
     with serving(made) as url:
         yield site_of(url, "2021-06-15")

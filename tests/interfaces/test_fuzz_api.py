@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -18,8 +19,6 @@ from schemathesis import GenerationMode, checks
 
 from mercato.interfaces.api import judging, reading, said, writing
 from mercato.interfaces.api.app import PREFIX
-from mercato.interfaces.cli.demo import read_samples
-from mercato.ledger import Ledger
 from tests.interfaces.conftest import TOKEN, make_app
 
 BEARER = {"Authorization": f"Bearer {TOKEN}"}
@@ -28,12 +27,9 @@ EXAMPLES = int(os.environ.get("MERCATO_FUZZ_API", "30"))
 
 
 @pytest.fixture(scope="module")
-def described(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
+def described(samples_ledger: Callable[[], Path]) -> Iterator[Any]:
     """The description of an API over a ledger of its own, as what is asked is written too."""
-    path = tmp_path_factory.mktemp("fuzz") / "ledger.sqlite"
-    with Ledger.open(path) as ledger:
-        read_samples(ledger)
-    made = make_app(path, TOKEN)
+    made = make_app(samples_ledger(), TOKEN)
     yield schemathesis.openapi.from_asgi("/api/v1/openapi.json", made)
     made.state.desk.close()
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -22,8 +22,6 @@ from mercato.forecasting.store import ForecastStore
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.api import said as routes_said
 from mercato.interfaces.assistants import Questions
-from mercato.interfaces.cli.demo import read_samples
-from mercato.ledger import Ledger
 from tests.interfaces.conftest import SCRIPT, TOKEN, make_app
 
 API = "/api/v1"
@@ -50,11 +48,8 @@ def said(rumour: dict[str, Any], probability: float, moment: datetime) -> Foreca
 
 
 @pytest.fixture(scope="module")
-def place(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    path = tmp_path_factory.mktemp("judging") / "ledger.sqlite"
-    with Ledger.open(path) as ledger:
-        read_samples(ledger)
-    return path
+def place(samples_ledger: Callable[[], Path]) -> Path:
+    return samples_ledger()
 
 
 @pytest.fixture(scope="module")
