@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -122,14 +123,16 @@ def _at_known_clubs(rows: Iterable[Row[Person]], moved: dict[str, str]) -> Itera
 def _rank_names(clubs: dict[str, Club], shipped: Register) -> None:
     """Imported names that are another shipped club's own come after it, as nicknames do: "Newcastle" of Jets.
 
-    A shipped club gets no name that is a nation's, a person's or a paper's ("Austria" of Austria Vienna), and none of
-    two letters.
+    A shipped club gets no name that is a nation's, a person's or a paper's ("Austria" of Austria Vienna), nor that of a
+    town which it shares with others ("Berlin" of BFC Dynamo), and none of two letters.
     """
-    others = shipped.names_of_others()
     owners: dict[bytes, set[str]] = {}
+    towns: Counter[bytes] = Counter()
     for club in shipped.clubs.values():
-        for name in () if club.national else (*club_names(club), *club.codes):
+        for name in () if club.national else (*club_names(club), *club.codes, *(n.text for n in club.nicknames)):
             owners.setdefault(name_key(name), set()).add(club.id)
+        towns.update({name_key(town.text) for town in club.city} if club.gender == "m" else ())
+    others = shipped.names_of_others().union(town for town, count in towns.items() if count > 1)
     for id_, club in clubs.items():
         before = shipped.clubs.get(id_)
         if club is before:

@@ -117,7 +117,7 @@ def is_persons_name(name: str) -> bool:
 def is_stranger(item: Item) -> bool:
     """Whether an item is the full name of somebody whom the shipped register does not have."""
     name = item.value
-    return isinstance(name, PersonName) and " " in name.name and not any(person.shipped for person in name.people)
+    return isinstance(name, PersonName) and " " in name.name and not name.is_well_known
 
 
 def _is_no_source(run: list[Item], language: Language) -> bool:
@@ -197,7 +197,7 @@ def _is_set_off(item: Item, led: bool, language: Language) -> bool:
 
 def _is_unknown(item: Item, language: Language) -> bool:
     if isinstance(item.value, PersonName):
-        return not any(person.shipped for person in item.value.people)
+        return not item.value.is_well_known
     if isinstance(item.value, ClubName):
         return item.value.club is None  # "Vesuvio Calcio"
     if item.kind is not ItemKind.WORD:

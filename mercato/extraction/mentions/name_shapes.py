@@ -265,8 +265,8 @@ class NameShapes:
             follow = items[end].key if end < len(items) else ""
             told = follow in self.language.words["name_followers"] or follow in self.language.verbs.finite
             told = told or is_introduced(text, items, end - 1)
-            return told or self.parts.is_given_name(first) or fold_name(last) in self.register.surnames
-        return fold_name(last) in self.register.surnames or self.parts.is_given_name(last)
+            return told or self.parts.is_given_name(first) or self.parts.is_borne(last)
+        return self.parts.is_borne(last) or self.parts.is_given_name(last)
 
     def _with_ending(self, item: Item, text: str) -> list[Item]:
         """The item, with a mark behind it where its name stands in the genitive."""
@@ -349,7 +349,7 @@ class NameShapes:
         bare = before in self.language.preposition_roles and before not in self.joined
         if (apart or bare) and self.parts.is_surname(items[at].key):
             return False  # "il chiacchierato Nkoulou", "oferta por Marinho"
-        if before in self.joined and fold_name(items[at].key) not in self.register.surnames:
+        if before in self.joined and not self.parts.is_borne(items[at].key):
             return True  # "sul Bosforo": nobody has an article in front of his name
         if at > 1 and items[at - 2].key in self.places and self.language.preposition_roles.get(before) == "of":
             return True  # "le natif de Bondy"
@@ -370,7 +370,7 @@ class NameShapes:
         known = self._is_well_known(word) or self.parts.is_given_name(word) or self.parts.is_surname(word)
         if known and first.key not in self.vocabulary:
             return True
-        if fold_name(word) not in self.register.surnames:
+        if not self.parts.is_borne(word):
             return follow == "'s" or follow in self.language.words["name_followers"]
         return follow == "'s" or follow in self.language.words["be"] or follow in self.language.words["have"] or (
             follow in self.language.words["name_followers"]

@@ -36,3 +36,8 @@ class PersonName(msgspec.Struct, frozen=True):
 
     name: str
     people: tuple[Person, ...] = ()
+
+    @property
+    def is_well_known(self) -> bool:
+        """Whether it may be somebody who is shipped; an imported list has a bearer for almost any name."""
+        return any(person.shipped for person in self.people)

@@ -251,13 +251,15 @@ class Namer(BorrowedNames):
         return (as_word and not taken) or _fits(entry.text, written)
 
     def _is_obscure_namesake(self, entry: NameEntry, entries: tuple[NameEntry, ...], word: str) -> bool:
-        """Imported lists have clubs called Europa and Milano and a player called Paulo; a text hardly means them."""
+        """Imported lists have clubs called Europa, Start and Tomori, players called Paulo and Mal: hardly meant."""
+        parts = self.parts
         if entry.kind is NameKind.PERSON:
-            return not self.register.people[entry.id].shipped and self.parts.is_given_name(word)
-        if entry.kind is not NameKind.CLUB or self.register.clubs[entry.id].shipped:
+            return not self.register.people[entry.id].shipped and (parts.is_given_name(word) or parts.is_word(word))
+        if entry.kind not in _CLUB_KINDS or self.register.clubs[entry.id].shipped:
             return False
         place = any(e.kind in (NameKind.CITY, NameKind.GROUND) and e.id != entry.id for e in entries)
-        return place or word.lower() in self.capitals or self.parts.is_given_name(word)
+        person = parts.is_given_name(word) or parts.is_surname(word) or self._is_well_known(word)
+        return place or person or parts.is_word(word)
 
     def _is_eponym(self, ground: str) -> bool:
         """Whether a ground is called as a person is; without an article "Fernando Torres" is the man."""

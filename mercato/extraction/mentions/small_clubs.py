@@ -7,7 +7,6 @@ from itertools import pairwise
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
-from mercato.register.index import fold_name
 
 _LONGEST = 3  # words
 
@@ -52,5 +51,5 @@ def _is_town(text: str, item: Item, parts: WordParts) -> bool:
     if item.kind is not ItemKind.WORD or not written.istitle():
         return item.kind is ItemKind.CITY
     word = item.key in parts.vocabulary or parts.is_noun(item.key) or parts.is_mere_word(item.key)
-    person = parts.is_surname(written) or parts.is_given_name(written) or fold_name(written) in parts.register.surnames
+    person = parts.is_surname(written) or parts.is_given_name(written) or parts.is_borne(written)
     return not (word or person or parts.is_surname_in(text, item.start, len(written)))

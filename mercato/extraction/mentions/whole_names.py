@@ -18,8 +18,9 @@ def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Ite
     for item in _around_nicknames(text, items, parts):
         pieces = 2 if len(out) > 1 and out[-1].key == "-" else 1
         if out and _goes_on(text, out[-pieces], item, parts):
-            item.start = out[-pieces].start
-            item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split())))
+            name, item.start = item.value, out[-pieces].start
+            people = name.people if isinstance(name, PersonName) and " " in name.name else ()
+            item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split()), people))
             del out[-pieces:]
         out += _as_pair(text, item, parts) or [item]
     return out
@@ -52,10 +53,12 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
         return between == "-" and " " in first.value.name and " " not in text[second.start : second.end]
     if not isinstance(second.value, PersonName):
         return False
-    if " " in second.value.name and not second.value.people:
+    if " " in second.value.name and not second.value.is_well_known:
         return between in (" ", "-") and parts.is_given_name(text[first.start : first.end])
     given, _, last = first.value.name.rpartition(" ")
-    behind_first_names = between == " " and parts.is_given_name(last) and not second.value.people  # "João Pedro Galvão"
+    # "João Pedro Galvão"; an imported "Miguel Ángel" is a part of any longer name.
+    may_join = not second.value.is_well_known or (bool(first.value.people) and not first.value.is_well_known)
+    behind_first_names = between == " " and parts.is_given_name(last) and may_join
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from functools import cached_property
 from itertools import pairwise
 
 from mercato.extraction.grammar.items import Item, ItemKind
@@ -40,7 +42,6 @@ class WordParts:
         self.heads = tuple(sorted(words.get("compound_heads", ()), key=len, reverse=True))
         self.genitive = tuple(words.get("joined_genitive", ())) or ("\0",)
         self.dative = tuple(words.get("joined_dative", ())) or ("\0",)
-        self._given: frozenset[bytes] | None = None
         self._known: dict[str, str] = {}
         # What many a team is called, and no person.
         teams = name_words()["commonplace"] - name_words()["club"]
@@ -153,10 +154,7 @@ class WordParts:
         before_noun = (
             " " in stem and self.nouns and text[after : after + 1] == " " and text[after + 1 : after + 2].isupper()
         )
-        known = (
-            fold_name(last) in self.register.surnames
-            and fold_name(name.rsplit(" ", 1)[-1]) not in self.register.surnames
-        )
+        known = self.is_borne(last) and not self.is_borne(name.rsplit(" ", 1)[-1])
         return stem if known or before_noun or f"{last} " in text or f"{last}," in text or f"{last}." in text else None
 
     def own_surname(self, item: Item, surnames: dict[str, PersonName]) -> PersonName | None:
@@ -208,8 +206,31 @@ class WordParts:
         return fold_name(key) not in last_names() and not self.is_given_name(key)
 
     def is_given_name(self, word: str) -> bool:
-        """Whether people in football have this first name: by the table, or somebody in the register."""
-        if self._given is None:
-            known = (fold_name(p.name.split()[0]) for p in self.register.people.values() if " " in p.name)
-            self._given = given_names().union(known)
-        return fold_name(word) in self._given
+        """Whether people in football have this first name: by the table, or somebody in the register.
+
+        Among the many of an imported list somebody is called like any word ("Im", "Con"): there such a word counts not.
+        """
+        folded = fold_name(word)
+        return folded in self._given or (folded in self._given_to_any and not self.is_word(word))
+
+    def is_borne(self, word: str) -> bool:
+        """Whether somebody in the register has this last name; for a word of the language, somebody who is shipped."""
+        folded = fold_name(word)
+        return folded in self.register.surnames and (folded in self.register.bearers or not self.is_word(word))
+
+    def is_word(self, word: str) -> bool:
+        """Whether it is a word of the language, with a capital or without."""
+        key = word.lower()
+        return key in self.common or key in self.vocabulary or key in self.language.words.get("capital_words", ())
+
+    @cached_property
+    def _given(self) -> frozenset[bytes]:
+        return given_names() | _first_names(person for person in self.register.people.values() if person.shipped)
+
+    @cached_property
+    def _given_to_any(self) -> frozenset[bytes]:
+        return _first_names(person for person in self.register.people.values() if not person.shipped)
+
+
+def _first_names(people: Iterable[Person]) -> frozenset[bytes]:
+    return frozenset(map(fold_name, {person.name.split()[0] for person in people if " " in person.name}))
