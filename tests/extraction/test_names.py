@@ -8,6 +8,7 @@ import pytest
 
 from mercato.extraction import RuleReader
 from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.model import Stage
 from mercato.register import Club, Person
 from mercato.register.index import fold_name
@@ -171,3 +172,30 @@ def test_an_outfitter_is_no_club(language: str, text: str) -> None:
 def test_a_credit_without_its_article_is_the_outlet_and_no_club(credit: str) -> None:
     (claim,) = steps(f"Leeds want Celtic midfielder Tom Harkin, 23. {credit}")
     assert claim.attribution.sources == ("The Athletic",)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "people", "clubs", "names"),
+    [
+        ("de", "Im Sommer holt Mainz Jonas Hollbeck.", ["Im Dae-ho", "Yann Sommer"], [], ["Mainz", "Jonas Hollbeck"]),
+        ("es", "Con Olmedo negocia el Getafe.", ["Con Blatsis"], [], ["Olmedo", "Getafe"]),
+        ("de", "Mal sehen, ob Mainz Jonas Hollbeck holt.", ["Mal"], [], ["Mainz", "Jonas Hollbeck"]),
+        ("fr", "Lucas Ferrand, un Espoir, plaît à Lens.", [], ["Espoir"], ["Lucas Ferrand", "Lens"]),
+        ("it", "Il Torino segue Tomori.", [], ["Tomori"], ["Torino", "Tomori"]),
+        ("en", "Leeds want Abdul Kwesi Harkin.", ["Kwesi Harkin"], [], ["Leeds United", "Abdul Kwesi Harkin"]),
+    ],
+)
+def test_an_imported_list_makes_no_name_of_a_word_nor_two_of_one(
+    language: str, text: str, people: list[str], clubs: list[str], names: list[str]
+) -> None:
+    shipped = reader().register
+    register = replace(
+        shipped,
+        people=shipped.people | {name: Person(name, name, shipped=False) for name in people},
+        clubs=shipped.clubs | {name: Club(name, name, shipped=False) for name in clubs},
+    )
+    _, trace = RuleReader(register, judge=False).proposed(document_from_text(text, key="test", language=language))
+    assert trace is not None
+    found = [item.value for sentence in trace.sentences for item in sentence.row.items]
+    assert [value.name for value in found if isinstance(value, ClubName | PersonName)] == names
+    assert not any(isinstance(value, ClubName) and value.name in clubs for value in found)

@@ -292,6 +292,12 @@ def test_a_shipped_clubs_name_stays_its_own(store, place, write) -> None:
     assert "CLUB" not in {e.kind.name for e in register.index.lookup("Milan") if e.id == "Q1422"}
 
 
+def test_a_town_of_several_clubs_becomes_the_name_of_none(store, place, write) -> None:
+    _, register = read(store, write("clubs.csv", CLUBS, "Q1422,Juventus,Italy,Berlin|Zzyzx,m,,"), place)
+    assert [entry.id for entry in register.index.lookup("Zzyzx")] == ["Q1422"]
+    assert {entry.kind.name for entry in register.index.lookup("Berlin")} == {"CITY"}
+
+
 def test_people_are_at_the_club_that_theirs_was_merged_into(store, place, write) -> None:
     import_file(write("people.csv", PEOPLE, UNKNOWN.replace("Q1422", "of:juve")), store)
     _, register = read(store, write("clubs.csv", CLUBS, "of:juve,Juventus,Italy,,m,,"), place)

@@ -136,7 +136,8 @@ class NameShapes:
         if known and not (capital_anyway or titled) and text[item.start : item.end].istitle():
             alone = not text[item.end + 1 : item.end + 2].isupper()
             return alone and fold_name(item.key) in last_names()  # "sogna Messi": the verb would have no capital
-        return not known and not (capital_anyway and self.parts.is_mere_word(item.key))
+        is_word = self.parts.is_mere_word(item.key) or self.parts.is_compound_word(text[item.start : item.end])
+        return not known and not (capital_anyway and is_word)
 
     def _opens_surname(self, text: str, items: list[Item], at: int) -> bool:
         """ "Lo Celso": a particle and a surname. At a sentence's start it must be foreign, or the name known."""

@@ -16,6 +16,7 @@ from mercato.extraction.mentions.headlines import name_in_headline
 from mercato.extraction.mentions.name_company import name_by_company
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName, PersonName
+from mercato.extraction.mentions.passing import Passing
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.small_clubs import with_small_clubs
 from mercato.extraction.mentions.whereabouts import name_towns, with_tags
@@ -45,6 +46,7 @@ class Namer(BorrowedNames):
     def __init__(self, register: Register, language: Language) -> None:
         super().__init__(register, language)
         self.clubs = ClubChoice(register)
+        self._passing = Passing(language)
         # By the identity of a name's entries, which live as long as the index, the words as written, and the article.
         self._known: dict[tuple[int, str, bool], Meanings] = {}
 
@@ -78,6 +80,7 @@ class Namer(BorrowedNames):
         for row in rows:
             name_by_company(text, row.items, self.parts)
         name_in_headline(text, rows, self.parts)
+        self._passing.settle(text, rows)
 
     def _without_hashes(self, text: str, items: list[Item]) -> list[Item]:
         """ "Robin #Gosens", "#AtleticoMadrid": a hashtag that is a name stands in the sentence as that name."""
@@ -287,9 +290,9 @@ class Namer(BorrowedNames):
                 break
 
     def _is_common_word(self, text: str, items: list[Item], at: int) -> bool:
-        """ "Record sale for the club": a word that opens a sentence, with one in lower case behind it."""
+        """ "Record sale", "L'équipe est": a word that opens a sentence, with one in lower case behind it."""
         item = items[at]
-        if not opens(items, at) or text[item.start : item.end].lower() not in self.capitals:
+        if not opens(items, at) or text[item.start].lower() + text[item.start + 1 : item.end] not in self.capitals:
             return False
         rest = text[item.end : item.end + 2]
         return len(rest) == 2 and rest[0] == " " and rest[1].islower()

@@ -205,6 +205,12 @@ class WordParts:
             return key in self.nicknames
         return fold_name(key) not in last_names() and not self.is_given_name(key)
 
+    def is_compound_word(self, written: str) -> bool:
+        """ "Pre-season", "Kick-off": a plain word in small letters behind the hyphen, and no name before it."""
+        first, _, last = written.rpartition("-")
+        is_plain = bool(first) and last.islower() and last in self.common
+        return is_plain and not (self.is_surname(first) or self.is_given_name(first))
+
     def is_given_name(self, word: str) -> bool:
         """Whether people in football have this first name: by the table, or somebody in the register.
 

@@ -35,7 +35,7 @@ costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "sy
 cost_openers: ["eine", "einer", "für", "zu", "der", "die", "zum"]
 cost_links: ["oder", "und", "für", "eine", "einer", "vielleicht", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden [of] [about]? <money>", "er verdient|verdiente [about]? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>", "salär [of] [about]? <money>"]
+other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden|verlust|umsatz", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden|verlust|umsatz [of] [about]? <money>", "er verdient|verdiente [about]? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>", "salär [of] [about]? <money>"]
 wages:
   week: ["<money> pro woche", "<money> netto|brutto pro woche", "wochengehalt [of] [about]? <money>"]
   month: ["<money> pro monat", "<money> netto|brutto pro monat", "monatsgehalt [of] [about]? <money>"]

@@ -36,7 +36,7 @@ costs: ["precio simbólico", "cantidad simbólica", "precio de ganga", "precio d
 cost_openers: ["un", "una", "el", "la", "por", "a"]
 cost_links: ["o", "y", "por", "un", "una", "quizá", "incluso", "a", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["prima de|por fichaje|firma [of] [about]? <money>", "<money> de|en|como prima|comisión|comisiones|salario|sueldo|ficha|presupuesto|deuda", "comisión|comisiones|presupuesto|deuda|pérdidas [of] [about]? <money>", "que|donde cobra|cobraba|gana|ganaba [about]? <money>", "con una? opción de recompra de|por [about]? <money>", "contrato de [about]? <money>"]
+other_sums: ["prima de|por fichaje|firma [of] [about]? <money>", "<money> de|en|como prima|comisión|comisiones|salario|sueldo|ficha|presupuesto|deuda|pérdidas", "comisión|comisiones|presupuesto|deuda|pérdidas [of] [about]? <money>", "que|donde cobra|cobraba|gana|ganaba [about]? <money>", "con una? opción de recompra de|por [about]? <money>", "contrato de [about]? <money>"]
 wages:
   week: ["<money> netos|brutos a la semana"]
   month: ["<money> netos|brutos al mes", "salario|sueldo mensual [of] [about]? <money>"]

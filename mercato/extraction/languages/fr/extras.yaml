@@ -37,7 +37,7 @@ costs: ["euro symbolique", "somme symbolique", "prix cassé", "montant non divul
 cost_openers: ["un", "une", "le", "la", "pour", "à", "contre"]
 cost_links: ["ou", "et", "pour", "un", "une", "peut-être", "même", "à", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["prime à|de la? signature [of] [about]? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget", "commission|commissions|salaire|budget|dette|déficit [of] [about]? <money>", "qui|il gagne|gagnait [about]? <money>", "contrat de [about]? <money>"]
+other_sums: ["prime à|de la? signature [of] [about]? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget|pertes|déficit", "commission|commissions|salaire|budget|dette|déficit [of] [about]? <money>", "qui|il gagne|gagnait [about]? <money>", "contrat de [about]? <money>"]
 wages:
   week: ["<money> nets|bruts par semaine"]
   month: ["<money> nets|bruts par mois", "<money> nets|bruts mensuels", "salaire mensuel [of] [about]? <money>"]

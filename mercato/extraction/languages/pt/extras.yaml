@@ -36,7 +36,7 @@ costs: ["valor simbólico", "verba simbólica", "preço de saldo", "valor record
 cost_openers: ["um", "uma", "o", "a", "por", "pelo"]
 cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>"]
+other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>"]
 wages:
   week: ["<money> limpos|brutos por semana"]
   month: ["<money> mensais", "<money> por mês", "salário|ordenado|vencimento mensal [of] [about]? <money>"]
