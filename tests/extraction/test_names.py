@@ -19,6 +19,9 @@ from tests.extraction.reading import document, reader, steps
 @pytest.mark.parametrize(
     ("language", "text", "names"),
     [
+        ("it", "Il Bologna segue Stefano Russo.", ["Bologna", "Stefano Russo"]),
+        ("en", "Everton want Alexandra Harkin and Donny Harkin.", ["Everton", "Alexandra Harkin", "Donny Harkin"]),
+        ("de", "Mainz holt Joe Rankin-Costello.", ["Mainz", "Joe Rankin-Costello"]),
         ("de", "Bayern will Ronald #Araújo im Winter.", ["Bayern Munich", "Ronald Araújo"]),
         ("en", "He stays at #RealMadrid. #Transfers", ["Real Madrid"]),
         ("fr", "La Roma était sur les rangs.", ["Roma"]),

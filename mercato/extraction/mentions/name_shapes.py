@@ -250,7 +250,14 @@ class NameShapes:
         written = text[item.start : item.end]
         if item.kind is ItemKind.DATE and not written.istitle():
             return False
-        if item.kind not in _NAMESAKES or " " in written or not self.parts.is_given_name(text[first.start : first.end]):
+        is_nation = (
+            item.kind in _NATIONS and written.istitle() and fold_name(written) in last_names()
+        )  # "Stefano Russo"
+        if (
+            not (item.kind in _NAMESAKES or is_nation)
+            or " " in written
+            or not self.parts.is_given_name(text[first.start : first.end])
+        ):
             return False
         return first.kind is ItemKind.WORD or (first.kind is ItemKind.PERSON and fold_name(written) in last_names())
 
@@ -314,6 +321,7 @@ class NameShapes:
         words = {word.lower() for word in name.replace("-", " ").split()}
         if end - at > 1 and self.parts.is_given_name(text[start : items[at].end]):
             words -= self.words["surnames"] - {items[at].key}
+            words -= self.words["given_names"] & {items[at].key}  # "Alexandra López" is not of Crewe
         if _SURNAME_FIRST.fullmatch(name):
             words -= self.words["surnames"]
         opened = name.lower().startswith(tuple(self.words["particles"] & self.words["club"]))
@@ -385,6 +393,7 @@ def opens(items: list[Item], at: int) -> bool:
 
 _SURNAME_FIRST = re.compile(r"\w+ [A-Z][a-z]{1,5}-[A-Za-z][a-z]{1,5}")  # as in Korea: "Park Ji-hwan"
 _NAMESAKES = frozenset({ItemKind.CITY, ItemKind.CLUB, ItemKind.GROUND, ItemKind.DATE})
+_NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
 _SETTLED = frozenset(
     {ItemKind.MARK, ItemKind.NUMBER, ItemKind.MONEY, ItemKind.AGE, ItemKind.DATE, ItemKind.LENGTH, ItemKind.OUTLET}
 )

@@ -69,8 +69,8 @@ class WordParts:
                     out.append(Item(ItemKind.MARK, item.end, item.end + 1, "'s"))
                 continue
             first, _, tail = item.key.rpartition("-")
-            if first and tail not in self.vocabulary and self.is_given_name(first) and self.is_given_name(tail):
-                continue  # "Jean-Luc"
+            if first and self._is_double_name(first, tail, out[-2].key if len(out) > 1 else ""):
+                continue
             # "der Hollbeck-Wechsel"
             if first and (self.is_surname(first) or self.is_surname_in(text, item.start, len(first))):
                 if (head := self._head(tail)) in self.vocabulary:
@@ -82,6 +82,12 @@ class WordParts:
                 continue
             item.key = self._head(item.key)
         return out
+
+    def _is_double_name(self, first: str, tail: str, before: str) -> bool:
+        """ "Jean-Luc", "Joe Rankin-Costello": no compound, as its second part is no word."""
+        if self.is_given_name(first) and self.is_given_name(tail):
+            return tail not in self.vocabulary
+        return self.is_given_name(before) and not (self.is_word(self._head(tail)) or self.is_noun(tail))
 
     def _is_foreign_plural(self, item: Item, text: str) -> bool:
         """ "Marseilles", "Atléticos": names in other languages only, and in this one the genitive of a club's."""
