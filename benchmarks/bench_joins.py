@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import argparse
 import csv
-import json
 import sys
 import tempfile
 from pathlib import Path
@@ -21,12 +20,13 @@ ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
 from mercato.extraction import RuleReader  # noqa: E402
+from mercato.interfaces.ingest import Event, Ingested, ingest  # noqa: E402
 from mercato.ledger import Ledger  # noqa: E402
 from mercato.model import Claim  # noqa: E402
 from mercato.register import Register, load_register  # noqa: E402
 from mercato.rumours.names import name_words  # noqa: E402
 from mercato.rumours.store import RumourStore  # noqa: E402
-from mercato.sources import document_from_text  # noqa: E402
+from mercato.sources import Declared  # noqa: E402
 from tests.shared_data import SHARED  # noqa: E402
 
 LABELS = ROOT / "tests" / "rumours"
@@ -51,26 +51,18 @@ Said = set[tuple[str, str, str]]
 
 def joined(register: Register) -> tuple[dict[str, set[str]], dict[str, Said]]:
     """For each item the ids of its rumours, and what its claims say: kind, surname and club."""
-    reader = RuleReader(register)
     said: dict[str, Said] = {}
+    keys: dict[str, str] = {}
+
+    def watch(event: Event) -> None:
+        if not isinstance(event, Ingested):
+            raise SystemExit(str(event))
+        keys[event.document.id] = event.document.key
+        said[event.document.key] = {mark for claim in event.claims for mark in _marks(claim)}
+
     with tempfile.TemporaryDirectory() as folder, Ledger.open(Path(folder) / "ledger.sqlite") as ledger:
-        keys = {}
-        with ledger.writing():
-            for line in GOSSIP.read_text("utf-8").splitlines():
-                row = json.loads(line)
-                document = document_from_text(
-                    row["text"],
-                    key=row["id"],
-                    date=row["date"],
-                    address=row["url"],
-                    outlet=row["source"],
-                    language="en",
-                )
-                claims = reader.read(document)
-                assert document.published is not None
-                ledger.append(document, claims, seen_at=document.published.latest, reader=reader.version)
-                keys[document.id] = row["id"]
-                said[row["id"]] = {mark for claim in claims for mark in _marks(claim)}
+        english = Declared(language="en")
+        ingest([str(GOSSIP)], RuleReader(register), ledger, english, watch=watch, as_published=True, workers=None)
         store = RumourStore(ledger, register)
         store.update()
         found: dict[str, set[str]] = {}

@@ -11,12 +11,12 @@ from __future__ import annotations
 
 import argparse
 import hashlib
-import json
 import math
 import os
 import random
 import shutil
 import statistics
+import subprocess
 import sys
 import tempfile
 import time
@@ -26,7 +26,6 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from mercato.extraction import RuleReader
 from mercato.ledger import Ledger
 from mercato.model import (
     Attribution,
@@ -75,43 +74,30 @@ class _Cost(NamedTuple):
     processor: float
 
 
-def column(register: Register) -> None:
-    """Read, store and join the whole gossip column."""
+def column(register: Register, workers: int) -> None:
+    """Read, store and join the whole gossip column by the commands, their starts counted."""
     if not GOSSIP.is_file():
         print(f"no gossip column at {GOSSIP}; set MERCATO_SHARED", file=sys.stderr)
         return
-    reader = RuleReader(register)
-    with tempfile.TemporaryDirectory() as folder, Ledger.open(Path(folder) / "ledger.sqlite") as ledger:
-        start = time.perf_counter()
-        reading = 0.0
-        with ledger.writing():
-            for line in GOSSIP.read_text("utf-8").splitlines():
-                row = json.loads(line)
-                document = document_from_text(
-                    row["text"],
-                    key=row["id"],
-                    date=row["date"],
-                    address=row["url"],
-                    outlet=row["source"],
-                    language="en",
-                )
-                before = time.perf_counter()
-                claims = reader.read(document)
-                reading += time.perf_counter() - before
-                ledger.append(document, claims, seen_at=_seen(document), reader=reader.version)
-        stored = time.perf_counter()
-        store = RumourStore(ledger, register)
-        store.update()
-        end = time.perf_counter()
-        rumours = store.rumours()
-        items = {report.document_id for rumour in rumours for report in rumour.reports}
-        shared = [rumour for rumour in rumours if len(rumour.reports) > 1]
-        joined = {report.document_id for rumour in shared for report in rumour.reports}
-        print(f"gossip column: {end - start:.1f} s in all on one core: reading {reading:.1f}, ", end="")
-        print(f"storing {stored - start - reading:.1f}, joining {end - stored:.1f}")
-        print(
-            f"{len(rumours):,} rumours of {len(items):,} items; {len(shared):,} of several items, {len(joined):,} items"
-        )
+    with tempfile.TemporaryDirectory() as folder:
+        reading = _seconds(folder, "read", "--as-published", "--workers", str(workers), str(GOSSIP))
+        joining = _seconds(folder, "ledger", "upgrade")
+        with Ledger.open(Path(folder) / "ledger.sqlite", create=False) as ledger:
+            rumours = RumourStore(ledger, register).rumours()
+    items = {report.document_id for rumour in rumours for report in rumour.reports}
+    shared = [rumour for rumour in rumours if len(rumour.reports) > 1]
+    joined = {report.document_id for rumour in shared for report in rumour.reports}
+    print(f"gossip column, --workers {workers}: {reading + joining:.1f} s in all, of which joining {joining:.1f}")
+    print(f"{len(rumours):,} rumours of {len(items):,} items; {len(shared):,} of several items, {len(joined):,} items")
+
+
+def _seconds(home: str, *arguments: str) -> float:
+    """How long a command takes that has its ledger and all else in the folder `home`."""
+    settings = {name: value for name, value in os.environ.items() if not name.startswith("MERCATO_")}
+    start = time.perf_counter()
+    command = [sys.executable, "-m", "mercato", *arguments]
+    subprocess.run(command, env=settings | {"MERCATO_HOME": home}, capture_output=True, check=True)
+    return time.perf_counter() - start
 
 
 def growth(register: Register, largest: int, plot: Path | None) -> None:
@@ -241,7 +227,8 @@ def main() -> None:
     parser.add_argument("--plot", type=Path, help="write the costs as an SVG")
     options = parser.parse_args()
     register = load_register()
-    column(register)
+    for workers in (1, 2):
+        column(register, workers)
     if options.growth:
         growth(register, options.growth, options.plot)
 
