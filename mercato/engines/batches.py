@@ -20,10 +20,10 @@ from mercato.model import Claim, Document
 T = TypeVar("T")
 R = TypeVar("R")
 
-BATCH_TEXTS = 64
-BATCH_CHARACTERS = 16_000
-"""A batch ends at either: half a second of work, and arrays that the processor's cache still holds."""
-FIRST_BATCHES = 2
+BATCH_TEXTS = 32
+BATCH_CHARACTERS = 4_000
+"""A batch has no more than either, but for a longer text by itself: articles gain nothing by company."""
+FIRST_BATCHES = 4
 """So many are done in this process: a short input starts no other, and what a reader loads is loaded only once."""
 _USUAL_WORKERS = 4  # one process opens and stores for all, and would keep more of them waiting
 
@@ -93,9 +93,12 @@ def _batches(items: Iterable[T], size: Callable[[T], int], most: int) -> Iterato
     batch: list[T] = []
     characters = 0
     for item in items:
+        if batch and characters + size(item) > BATCH_CHARACTERS:
+            yield batch
+            batch, characters = [], 0
         batch.append(item)
         characters += size(item)
-        if len(batch) >= most or characters >= BATCH_CHARACTERS:
+        if len(batch) == most:  # at once: the next item of a pipe may be long in coming
             yield batch
             batch, characters = [], 0
     if batch:

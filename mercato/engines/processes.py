@@ -21,7 +21,7 @@ from mercato.errors import SourceUnusable
 T = TypeVar("T")
 R = TypeVar("R")
 
-_AHEAD = 4  # tasks that wait for each worker
+_AHEAD = 8  # tasks that wait for each worker
 
 _work: Callable[[Any], Any]  # set in a worker only
 

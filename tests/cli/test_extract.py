@@ -21,7 +21,7 @@ from mercato.errors import SourceUnusable
 from mercato.interfaces.cli import extract as command
 from mercato.model import Claim, ClaimKind, ClubRef, Document, PersonRef, Stage
 
-TWO_WORKERS = Pace(texts=8, workers=2)
+TWO_WORKERS = Pace(texts=2, workers=2)
 FIRST_LINES = FIRST_BATCHES * TWO_WORKERS.texts  # no worker gets these
 
 
@@ -75,12 +75,12 @@ def text(id_: Any, words: Any) -> dict[str, Any]:
 @pytest.mark.parametrize("workers", ["1", "2"])
 def test_order_and_ids_are_kept(tmp_path: Path, workers: str) -> None:
     """Each line has its row, in the input's order, on one process and on two."""
-    many = [text(f"t{n}", f"Player {n} to Club {n}." if n % 3 else "Nothing here") for n in range(400)]
+    many = [text(f"t{n}", f"Player {n} to Club {n}." if n % 3 else "Nothing here") for n in range(1000)]
     result = run(lines_file(tmp_path, *many), "--workers", workers)
     assert result.exit_code == 0, result.stderr
     found = rows(result)
     assert [r["id"] for r in found] == [t["id"] for t in many]
-    assert [bool(r["claims"]) for r in found] == [bool(n % 3) for n in range(400)]
+    assert [bool(r["claims"]) for r in found] == [bool(n % 3) for n in range(1000)]
     assert found[1]["claims"][0]["to"] == "Club 1"
 
 
@@ -246,7 +246,7 @@ class Silent:
         return []
 
 line = json.dumps({"id": "a", "text": "x", "language": "en"}).encode()
-readings = read_lines(itertools.repeat(line), Silent(), LineOptions(), Pace(texts=8, workers=2))
+readings = read_lines(itertools.repeat(line), Silent(), LineOptions(), Pace(texts=2, workers=2))
 for _ in range(100):
     next(readings)
 print(*(child.pid for child in multiprocessing.active_children()), flush=True)

@@ -40,10 +40,10 @@ def company(batch: list[int]) -> list[tuple[list[int], int]]:
 
 @pytest.mark.parametrize("workers", [1, 3])
 def test_a_batch_ends_by_count_or_by_size_however_many_work(workers: int) -> None:
-    sizes = [1, 2, 3, 4, BATCH_CHARACTERS, 5, 6, 7, 8]
+    batches = [[1, 2, 3], [4], [BATCH_CHARACTERS + 1], [5, BATCH_CHARACTERS - 5], [6, 7, 8]] * FIRST_BATCHES
+    sizes = [size for batch in batches for size in batch]
     done = list(in_batches(company, sizes, lambda size: size, Pace(texts=3, workers=workers)))
     assert [size for size, _ in done] == sizes
-    batches = [[1, 2, 3], [4, BATCH_CHARACTERS], [5, 6, 7], [8]]
     assert [batch for _, (batch, _) in done] == [batch for batch in batches for _ in batch]
     here = sum(map(len, batches[:FIRST_BATCHES] if workers > 1 else batches))
     assert [process == os.getpid() for _, (_, process) in done] == [at < here for at in range(len(sizes))]
@@ -56,6 +56,12 @@ def test_few_batches_are_taken_ahead() -> None:
     done.close()
     assert next(numbers) < 100
     assert not multiprocessing.active_children()
+
+
+def test_one_by_one_nothing_is_taken_ahead() -> None:
+    numbers = iter(range(10))
+    assert next(in_batches(company, numbers, lambda _: 1, ONE_BY_ONE))[0] == 0
+    assert next(numbers) == 1
 
 
 def test_a_file_is_read_ahead_and_a_pipe_is_not_kept_waiting(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -83,15 +89,15 @@ def test_all_that_was_read_ahead_reaches_the_ledger_in_order(tmp_path: Path, wor
     """Though a line is broken, the reader fails on a text, and the input breaks off in the middle of a batch."""
 
     def opened(*_: object) -> Iterator[Document | DocumentSkipped]:
-        for number in range(300):
-            yield DocumentSkipped("200", "broken", "") if number == 200 else article(number, "crash" * (number == 250))
+        for number in range(600):
+            yield DocumentSkipped("550", "broken", "") if number == 550 else article(number, "crash" * (number == 580))
         raise SourceUnusable("cut off")
 
     (file := tmp_path / "texts.jsonl").touch()
     events: list[Event] = []
     with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
         report = ingest([str(file)], Together(), ledger, watch=events.append, open_with=opened, workers=workers)
-        assert (ledger.counts().documents, ledger.counts().claims) == (298, 298)
+        assert (ledger.counts().documents, ledger.counts().claims) == (598, 598)
     keys = [event.document.key for event in events if isinstance(event, Ingested)]
-    assert keys == [str(number) for number in range(300) if number not in (200, 250)]
+    assert keys == [str(number) for number in range(600) if number not in (550, 580)]
     assert (report.skipped, report.unusable) == ({"broken": 1, "the reader failed": 1}, ["cut off"])
