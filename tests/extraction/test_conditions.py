@@ -288,6 +288,16 @@ def test_a_deal_that_falls_through_is_none_of_another_club() -> None:
     assert hangs_on(text, "en", "Valente") is None
 
 
+def test_a_condition_is_held_against_the_claims_near_it_only(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Else a long text would cost its square."""
+    monkeypatch.setattr("mercato.extraction.conditions.binding._NEAR", 1)
+    deal, plan_b = "Napoli are in talks for Tom Harkin.", "If that falls through, Napoli will move for Rui Valente."
+    assert hangs_on(f"{deal} {plan_b}", "en", "Valente") is not None
+    assert hangs_on(f"{deal} Celtic want Jan Keller. {plan_b}", "en", "Valente") != hangs_on(
+        f"{deal} {plan_b}", "en", "Valente"
+    )
+
+
 def test_a_sale_may_hang_on_a_signing_that_goes_through() -> None:
     text = "Napoli are in talks for Tom Harkin. If it goes through, Napoli will sell Rui Valente."
     assert hangs_on(text, "en", "Valente") == ("move", "Harkin", "Napoli", False)
