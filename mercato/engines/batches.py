@@ -1,6 +1,6 @@
 """Work on many texts, a batch at a time: streamed, in order, in this process or in several.
 
-A reader is about twice as fast on short texts that it gets together. Where a batch ends depends on the texts alone, so
+A reader is up to twice as fast on short texts that it gets together. Where a batch ends depends on the texts alone, so
 the number of processes changes nothing in what is read.
 """
 
@@ -111,7 +111,7 @@ def read_together(reader: Reader, documents: Sequence[Document | None]) -> list[
     One that gets None is to be read by itself: a fault is then raised for the text that it is of, and costs no other.
     """
     given = [document for document in documents if document is not None]
-    if len(given) > 1 and isinstance(reader, BatchReader):
+    if given and isinstance(reader, BatchReader):
         with suppress(Exception):
             found = iter(reader.read_batch(given))
             return [None if document is None else next(found) for document in documents]

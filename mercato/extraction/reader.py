@@ -72,7 +72,7 @@ class RuleReader:
         return self.read_batch([document])[0]
 
     def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
-        """The claims of each document, as `read` gives them; for a dozen short ones about twice as fast.
+        """The claims of each document, as `read` gives them; for a dozen short ones up to twice as fast.
 
         The networks score them in one pass, which may change a confidence in its last digit.
         """

@@ -92,7 +92,7 @@ def test_what_cannot_be_read_yet_is_counted_by_language(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr("mercato.extraction.RuleReader.reads", lambda self, language: language == "it")
-    monkeypatch.setattr("mercato.extraction.RuleReader.read", lambda self, document: [])
+    monkeypatch.setattr("mercato.extraction.RuleReader.read_batch", lambda self, documents: [[]] * len(documents))
     assert main(["demo", "--all"]) == 0
     err = capsys.readouterr().err
     shown = [row for row in manifest() if not row.get("held_out")]

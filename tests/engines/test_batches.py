@@ -76,6 +76,11 @@ def test_a_file_is_read_ahead_and_a_pipe_is_not_kept_waiting(tmp_path: Path, mon
     assert pace_for(str(file), WordReader()) == ONE_BY_ONE  # as a model is: each answer is kept when it has come
 
 
+def test_a_text_that_fills_a_batch_is_not_left_to_the_process_that_writes() -> None:
+    long = [article(number, "And so on. " * BATCH_CHARACTERS) for number in range(FIRST_BATCHES + 2)]
+    assert all(claims for _, claims in read_ahead(Together(), long, Pace(workers=2)))
+
+
 def test_a_batch_that_fails_is_left_to_be_read_text_by_text() -> None:
     items = [article(0), "no document", article(1), article(2), article(3, "crash"), article(4)]
     read = list(read_ahead(Together(), items, Pace(texts=3)))
