@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 from labelled import REGISTER, ROOT, wants_errors
 
-from mercato.engines.batches import Pace, read_ahead
+from mercato.engines.batches import Pace, claims_of, read_ahead
 from mercato.extraction import RuleReader
 from mercato.model import claims_to_row
 from mercato.sources import document_from_text
@@ -37,8 +37,8 @@ def with_aside(sentence: str, place: str, aside: str) -> str:
 def readings(reader: RuleReader, texts: Sequence[str], language: str) -> list[list[str]]:
     """For each text what its claims say, whatever their order."""
     documents = (document_from_text(text, key="aside", language=language, date="2025-07-10") for text in texts)
-    read = (reader.read(one) if claims is None else claims for one, claims in read_ahead(reader, documents, Pace()))
-    return [sorted(map(_said, claims_to_row("aside", claims)["claims"])) for claims in read]
+    found = (claims_of(read) for _, read in read_ahead(reader, documents, Pace()))
+    return [sorted(map(_said, claims_to_row("aside", claims)["claims"])) for claims in found]
 
 
 def _said(claim: dict[str, Any]) -> str:

@@ -2,6 +2,7 @@
 
     MercatoError                 anything of ours; the command ends with exit code 1
     ├── DocumentSkipped          this one input can't be read; the rest of the run goes on, the skip is counted
+    │   └── ReaderFailed         it is our fault and not the input's
     ├── SourceUnusable           the whole source (file, address, feed) can't be used; other sources go on
     ├── DataFileError            a data file of ours or of the user's is wrong; names file, entry and what is allowed
     ├── LedgerError              the ledger can't be opened, written or trusted
@@ -34,6 +35,23 @@ class DocumentSkipped(MercatoError):
         self.input_name = input_name
         self.reason = reason
         self.advice = advice
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """It may come from a worker process."""
+        return DocumentSkipped, (self.input_name, self.reason, self.advice)
+
+
+class ReaderFailed(DocumentSkipped):
+    """A reader has a fault that shows on this text; `fault` is as `described` gives it."""
+
+    def __init__(self, input_name: str, fault: str) -> None:
+        advice = f"{fault}. This is a fault of mercato, please report it with the text."
+        super().__init__(input_name, "the reader failed", advice)
+        self.fault = fault
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """It may come from a worker process."""
+        return ReaderFailed, (self.input_name, self.fault)
 
 
 class SourceUnusable(MercatoError):
@@ -68,3 +86,8 @@ class Misused(MercatoError):
     """The call is off: options that exclude each other, a value outside its range."""
 
     exit_code = 2
+
+
+def described(fault: BaseException) -> str:
+    """A fault that is not ours on purpose, by its type and its message: "KeyError: 'id'"."""
+    return f"{type(fault).__name__}: {fault}" if str(fault) else type(fault).__name__

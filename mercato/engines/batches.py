@@ -7,18 +7,24 @@ the number of processes changes nothing in what is read.
 from __future__ import annotations
 
 import itertools
+import logging
 import os
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import dataclass
 from functools import partial
 from typing import Protocol, TypeVar, runtime_checkable
 
+from mercato.errors import MercatoError, ReaderFailed, described
 from mercato.model import Claim, Document
 
 T = TypeVar("T")
 R = TypeVar("R")
+Read = list[Claim] | MercatoError
+"""What became of a document: its claims, or why it has none. An error is raised only when its text's turn has come."""
+
+_LOG = logging.getLogger(__name__)
 
 BATCH_TEXTS = 32
 BATCH_CHARACTERS = 4_000
@@ -105,21 +111,51 @@ def _batches(items: Iterable[T], size: Callable[[T], int], most: int) -> Iterato
         yield batch
 
 
-def read_together(reader: Reader, documents: Sequence[Document | None]) -> list[list[Claim] | None]:
-    """The claims of each document, where the reader can take them all at once; else None for each.
+def read_alone(reader: Reader, document: Document) -> list[Claim]:
+    """The claims of a document. Raises the reader's own errors, and ReaderFailed for any other fault."""
+    try:
+        return reader.read(document)
+    except MercatoError:
+        raise
+    except Exception as fault:
+        raise ReaderFailed(document.key, described(fault)) from fault
 
-    One that gets None is to be read by itself: a fault is then raised for the text that it is of, and costs no other.
-    """
+
+def read_together(reader: Reader, documents: Sequence[Document | None]) -> list[Read]:
+    """What becomes of each document, all at once where the reader can; None has no claims."""
     given = [document for document in documents if document is not None]
-    if given and isinstance(reader, BatchReader):
-        with suppress(Exception):
-            found = iter(reader.read_batch(given))
-            return [None if document is None else next(found) for document in documents]
-    return [None] * len(documents)
+    read = iter(_read_all(reader, given))
+    return [[] if document is None else next(read) for document in documents]
 
 
-def read_ahead(reader: Reader, items: Iterable[T], pace: Pace) -> Generator[tuple[T, list[Claim] | None]]:
-    """Each item, and for a document what `read_together` gives it. Other items never leave this process."""
+def _read_all(reader: Reader, documents: Sequence[Document]) -> Sequence[Read]:
+    if len(documents) < 2 or not isinstance(reader, BatchReader):
+        return [_tried(reader, document) for document in documents]
+    try:
+        return reader.read_batch(documents)
+    except Exception as fault:
+        each = [_tried(reader, document) for document in documents]  # which text was it of?
+        if not any(isinstance(read, MercatoError) for read in each):
+            _LOG.warning("A batch failed, and its texts were read one by one: %s", described(fault))
+        return each
+
+
+def _tried(reader: Reader, document: Document) -> Read:
+    try:
+        return read_alone(reader, document)
+    except MercatoError as error:
+        return error
+
+
+def claims_of(read: Read) -> list[Claim]:
+    """The claims that were read; raises the error that came in their place."""
+    if isinstance(read, MercatoError):
+        raise read
+    return read
+
+
+def read_ahead(reader: Reader, items: Iterable[T], pace: Pace) -> Generator[tuple[T, Read]]:
+    """Each item with what became of it. One that is no document has no claims, and never leaves this process."""
     waiting: deque[T] = deque()
 
     def documents() -> Iterator[Document | None]:
@@ -127,9 +163,9 @@ def read_ahead(reader: Reader, items: Iterable[T], pace: Pace) -> Generator[tupl
             waiting.append(item)
             yield item if isinstance(item, Document) else None
 
-    with closing(in_batches(partial(read_together, reader), documents(), _characters, pace)) as read:
-        for _, claims in read:
-            yield waiting.popleft(), claims
+    with closing(in_batches(partial(read_together, reader), documents(), _characters, pace)) as done:
+        for _, read in done:
+            yield waiting.popleft(), read
 
 
 def _characters(document: Document | None) -> int:

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple, NoReturn
 
 import msgspec
 
-from mercato.engines.batches import ONE_BY_ONE, Pace, Reader, in_batches, read_together
-from mercato.errors import DocumentSkipped, SourceUnusable
+from mercato.engines.batches import ONE_BY_ONE, Pace, Read, Reader, in_batches, read_together
+from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable, described
 from mercato.model import Claim, Document, claims_to_row
 from mercato.model.languages import is_foreign
 from mercato.sources import Declared
@@ -94,7 +94,9 @@ def encode(row: dict[str, Any]) -> bytes:
 def read_line(number: int, line: bytes, reader: Reader, options: LineOptions) -> Reading:
     """Read one line; never raises for what stands in it."""
     opened = _opened(number, line, options)
-    return opened if isinstance(opened, Reading) else _read(opened, None, reader, options)
+    if isinstance(opened, Reading):
+        return opened
+    return _reading(opened, read_together(reader, [opened.document])[0], options.threshold)
 
 
 def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
@@ -119,23 +121,22 @@ def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
         return _failed(number, row["id"], fault)
 
 
-def _read(text: _Text, claims: list[Claim] | None, reader: Reader, options: LineOptions) -> Reading:
-    """What becomes of a text; `claims` are those that it was given in its batch, if it was read there."""
-    try:
-        claims = reader.read(text.document) if claims is None else claims
-    except SourceUnusable:
-        raise  # no fault of this line: where nobody answers, the next would fare no better
-    except Exception as fault:
-        return _failed(text.number, text.id, fault)
-    if not claims and is_foreign(text.document.language):
+def _reading(text: _Text, read: Read, threshold: float) -> Reading:
+    if isinstance(read, SourceUnusable):
+        raise read  # no fault of this line: where nobody answers, the next would fare no better
+    if isinstance(read, Exception):
+        return _failed(text.number, text.id, read)
+    if not read and is_foreign(text.document.language):
         return _answered(text.number, text.id, [], Trouble.OTHER_LANGUAGE, str(text.document.language))
-    return _answered(text.number, text.id, confident(claims, options.threshold))
+    return _answered(text.number, text.id, confident(read, threshold))
 
 
 def _failed(number: int, id_: str | int, fault: Exception) -> Reading:
     """One text must not end a night's run: it is counted and named."""
+    if isinstance(fault, ReaderFailed):
+        return _answered(number, id_, [], Trouble.READER_FAILED, fault.fault)
     if not isinstance(fault, DocumentSkipped):
-        return _answered(number, id_, [], Trouble.READER_FAILED, f"{type(fault).__name__}: {fault}")
+        return _answered(number, id_, [], Trouble.READER_FAILED, described(fault))
     is_empty = fault.reason == Reason.EMPTY.value
     return _answered(number, id_, [], Trouble.NO_TEXT if is_empty else Trouble.SKIPPED, fault.reason)
 
@@ -194,8 +195,8 @@ def _read_batch(reader: Reader, options: LineOptions, batch: Sequence[tuple[int,
             opened.append(None)
     found = read_together(reader, [one.document if isinstance(one, _Text) else None for one in opened])
     return [
-        _read(one, claims, reader, options) if isinstance(one, _Text) else one
-        for one, claims in zip(opened, found, strict=True)
+        _reading(one, read, options.threshold) if isinstance(one, _Text) else one
+        for one, read in zip(opened, found, strict=True)
     ]
 
 

@@ -10,7 +10,7 @@ from importlib.resources import files
 from pathlib import Path
 from typing import Any
 
-from mercato.engines.batches import Pace, Reader, read_ahead
+from mercato.engines.batches import Pace, Reader, claims_of, read_ahead
 from mercato.engines.lines import row_document
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.evaluation.corpus import load_corpus
@@ -187,12 +187,12 @@ def evaluate_set(annotated: GoldSet, reader: Reader) -> Result:
     system: dict[str, list[ClaimRow]] = {}
     languages: dict[str, list[str]] = defaultdict(list)
     missing: list[str] = []
-    read = read_ahead(reader, map(annotated.document, annotated.gold), Pace())
-    for text_id, (document, claims) in zip(annotated.gold, read, strict=True):
+    done = read_ahead(reader, map(annotated.document, annotated.gold), Pace())
+    for text_id, (document, read) in zip(annotated.gold, done, strict=True):
         if document is None:
             missing.append(text_id)
             continue
-        system[text_id] = claims_to_row(text_id, reader.read(document) if claims is None else claims)["claims"]
+        system[text_id] = claims_to_row(text_id, claims_of(read))["claims"]
         languages[document.language or UNKNOWN_LANGUAGE].append(text_id)
     return Result(
         name=annotated.name,

@@ -38,6 +38,7 @@ class _Ruled(NamedTuple):
     claims: list[Claim]
     rules: Assembler  # its document is the one that was read: see `plainly`
     read: list[Reading]
+    trace: Trace | None  # for the learned step, where that is to decide
 
 
 class RuleReader:
@@ -76,21 +77,16 @@ class RuleReader:
 
         The networks score them in one pass, which may change a confidence in its last digit.
         """
-        weighed = [self.judge is not None and len(document.text) <= LONGEST for document in documents]
-        ruled = [self._read(document, traced) for document, traced in zip(documents, weighed, strict=True)]
-        claims = [one.claims if one else [] for one in ruled]
-        proposals = {
-            at: Proposal(one.rules.document, Trace(one.rules, one.read), one.claims)
-            for at, one in enumerate(ruled)
-            if one and weighed[at]
-        }
-        if self.judge is not None:
-            for at, judged in zip(proposals, self.judge.judged([*proposals.values()], self.threshold), strict=True):
-                claims[at] = judged
-        return [self._finished(documents[at], one, claims[at]) if one else [] for at, one in enumerate(ruled)]
+        ruled = [self._read(one, traced=self.judge is not None and len(one.text) <= LONGEST) for one in documents]
+        proposals = [Proposal(one.rules.document, one.trace, one.claims) for one in ruled if one and one.trace]
+        judged = self.judge.judged(proposals, self.threshold) if self.judge is not None else iter(())
+        return [
+            self._finished(document, one, next(judged) if one.trace else one.claims) if one else []
+            for document, one in zip(documents, ruled, strict=True)
+        ]
 
     def _finished(self, document: Document, ruled: _Ruled, claims: list[Claim]) -> list[Claim]:
-        _, rules, read = ruled
+        rules, read = ruled.rules, ruled.read
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
         claims = rules.conditions.finished(sure)
         claims = finished(claims, rules.document, rules.language, read, rules.terms.by_calendar_year)
@@ -107,7 +103,7 @@ class RuleReader:
     def proposed(self, document: Document) -> tuple[list[Claim], Trace | None]:
         """What the rules propose, and what the learned step sees of the document: what it is trained on."""
         ruled = self._read(document, traced=True)
-        return (ruled.claims, Trace(ruled.rules, ruled.read)) if ruled else ([], None)
+        return (ruled.claims, ruled.trace) if ruled else ([], None)
 
     def _read(self, document: Document, traced: bool = False) -> _Ruled | None:
         if not self.reads(document.language):
@@ -160,7 +156,8 @@ class RuleReader:
         drafts = [draft for reading in read for draft in reading.drafts]
         if drafter.capped:
             cap(drafts)
-        return _Ruled(assembler.claims(drafts, drafter.presupposed), assembler, read)
+        claims = assembler.claims(drafts, drafter.presupposed)
+        return _Ruled(claims, assembler, read, Trace(assembler, read) if traced else None)
 
     def _resolver(self, document: Document, language: Language, rows: list[Sentence]) -> Resolver:
         day: date | None = document.published.day if document.published else None

@@ -12,7 +12,7 @@ from pathlib import Path
 from queue import LifoQueue
 from typing import TYPE_CHECKING
 
-from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError
+from mercato.errors import LedgerBusy, MercatoError
 from mercato.forecasting.kept import Kept
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.publishers import Publishers
@@ -99,18 +99,13 @@ class Desk:
 
     def read(self, document: Document) -> tuple[list[Claim], ReaderVersion]:
         """The claims of a text by the rule reader, one text at a time. A reader that fails costs this text alone."""
+        from mercato.engines.batches import read_alone
         from mercato.extraction import RuleReader
 
         with self._reader_lock:
             if self._reader is None or self._reader.register is not self.register:
                 self._reader = RuleReader(self.register)
-            try:
-                return self._reader.read(document), self._reader.version
-            except MercatoError:
-                raise
-            except Exception as error:
-                detail = f"{type(error).__name__}: {error}. This is a fault of mercato, please report it with the text."
-                raise DocumentSkipped(document.key, "the reader failed", detail) from error
+            return read_alone(self._reader, document), self._reader.version
 
     def add_outcome(self, move: Move) -> bool:
         """Keep a completed move; whether it was new. Raises MercatoError without the libraries for numbers."""

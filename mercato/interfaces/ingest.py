@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
-from mercato.engines.batches import Pace, Reader, pace_for, read_ahead
-from mercato.errors import DocumentSkipped, MercatoError, SourceUnusable
+from mercato.engines.batches import Pace, Read, Reader, claims_of, pace_for, read_ahead
+from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
 
@@ -141,16 +141,28 @@ def ingest(
 def _opened(open_with: Opener, what: str, declared: Declared | None) -> Iterator[Opened]:
     """An input that breaks off tells so last: what was taken from it before is still to be read."""
     try:
-        yield from open_with(what, declared)
+        yield from map(_checked, open_with(what, declared))
     except SourceUnusable as unusable:
         yield unusable
 
 
+def _checked(item: Opened) -> Opened:
+    """A text that is dated ahead is skipped before any reader is spent on it."""
+    from mercato.sources.dates import check_published
+
+    try:
+        if isinstance(item, Document):
+            check_published(item)
+    except DocumentSkipped as skip:
+        return skip
+    return item
+
+
 def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -> Generator[Event]:
     try:
-        with closing(read_ahead(reader, items, pace)) as read:
-            for item, claims in read:
-                event = _ingest_one(item, claims, reader, shelf) if isinstance(item, Document) else item
+        with closing(read_ahead(reader, items, pace)) as done:
+            for item, read in done:
+                event = _ingest_one(item, read, reader, shelf) if isinstance(item, Document) else item
                 if isinstance(event, DocumentSkipped):
                     shelf.ledger.record_skip(event)
                 yield event
@@ -158,15 +170,10 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
         yield unusable
 
 
-def _ingest_one(
-    document: Document, claims: list[Claim] | None, reader: Reader, shelf: Shelf
-) -> Ingested | DocumentSkipped:
-    """Store a document with its `claims`; it is read now where it was not read ahead."""
-    from mercato.sources.dates import check_published
-
+def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) -> Ingested | DocumentSkipped:
+    """Store a document with its claims."""
     try:
-        check_published(document)
-        claims = _read(document, reader) if claims is None else claims
+        claims = claims_of(read)
         version = getattr(reader, "version", None)
         known = version if isinstance(version, ReaderVersion) else None
         appended = shelf.append(document, claims, known)
@@ -186,19 +193,6 @@ def _not_kept(given: Document, kept: Document) -> dict[str, str]:
         "language": (given.language, kept.language),
     }
     return {name: str(now) for name, (now, before) in pairs.items() if now is not None and str(now) != str(before)}
-
-
-def _read(document: Document, reader: Reader) -> list[Claim]:
-    """The claims; a reader that fails on this text, whatever the failure, costs this text alone."""
-    try:
-        return reader.read(document)
-    except MercatoError:
-        raise
-    except Exception as error:
-        detail = f"{type(error).__name__}: {error}" if str(error) else type(error).__name__
-        raise DocumentSkipped(
-            document.key, "the reader failed", f"{detail}. This is a fault of mercato, please report it with the text."
-        ) from error
 
 
 def _opener() -> Opener:

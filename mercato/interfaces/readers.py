@@ -92,18 +92,15 @@ class Forgiving:
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document; none where it can't be read."""
-        try:
-            return self.reader.read(document)
-        except DocumentSkipped as skip:
-            self.unread[skip.reason] += 1
-            return []
+        return self.read_batch([document])[0]
 
     def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
         """The claims of each document."""
-        from mercato.engines.batches import read_together
+        from mercato.engines.batches import claims_of, read_together
 
-        found = zip(documents, read_together(self.reader, documents), strict=True)
-        return [self.read(document) if claims is None else claims for document, claims in found]
+        found = read_together(self.reader, documents)
+        self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
+        return [[] if isinstance(read, DocumentSkipped) else claims_of(read) for read in found]
 
     def lines(self) -> Iterator[str]:
         """What could not be read, and why."""

@@ -9,8 +9,17 @@ from pathlib import Path
 
 import pytest
 
-from mercato.engines.batches import BATCH_CHARACTERS, FIRST_BATCHES, ONE_BY_ONE, Pace, in_batches, pace_for, read_ahead
-from mercato.errors import DocumentSkipped, SourceUnusable
+from mercato.engines.batches import (
+    BATCH_CHARACTERS,
+    FIRST_BATCHES,
+    ONE_BY_ONE,
+    Pace,
+    claims_of,
+    in_batches,
+    pace_for,
+    read_ahead,
+)
+from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable
 from mercato.interfaces.ingest import Event, Ingested, ingest
 from mercato.ledger import Ledger
 from mercato.model import Claim, Document
@@ -78,15 +87,28 @@ def test_a_file_is_read_ahead_and_a_pipe_is_not_kept_waiting(tmp_path: Path, mon
 
 def test_a_text_that_fills_a_batch_is_not_left_to_the_process_that_writes() -> None:
     long = [article(number, "And so on. " * BATCH_CHARACTERS) for number in range(FIRST_BATCHES + 2)]
-    assert all(claims for _, claims in read_ahead(Together(), long, Pace(workers=2)))
+    assert all(claims_of(read) for _, read in read_ahead(Together(), long, Pace(workers=2)))
 
 
-def test_a_batch_that_fails_is_left_to_be_read_text_by_text() -> None:
-    items = [article(0), "no document", article(1), article(2), article(3, "crash"), article(4)]
-    read = list(read_ahead(Together(), items, Pace(texts=3)))
-    assert [item for item, _ in read] == items
-    assert [claims and claims[0].document_id for _, claims in read[:3]] == [article(0).id, None, article(1).id]
-    assert [claims for _, claims in read[3:]] == [None] * 3
+@pytest.mark.parametrize("workers", [1, 2])
+def test_a_fault_in_a_batch_comes_in_the_place_of_its_own_text(workers: int) -> None:
+    items = [article(0), "no document", article(1), article(2), article(3, "crash"), article(4)] * FIRST_BATCHES
+    done = list(read_ahead(Together(), items, Pace(texts=3, workers=workers)))
+    assert [item for item, _ in done] == items
+    first, none, _, before, fault, behind = (read for _, read in done[-6:])
+    assert [claims_of(read)[0].document_id for read in (first, before, behind)] == [article(n).id for n in (0, 2, 4)]
+    assert none == []
+    with pytest.raises(ReaderFailed, match=r"3: the reader failed\. ZeroDivisionError: told to"):
+        claims_of(fault)
+
+
+def test_a_batch_that_fails_for_no_text_of_its_own_is_read_and_told_of(caplog: pytest.LogCaptureFixture) -> None:
+    class Loner(WordReader):
+        def read_batch(self, _: Sequence[Document]) -> list[list[Claim]]:
+            raise MemoryError
+
+    assert all(claims_of(read) for _, read in read_ahead(Loner(), [article(0), article(1)], Pace()))
+    assert "read one by one: MemoryError" in caplog.text
 
 
 @pytest.mark.parametrize("workers", [1, 2])

@@ -28,6 +28,7 @@ class Canary:
 
     def __init__(self, family: socket.AddressFamily = socket.AF_INET, host: str = "127.0.0.1") -> None:
         self.connections = 0
+        self.answered = 0  # to the end
         self.answer: Answer = lambda _, connection: connection.sendall(
             b"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 6\r\n\r\ncaught"
         )
@@ -47,6 +48,7 @@ class Canary:
     def _speak(self, connection: socket.socket) -> None:
         with connection, contextlib.suppress(OSError):
             self.answer(connection.recv(65_536), connection)
+            self.answered += 1
 
     def close(self) -> None:
         self._listener.close()
@@ -295,6 +297,7 @@ def test_a_slow_answer_is_given_up_in_time(answer: Answer, canary: Canary, monke
     canary.answer = answer
     with pytest.raises(SourceUnusable, match="took longer"):
         fetch(f"http://127.0.0.1:{canary.port}/", LIMIT, allowed=ALLOWED)
+    assert not canary.answered, "it was given up only when the server had done"
 
 
 def test_a_chain_of_slow_redirects_has_one_deadline(canary: Canary, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -307,6 +310,7 @@ def test_a_chain_of_slow_redirects_has_one_deadline(canary: Canary, monkeypatch:
     canary.answer = answer
     with pytest.raises(SourceUnusable, match="took longer"):
         fetch(f"http://127.0.0.1:{canary.port}/", LIMIT, allowed=ALLOWED)
+    assert canary.connections <= 2, "a redirect was followed behind the deadline"
 
 
 def test_no_cookie_comes_back(canary: Canary) -> None:

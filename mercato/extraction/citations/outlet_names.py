@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 
 from mercato.extraction.citations.source_names import LEADING, beside_report, runs
-from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.items import KEYS, NATIONS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import name_words
@@ -20,7 +20,6 @@ from mercato.register.index import fold_name
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
 _SHORTEST = 3  # letters of a strange name: "U21" is none
-_NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
 _Run = list[Item]
 _Found = tuple[_Run, Outlet | None]
 
@@ -103,7 +102,7 @@ class OutletNamer:
         """ "à l'Equipe": a common word has a capital only as a title, or as a part of one: "l'Equipe de France"."""
         if items[at].kind is not ItemKind.WORD or "capitalised_nouns" in self.language.words["switches"]:
             return False
-        return not any(item.kind in _NATIONS or item.kind is ItemKind.CITY for item in items[at + 1 : at + 3])
+        return not any(item.kind in NATIONS or item.kind is ItemKind.CITY for item in items[at + 1 : at + 3])
 
     def _is_no_club(self, club: ClubName, following: list[Item]) -> bool:
         """Where clubs take no article, "the Athletic" is none; but "the Athletic winger" is of one."""
@@ -215,7 +214,7 @@ class OutletNamer:
         beside = [next(before, items[at])]
         if at + 2 < len(items) and self.language.preposition_roles.get(items[at + 1].key) in ("of", "place"):
             beside.append(items[at + 2])
-        return {item.value for item in beside if item.kind in _NATIONS}
+        return {item.value for item in beside if item.kind in NATIONS}
 
     def _meant(self, outlet: Outlet, word: str, nations: set[object], of_clubs: set[object]) -> Outlet:
         """Of outlets called alike, that of the country told; else one in the text's language, by clubs or accents."""

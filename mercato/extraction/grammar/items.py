@@ -52,6 +52,7 @@ class ItemKind(Kind):
     PERCENT: ClassVar[ItemKind]
 
 
+NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
 KEYS = {
     ItemKind.MONEY: "<money>",
     ItemKind.AGE: "<age>",

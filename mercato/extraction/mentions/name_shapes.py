@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.items import KEYS, NATIONS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.capitals import is_title_case
@@ -136,8 +136,9 @@ class NameShapes:
         if known and not (capital_anyway or titled) and text[item.start : item.end].istitle():
             alone = not text[item.end + 1 : item.end + 2].isupper()
             return alone and fold_name(item.key) in last_names()  # "sogna Messi": the verb would have no capital
-        is_word = self.parts.is_mere_word(item.key) or self.parts.is_compound_word(text[item.start : item.end])
-        return not known and not (capital_anyway and is_word)
+        if known or not capital_anyway:
+            return not known
+        return not (self.parts.is_mere_word(item.key) or self.parts.is_compound_word(text[item.start : item.end]))
 
     def _opens_surname(self, text: str, items: list[Item], at: int) -> bool:
         """ "Lo Celso": a particle and a surname. At a sentence's start it must be foreign, or the name known."""
@@ -250,14 +251,9 @@ class NameShapes:
         written = text[item.start : item.end]
         if item.kind is ItemKind.DATE and not written.istitle():
             return False
-        is_nation = (
-            item.kind in _NATIONS and written.istitle() and fold_name(written) in last_names()
-        )  # "Stefano Russo"
-        if (
-            not (item.kind in _NAMESAKES or is_nation)
-            or " " in written
-            or not self.parts.is_given_name(text[first.start : first.end])
-        ):
+        as_nation = item.kind in NATIONS and written.istitle() and fold_name(written) in last_names()  # "Ada Russo"
+        is_namesake = (item.kind in _NAMESAKES or as_nation) and " " not in written
+        if not (is_namesake and self.parts.is_given_name(text[first.start : first.end])):
             return False
         return first.kind is ItemKind.WORD or (first.kind is ItemKind.PERSON and fold_name(written) in last_names())
 
@@ -393,7 +389,6 @@ def opens(items: list[Item], at: int) -> bool:
 
 _SURNAME_FIRST = re.compile(r"\w+ [A-Z][a-z]{1,5}-[A-Za-z][a-z]{1,5}")  # as in Korea: "Park Ji-hwan"
 _NAMESAKES = frozenset({ItemKind.CITY, ItemKind.CLUB, ItemKind.GROUND, ItemKind.DATE})
-_NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})
 _SETTLED = frozenset(
     {ItemKind.MARK, ItemKind.NUMBER, ItemKind.MONEY, ItemKind.AGE, ItemKind.DATE, ItemKind.LENGTH, ItemKind.OUTLET}
 )
