@@ -109,7 +109,7 @@ class RuleReader:
         if not self.reads(document.language):
             return None
         language, namer, outlets, chunker, pending = self._for(document.language or "en")
-        rows = sentences(document, language)
+        rows = sentences(document, language, namer.parts.clipped)
         if not rows:
             return None
         document = plainly(document, rows, namer.parts)

@@ -23,6 +23,13 @@ def move(text: str, day: str | None, language: str = "en") -> Claim:
         ("2024-10-02", "Everton want to sign Ross Barkley at the end of the season.", "2025-summer"),
         ("2021-06-15", "Everton wanted to sign Ross Barkley last summer.", "2020-summer"),
         ("2021-06-15", "Everton want to sign Ross Barkley in the summer of 2022.", "2022-summer"),
+        (
+            "2021-02-07",
+            "Ross Barkley could sign a deal before moving to Everton in two years' time.",
+            "2023-summer",
+        ),
+        ("2021-09-18", "Everton have denied that they tried to sign Ross Barkley.", "2021-summer"),
+        ("2021-09-18", "Everton have denied that they want to sign Ross Barkley, who was injured.", None),
         # traps: the time belongs to something else
         ("2021-06-15", "Everton want to sign Ross Barkley, whose contract expires next summer.", None),
         ("2021-06-15", "Everton want Federico Chiesa, who joined Juventus last summer.", None),

@@ -36,6 +36,12 @@ from tests.extraction.reading import document, reader, steps
         ("en", "Fulham want to sign Van de Ven.", ["Fulham", "Van de Ven"]),
         ("it", "Morata intanto aspetta.", ["Morata"]),
         ("en", "Shamrock Rovers won, and Rovers want more.", ["Shamrock Rovers", "Shamrock Rovers"]),
+        # Initials.
+        ("de", "D.C. United holt Tom Harkin.", ["D.C. United", "Tom Harkin"]),
+        ("en", "Tom Harkin has left 1. FC Köln for Chelsea F.C. today.", ["Tom Harkin", "Cologne", "Chelsea"]),
+        ("de", "Tom Harkin geht von Atl. Madrid zu Man. City.", ["Tom Harkin", "Atlético Madrid", "Manchester City"]),
+        ("pt", "O S.C. Braga quer Tom Harkin.", ["Braga", "Tom Harkin"]),
+        ("en", "Fulham like Samuel J. Okoro.", ["Fulham", "Samuel J. Okoro"]),
         # A short name.
         ("en", "United want Newcastle's captain.", ["Manchester United", "Newcastle United"]),
         ("en", "United want Celtic's captain.", ["Manchester United", "Celtic"]),
@@ -202,3 +208,21 @@ def test_an_imported_list_makes_no_name_of_a_word_nor_two_of_one(
     found = [item.value for sentence in trace.sentences for item in sentence.row.items]
     assert [value.name for value in found if isinstance(value, ClubName | PersonName)] == names
     assert not any(isinstance(value, ClubName) and value.name in clubs for value in found)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "clubs"),
+    [
+        ("es", "El C.D. Leganés quiere a Tom Harkin, del C.A. Osasuna.", ("Osasuna", "Leganés")),
+        ("fr", "Le PSG veut T. Harkin.", (None, "Paris Saint-Germain")),
+        ("en", "Tom Harkin has left Sevilla F.C. Everton have signed him.", ("Sevilla", "Everton")),
+    ],
+)
+def test_initials_part_no_sentence_and_no_phrase(language: str, text: str, clubs: tuple[str | None, str]) -> None:
+    (claim,) = steps(text, language=language)
+    assert (claim.from_ and claim.from_.name, claim.to and claim.to.name) == clubs
+
+
+def test_an_initial_tells_brothers_apart() -> None:
+    found = [steps(f"Il Napoli vuole {name}.", language="it")[0].person.id for name in ("K. Thuram", "M. Thuram")]
+    assert found == [reader().register.people_called(name)[0].id for name in ("Khéphren Thuram", "Marcus Thuram")]

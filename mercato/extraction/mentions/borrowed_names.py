@@ -8,6 +8,7 @@ from collections.abc import Collection, Container, Iterable
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import last_names
+from mercato.extraction.mentions.club_edges import initials_end
 from mercato.extraction.mentions.name_shapes import NameShapes, opens
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
@@ -97,6 +98,8 @@ class BorrowedNames(NameShapes):
         item = items[at]
         if at + 1 >= len(items) or text[item.end : items[at + 1].start] != " ":
             return False
+        if initials_end(text, items, at + 1) > at + 1:
+            return False  # "Chelsea F.C."
         listed = fold_name(written).decode() in self.words["given_names"]
         given = listed or (item.kind is not ItemKind.CLUB and self.parts.is_given_name(written))
         bare_people = self.joined and "articles_before_names" not in self.language.words["switches"]

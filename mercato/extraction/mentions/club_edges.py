@@ -11,7 +11,7 @@ def club_end(text: str, items: list[Item], at: int, club: Item, suffixes: frozen
     item = items[at]
     if item.start - club.end == 1 and (item.key in suffixes or _goes_on(text, club, item)):
         return at + 1
-    return _initials(text, items, at)
+    return initials_end(text, items, at)
 
 
 def _goes_on(text: str, last: Item, item: Item) -> bool:
@@ -27,7 +27,7 @@ def opens_club(last: Item, item: Item, suffixes: frozenset[str]) -> bool:
     return last.key in suffixes and last.kind is ItemKind.WORD and item.start - last.end == 1
 
 
-def _initials(text: str, items: list[Item], at: int) -> int:
+def initials_end(text: str, items: list[Item], at: int) -> int:
     """The end of "C. F." behind a club's name; `at` where there is none."""
     end = at
     while (

@@ -13,6 +13,7 @@ from mercato.extraction.mentions.associations import with_associations
 from mercato.extraction.mentions.borrowed_names import BorrowedNames
 from mercato.extraction.mentions.club_choice import ClubChoice
 from mercato.extraction.mentions.headlines import name_in_headline
+from mercato.extraction.mentions.initials import with_initials
 from mercato.extraction.mentions.name_company import name_by_company
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName, PersonName
@@ -76,6 +77,7 @@ class Namer(BorrowedNames):
         self._as_numbered_clubs(text, rows, named)
         for row in rows:
             row.items = self.clubs.both(text, with_whole_names(text, self._join_unknown(text, row), self.parts))
+            row.items = with_initials(text, row.items, self.parts)
         self._given_names(text, rows, named)
         for row in rows:
             name_by_company(text, row.items, self.parts)
@@ -371,9 +373,7 @@ def _fits(name: str, written: str) -> bool:
     """Whether a name may stand as it is written: short all-capital names and names with a dot only just so."""
     if name.isupper() and len(name) <= 4:
         return written.isupper()
-    if "." in name and " " not in name:
-        return "." in written
-    return not ("." in written and "'" in name and " " not in name)  # "U.S" is not "U's"
+    return "." in written or "." not in name or " " in name
 
 
 _OTHERS = (

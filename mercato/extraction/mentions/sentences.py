@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Sequence, Set
 
 import msgspec
 
@@ -19,10 +19,12 @@ _SPACED = r"[.!?…]*[\"”’')\]]*(?=[\s\u2600-\u2bff\U0001f000-\U0001faff])"
 _RUN_TOGETHER = r"(?:(?<=\w[a-zß-ÿ\d)].)|(?<=\w\w.)(?=.[a-z]))\.{0,2}[”’]?(?=[“‘]?[A-ZÀ-Þ])"
 _END = re.compile(rf"[.!?…](?<![.!?…].)(?:{_SPACED}|{_RUN_TOGETHER})|\n+")
 _LETTERS = re.compile(r"\w+")
+_INITIALS = re.compile(r"(?:[A-Z]\.)+[A-Z]")
 _LINK = re.compile(LINK)
 # The day in the signature of an embedded post: it dates no step, and is English in any language.
 _POSTED = re.compile(r"\(@\w{1,15}\)(?P<day> \w{3,9} \d\d?, \d{4})$")
 LONGEST_SENTENCE = 1_500  # characters
+_WORD = 40  # characters that hold any word
 _POSSESSIVE_MARKS = "'’"
 
 
@@ -37,11 +39,11 @@ class Sentence(msgspec.Struct, eq=False):
     is_question: bool = False
 
 
-def split_block(text: str, start: int, end: int, language: Language) -> Iterator[tuple[int, int]]:
+def split_block(text: str, start: int, end: int, language: Language, clipped: Set[str]) -> Iterator[tuple[int, int]]:
     """The sentences of a block, as offsets. A full stop after an abbreviation, an initial or in a site ends none."""
     begin = start
     for match in _END.finditer(text, start, end):
-        if text[match.start()] == "." and not _ends_sentence(text, begin, match, language, end):
+        if text[match.start()] == "." and not _ends_sentence(text, begin, match, language, end, clipped):
             continue
         if text[begin : match.end()].strip():
             yield begin, match.end()
@@ -50,7 +52,9 @@ def split_block(text: str, start: int, end: int, language: Language) -> Iterator
         yield begin, end
 
 
-def _ends_sentence(text: str, begin: int, match: re.Match[str], language: Language, end: int) -> bool:
+def _ends_sentence(
+    text: str, begin: int, match: re.Match[str], language: Language, end: int, clipped: Set[str]
+) -> bool:
     word_start = max(text.rfind(" ", begin, match.start()) + 1, begin)
     word = text[word_start : match.start()].strip("(\"'“‘")
     if len(word) == 1 and word.isupper():
@@ -63,7 +67,22 @@ def _ends_sentence(text: str, begin: int, match: re.Match[str], language: Langua
     if not language.abbreviations.isdisjoint((word, word.lower())) and match.end() - match.start() == 1:
         numbered = word.lower() in language.words.get("abbreviations_before_numbers", frozenset())
         return numbered and bool(following) and not following[0].isdigit()
+    if _INITIALS.fullmatch(word) and _open_name(text[begin:word_start], _next_word(text, match.end(), end), language):
+        return False
+    if f"{word}. {_next_word(text, match.end(), end)}" in clipped:
+        return False
     return not following or not following[0].islower()
+
+
+def _next_word(text: str, start: int, end: int) -> str:
+    word = _LETTERS.search(text, start, min(start + _WORD, end))
+    return word[0] if word else ""
+
+
+def _open_name(before: str, following: str, language: Language) -> bool:
+    """ "del C.A. Osasuna": initials begin a name unless they end one, or a plain word follows."""
+    ends_name = any(last[0].isupper() for last in before.split()[1:][-1:])
+    return not ends_name and following.lower() not in language.word_keys.vocabulary
 
 
 def _bounded(text: str, spans: Iterator[tuple[int, int]]) -> Iterator[tuple[int, int]]:
@@ -79,15 +98,15 @@ def _bounded(text: str, spans: Iterator[tuple[int, int]]) -> Iterator[tuple[int,
             yield start, end
 
 
-def sentences(document: Document, language: Language) -> list[Sentence]:
-    """All sentences that may hold claims, without their items."""
+def sentences(document: Document, language: Language, clipped: Set[str] = frozenset()) -> list[Sentence]:
+    """All sentences that may hold claims, without their items. None ends between two `clipped` words: "Man. City"."""
     found: list[Sentence] = []
     for number, block in enumerate(document.blocks):
         if not block.kind.is_read:
             continue
         posted = block.kind is BlockKind.QUOTED_POST and _POSTED.search(document.text, block.start, block.end)
         last = posted.start("day") if posted else block.end
-        for start, end in _bounded(document.text, split_block(document.text, block.start, last, language)):
+        for start, end in _bounded(document.text, split_block(document.text, block.start, last, language, clipped)):
             while end > start and document.text[end - 1].isspace():
                 end -= 1
             while start < end and document.text[start].isspace():
@@ -134,11 +153,19 @@ def _add_after_name(items: list[Item], text: str, start: int, end: int, language
     _add_words(items, text, start, end, language)
 
 
+def _only_folds_alike(written: str, hit: Hit) -> bool:
+    """The index takes all marks for spaces: "U$S" and "U.S" are found as the nickname "U's", "ha il" as Ha'il."""
+    if written.isalpha():
+        return False
+    is_apart = " " in written or "." in written
+    return "$" in written or (is_apart and all("'" in name.text and " " not in name.text for name in hit.entries))
+
+
 def fill_items(
     text: str, rows: Sequence[Sentence], hits: Sequence[Hit], figures: Sequence[Figure], language: Language
 ) -> None:
     """Gives every sentence its items. Names win over figures, both over words."""
-    hits = [hit for hit in hits if "$" not in text[hit.start : hit.end]]  # "U$S" folds as the nickname "U's" does
+    hits = [hit for hit in hits if not _only_folds_alike(text[hit.start : hit.end], hit)]
     merged: list[Hit | Figure] = sorted((*hits, *figures), key=lambda found: (found.start, isinstance(found, Figure)))
     if "/" in text:
         linked = {at for link in _LINK.finditer(text) for at in range(*link.span())}

@@ -13,13 +13,14 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import takewhile
 from typing import NamedTuple
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.grammar.word_lists import any_of
-from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.terms.scene import times_of
@@ -117,6 +118,8 @@ class Dating:
         found = [self._at(place, claim, day) for place in places]
         ahead = next((one for one in found if one and not one.behind), None)
         behind = next((one for one in found if one and one.behind), None)
+        if claim.stage is Stage.DENIED and not ahead:
+            return self._of_denied(claim, day)
         nearby = (self._of(told, claim, day) for place in places for told in self._sentence(place))
         if claim.stage in _OVER:
             if all(found):
@@ -130,6 +133,11 @@ class Dating:
         near = next((one for one in nearby if one and not one.behind and one.timing.window), None)
         stretches = (self._told_at(place) for place in places)
         return near and near._replace(in_passing=all(t and t.stretch.opener in self._relatives for t in stretches))
+
+    def _of_denied(self, claim: Claim, day: date) -> _Dated | None:
+        """ "deny that they tried to sign him": the time is that of the step, which ends its words, not the denial's."""
+        found = (self._at(e.span.end - 1, claim, day) for e in claim.evidence if e.role is EvidenceRole.TRIGGER)
+        return next(filter(None, found), None)
 
     def _places_in(self, words: Span, claim: Claim) -> list[int]:
         """Where a step is told. A whole sentence stands for words that no table has: a move's are by its club."""
@@ -212,8 +220,11 @@ class Dating:
     def _may_be_a_steps(self, time: Time, stretch: Stretch, row: Sentence, marks: list[Mark]) -> bool:
         """No limit ("until June"), no option's time, and a contract's only for who goes "when his contract ends"."""
         at = bisect_right(row.items, time.start, key=lambda item: item.start)
-        before = [item.key for item in row.items[max(at - 1 - _BOUND_REACH, 0) : at] if item.start >= stretch.start]
-        if not self._bounding.isdisjoint(before):
+        leading = [item for item in row.items[max(at - 1 - _BOUND_REACH, 0) : at] if item.start >= stretch.start]
+        before = [item.key for item in leading]
+        # A name ends a limit's reach: "before joining Leeds in two years' time".
+        behind_names = takewhile(lambda item: not isinstance(item.value, ClubName | PersonName), reversed(leading))
+        if any(item.key in self._bounding for item in behind_names):
             return False
         if _is_year(time) and self._document.text[time.start].isdigit() and self._places.isdisjoint(before[-2:]):
             return False
