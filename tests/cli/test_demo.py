@@ -67,8 +67,8 @@ def test_it_runs_in_an_empty_folder_and_leaves_it_empty(tmp_path: Path) -> None:
     assert list(tmp_path.iterdir()) == []
 
 
-def test_json_gives_one_row_an_entry_with_its_evidence(tmp_path: Path) -> None:
-    ran = run("--json", folder=tmp_path)
+def test_json_gives_one_row_an_entry_with_its_evidence_and_a_limit_takes_the_newest(tmp_path: Path) -> None:
+    ran, limited = run("--json", folder=tmp_path), run("--json", "--limit", "3", folder=tmp_path)
     assert ran.returncode == 0
     rows = [json.loads(line) for line in ran.stdout.splitlines()]
     perin, *_ = [  # the newest story; the same pair years before is another
@@ -79,13 +79,8 @@ def test_json_gives_one_row_an_entry_with_its_evidence(tmp_path: Path) -> None:
     newest = [max(item["published"] for item in row["evidence"]) for row in rows]
     assert newest == sorted(newest, reverse=True)
     assert {published[:7] for published in newest} == set(FIRST_LOOK)
-
-
-def test_a_limit_takes_the_newest_and_says_so(tmp_path: Path) -> None:
-    everything = run("--json", folder=tmp_path).stdout.splitlines()
-    limited = run("--json", "--limit", "3", folder=tmp_path)
-    assert limited.stdout.splitlines() == everything[:3]
-    assert f"the newest 3 of {len(everything)} entries" in limited.stderr
+    assert limited.stdout.splitlines() == ran.stdout.splitlines()[:3]
+    assert f"the newest 3 of {len(rows)} entries" in limited.stderr
 
 
 def test_what_cannot_be_read_yet_is_counted_by_language(

@@ -97,6 +97,7 @@ def test_a_folder_without_texts_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(not CORPUS.is_dir(), reason="the corpus lies in the repository, not in the package")
+@pytest.mark.long
 def test_the_corpus_has_no_slips() -> None:
     texts = [
         text

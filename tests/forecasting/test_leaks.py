@@ -71,6 +71,7 @@ def test_a_planted_report_of_tomorrow_has_no_effect_and_one_of_today_has(model):
     assert all_forecasts(model, [*claims, today], moves) != before
 
 
+@pytest.mark.long
 def test_planted_outcomes_that_are_not_known_yet_have_no_effect_and_known_ones_have(model):
     claims, moves = season()
     people = sorted({c.claim.person.name for c in split(claims)[0]})

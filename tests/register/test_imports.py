@@ -324,6 +324,7 @@ def test_a_missing_file_is_refused(store, tmp_path: Path) -> None:
 
 
 @needs_shared
+@pytest.mark.long
 def test_the_big_lists_go_in_whole(store, place) -> None:
     clubs = import_file(SHARED / "data" / "clubs.csv", store)
     people = import_file(SHARED / "data" / "people.csv", store)

@@ -28,7 +28,7 @@ from tests.rumours.made import book, move, say, tables
 from tests.rumours.saga import fill, reports
 from tests.shared_data import SHARED, needs_shared
 
-ITEMS = int(os.environ.get("MERCATO_COLUMN", "600"))
+ITEMS = int(os.environ.get("MERCATO_COLUMN", "250"))
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 
 

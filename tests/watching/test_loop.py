@@ -358,6 +358,7 @@ def test_what_nobody_lists_any_more_is_forgotten_in_the_end(world: World) -> Non
     assert world.state.counts() == {"read": 1}
 
 
+@pytest.mark.long
 def test_what_a_feed_goes_on_listing_is_never_forgotten(world: World) -> None:
     world.policy = Policy(forget=24 * HOUR)
     world.run(seconds=30 * 24 * HOUR)
