@@ -68,13 +68,13 @@ def pace_for(name: str, reader: Reader, workers: int | None = None) -> Pace:
     if workers is not None and workers > 1:
         return Pace(workers=workers)
     if isinstance(reader, BatchReader) and os.path.isfile(name):  # noqa: PTH113 - Path's raises for a name too long
-        return Pace(workers=workers or min(_cores(), _USUAL_WORKERS))
+        return Pace(workers=workers or usual_workers())
     return ONE_BY_ONE
 
 
-def _cores() -> int:
-    """Those that this process may use. Only Linux tells, and only there is it safe to fork unasked."""
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else 1
+def usual_workers() -> int:
+    """One for each core that this process may use, up to four. Only Linux tells, and only there may we fork unasked."""
+    return min(len(os.sched_getaffinity(0)), _USUAL_WORKERS) if hasattr(os, "sched_getaffinity") else 1
 
 
 def in_batches(

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from itertools import chain
+from pathlib import Path
 from random import Random
 
 import pytest
+import yaml
 
 from mercato.evaluation.network import variants
+from mercato.evaluation.network.asides import Way, asides_of
 from tests.extraction.reading import candidates, document
 
 MOVE = {"kind": "move", "person": "Tom Harkin", "from": "Fulham", "to": "Everton"}
@@ -104,3 +108,36 @@ def test_an_excerpt_has_what_it_tells_by_itself() -> None:
 def test_no_excerpt_where_a_claim_may_be_told_in_other_words() -> None:
     bid = MOVE | {"stage": "bid", "rationales": ["bid for"]}
     assert len(list(variants.excerpts([text(ARTICLE, bid, MOVE | {"kind": "stay", "to": None})], Random(1)))) == 1
+
+
+def with_asides(words: str, aside: str, monkeypatch: pytest.MonkeyPatch, *gold: dict[str, str]) -> set[str]:
+    """Whatever the dice make of a text with one aside for every way."""
+    monkeypatch.setattr(variants, "asides_of", lambda _: dict.fromkeys(Way, (aside,)))
+    monkeypatch.setattr(variants, "_ASIDES_TOGETHER", (1,))
+    made = list(variants.asides([text(words, *gold)] * 100, Random(1)))
+    assert all(list(one.gold) == list(gold) for one in made)
+    return {one.document.text for one in made}
+
+
+def test_an_aside_stands_where_the_sentence_bears_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    move = MOVE | {"from": ""}
+    assert with_asides("Tom Harkin, 24, may join Everton.", "ah", monkeypatch, move) == {
+        "Tom Harkin, 24, ah, may join Everton.",
+        "Tom Harkin, 24, may join Everton ah.",
+        "Tom Harkin, 24, may join Everton. ah",
+        "Ah Tom Harkin, 24, may join Everton.",
+    }
+    assert not with_asides("Tom Harkin's move to Everton is near", "ah", monkeypatch, move)
+
+
+def test_no_aside_has_a_name_of_the_text_or_makes_a_player_of_a_coach(monkeypatch: pytest.MonkeyPatch) -> None:
+    move = MOVE | {"from": ""}
+    assert not with_asides("Tom Harkin may join Everton.", "who beat Everton", monkeypatch, move)
+    assert not with_asides("Tom Harkin may join Everton.", "ah", monkeypatch, move | {"role": "coach"})
+
+
+@pytest.mark.parametrize("language", ["en", "it", "es", "de", "fr", "pt"])
+def test_the_asides_that_are_learned_are_not_those_that_are_measured(language: str) -> None:
+    table = yaml.safe_load((Path(__file__).parents[1] / "extraction" / "asides.yaml").read_text("utf-8"))[language]
+    measured = {aside for kind in ("words", "names") for some in table[kind].values() for aside in some}
+    assert measured.isdisjoint(chain(*asides_of(language).values()))

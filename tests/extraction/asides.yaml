@@ -369,7 +369,6 @@ fr:
       - "auteur de 12 buts la saison dernière"
       - "24 ans"
       - "né à Lyon"
-      - "de retour de blessure"
       - "qui a débuté en 2021"
       - "qui peut aussi jouer à gauche"
       - "grand artisan de la montée"

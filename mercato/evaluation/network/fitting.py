@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from mercato.engines.batches import Pace, in_batches, usual_workers
 from mercato.errors import Misused
 from mercato.evaluation.cases import case_files, case_set
 from mercato.evaluation.matching import ClaimRow
@@ -47,6 +48,7 @@ _GRAIN = 2**-9  # the finest that weights are rounded to
 _COARSEST, _FINER = 2, 0.4  # a vector's grain is so many standard deviations, over this power of its number of texts
 _HISTORY = ("trained", "epochs", "rate", "keep", "encoder", "stressed", "new", "texts", "after")
 _LOG_ODDS = "log odds"
+_Annotated = tuple[Document | None, Sequence[ClaimRow]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -151,7 +153,7 @@ def train_network(sets: Sequence[GoldSet], reader: RuleReader, recipe: Recipe, t
     Raises Misused without PyTorch or texts, or for a set or an encoder that is not there; DataFileError where the
     folder to begin from holds no network.
     """
-    names = [some.name for some in sets]
+    names = [*(some.name for some in sets), *VARIANTS]
     for option, asked in (("--stress", recipe.stressed), ("--new", recipe.new)):
         if unknown := [name for name in asked if name not in names]:
             raise Misused(f"{option} {unknown[0]}: no such set. Name one of {', '.join(names)}.")
@@ -189,11 +191,11 @@ def _read(sets: Sequence[GoldSet], reader: RuleReader, tell: Callable[[str], Non
     read: dict[str, list[Lesson]] = defaultdict(list)
     for annotated in [*map(case_set, case_files()), *(_without(some, aside=True) for some in sets)]:
         pairs = ((annotated.document(text_id), gold) for text_id, gold in annotated.gold.items())
-        read[annotated.name] += lessons_of(pairs, reader)
+        read[annotated.name] += lessons_of(pairs, reader, usual_workers())
         tell(f"{annotated.name}: {len(read[annotated.name]):,} texts")
     texts = [lesson.text for lessons in read.values() for lesson in lessons]
     for name, make in VARIANTS.items():
-        read[name] += lessons_of(make(texts, Random(name)), reader)
+        read[name] += lessons_of(make(texts, Random(name)), reader, usual_workers())
         tell(f"{name}: {len(read[name]):,} texts")
     return read
 
@@ -256,15 +258,22 @@ def _fitted(folder: Path) -> tuple[list[Weights], dict[str, Any]]:
     return weights, {name: record[name] for name in _HISTORY if name in record}
 
 
-def lessons_of(pairs: Iterable[tuple[Document | None, Sequence[ClaimRow]]], reader: RuleReader) -> Iterator[Lesson]:
-    """Those of some annotated documents in which anything may be claimed."""
-    for document, gold in pairs:
-        if document is None:
-            continue
-        claims, trace = reader.proposed(document)
-        if trace is not None and (candidates := Candidates(trace, claims)).all:
-            text = text_of(document, gold, candidates)
-            yield Lesson(text, example(candidates, text.gold))
+def lessons_of(pairs: Iterable[_Annotated], reader: RuleReader, workers: int = 1) -> Iterator[Lesson]:
+    """Those of some annotated documents in which anything may be claimed. The number of `workers` changes none."""
+
+    def work(batch: list[_Annotated]) -> list[Lesson | None]:
+        return [_lesson(document, gold, reader) if document else None for document, gold in batch]
+
+    done = in_batches(work, pairs, lambda pair: len(pair[0].text) if pair[0] else 0, Pace(workers=workers))
+    return (lesson for _, lesson in done if lesson)
+
+
+def _lesson(document: Document, gold: Sequence[ClaimRow], reader: RuleReader) -> Lesson | None:
+    claims, trace = reader.proposed(document)
+    if trace is None or not (candidates := Candidates(trace, claims)).all:
+        return None
+    text = text_of(document, gold, candidates)
+    return Lesson(text, example(candidates, text.gold))
 
 
 def _without(annotated: GoldSet, aside: bool) -> GoldSet:

@@ -19,12 +19,13 @@ from typing import NamedTuple
 
 from mercato.evaluation.corpus import RATIONALES, rationales
 from mercato.evaluation.matching import ClaimRow, fold, same_club, same_outlet
+from mercato.evaluation.network.asides import Way, asides_of, set_in
 from mercato.evaluation.network.examples import CLUBS, as_read
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.grammar.tokens import one_of
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.trace import Mention
-from mercato.model import ClaimKind, Document, Link, LinkKind
+from mercato.model import ClaimKind, Document, Link, LinkKind, Role
 from mercato.sources import document_from_text
 
 Place = tuple[int, int]
@@ -34,6 +35,9 @@ _RUN_ON = 0.25  # share of the round-ups that are one paragraph
 _SOME = 0.15  # share of the texts that get a variant, where each could
 _OUTLET_ENDINGS = ("", "", "", "24", "News", " Sport")
 _OF_A_SENTENCE = ("kind", "person", "role", "stage", RATIONALES)  # terms and sources may stand in any other
+_ASIDES, _HOMELESS = 0.6, 0.4  # shares of the short texts that get asides, and of those that lose the player's club
+_ASIDES_TOGETHER = (1, 1, 2)
+_MAY_PART = re.compile(r", \d\d(?=[,.])|(?=\.(?: |$)| [a-zà-ÿ])")  # a name's age, or no more of its phrase
 _NEAR = 40  # texts in the order of their dates
 
 
@@ -105,14 +109,10 @@ def side_stories(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
 def without_home(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
     """The club that somebody would leave is not named, where the sentences can do without it."""
     for text in texts:
-        home = next((claim["from"] for claim in text.gold if claim.get("from") and claim.get("to")), None)
-        if home is None or not text.is_short or any(same_club(claim.get("to"), home) for claim in text.gold):
-            continue
-        places = _places(text, home)
-        cuts = [cut for place in places if (cut := _dispensable(text, place))]
+        cuts, gold = _homeless(text)
         tempts = len(text.clubs) > 2 or any(claim.get("club") for claim in text.gold)  # to put him at another club
-        if cuts and len(cuts) == len(places) and (tempts or dice.random() < _SOME):
-            yield Variant(_rewritten(text.document, dict.fromkeys(cuts, "")), _renamed(text.gold, home, None))
+        if cuts and (tempts or dice.random() < _SOME):
+            yield Variant(_rewritten(text.document, cuts), gold)
 
 
 def unknown_clubs(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
@@ -155,10 +155,62 @@ def excerpts(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
             yield from filter(None, (first, dice.choice([one for one in others if one] or [None])))
 
 
+def asides(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
+    """A short text tells something besides that is no transfer news: goals, an injury, an opponent, a fine.
+
+    Short texts with such words or a further club nearly never have a claim, or have one with that club.
+    """
+    for text in texts:
+        if text.is_short and dice.random() < _ASIDES and (table := asides_of(text.document.language or "en")):
+            changes, gold = _homeless(text) if dice.random() < _HOMELESS else ({}, text.gold)
+            room = [place for place in _room_for_asides(text) if not any(a <= place[1] <= b for a, b in changes)]
+            for way, at in dice.sample(room, min(len(room), dice.choice(_ASIDES_TOGETHER))):
+                if _names_others(aside := dice.choice(table[way]), text):
+                    changes[at, at] = set_in(aside, way)
+            if any(changes.values()):
+                yield Variant(_rewritten(text.document, changes), gold)
+
+
 VARIANTS: dict[str, Callable[[Sequence[Text], Random], Iterator[Variant]]] = {
     f"variants/{make.__name__}": make
-    for make in (round_ups, side_stories, without_home, unknown_clubs, unknown_outlets, bare_surnames, excerpts)
-}
+    for make in (
+        round_ups, side_stories, without_home, unknown_clubs, unknown_outlets, bare_surnames, excerpts, asides,
+    )
+}  # fmt: skip
+
+
+def _homeless(text: Text) -> tuple[dict[Place, str], Sequence[ClaimRow]]:
+    """The cuts that take a player's own club out of a short text, if it can do without; and its claims then."""
+    home = next((claim["from"] for claim in text.gold if claim.get("from") and claim.get("to")), None)
+    if home is None or not text.is_short or any(same_club(claim.get("to"), home) for claim in text.gold):
+        return {}, text.gold
+    places = _places(text, home)
+    cuts = [cut for place in places if (cut := _dispensable(text, place))]
+    if not cuts or len(cuts) < len(places):
+        return {}, text.gold
+    return dict.fromkeys(cuts, ""), _renamed(text.gold, home, None)
+
+
+def _room_for_asides(text: Text) -> Iterator[tuple[Way, int]]:
+    """Where an aside may stand: behind a player's name, behind a name that ends the text, before and behind all."""
+    written = text.document.text
+    if any(claim.get("role") == Role.COACH for claim in text.gold):
+        return
+    claimed = {word for claim in text.gold for word in fold(claim["person"]).split()}
+    theirs = [some for name, some in text.people.items() if not claimed or claimed.intersection(fold(name).split())]
+    for _, end in (places[0] for places in theirs if places):
+        if behind := _MAY_PART.match(written, end):
+            yield Way.INSIDE, behind.end()
+    if written.endswith(".") and "\n" not in written:
+        yield from ((Way.BEFORE, 0), (Way.BEHIND, len(written)))
+        if any(end == len(written) - 1 for _, end in chain(*text.people.values(), *text.clubs.values())):
+            yield Way.TAIL, len(written) - 1
+
+
+def _names_others(aside: str, text: Text) -> bool:
+    """Whether no name of an aside could be taken for one of the text's."""
+    own = fold(" ".join((*text.people, *text.clubs, *text.outlets))).split()
+    return not any(word[0].isupper() and fold(word) in own for word in re.findall(r"\w{4,}", aside))
 
 
 def _excerpt(text: Text, sentence: Place) -> Variant | None:
