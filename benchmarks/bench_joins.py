@@ -43,6 +43,7 @@ SAMPLES = (
     ("ninth sample", "joins_ninth.csv", "same"),
     ("tenth sample", "joins_tenth.csv", "same"),
     ("eleventh sample", "joins_eleventh.csv", "same"),
+    ("twelfth sample", "joins_twelfth.csv", "same"),
 )
 BALANCED = 150  # pairs of each sort
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"

@@ -37,7 +37,7 @@ class CareerReader:
         self.document = document
         self.until = language.words.get("until_words", frozenset())
         self.ranges = language.words.get("year_ranges", frozenset())
-        self.steps = PastSteps(day, language.words.get("career_openers", frozenset()))
+        self.steps = PastSteps(day, language)
         self.spells: list[SpellDraft] = []
         self.facts: dict[int, tuple[Being, FactsDraft]] = {}
 

@@ -6,13 +6,17 @@ They are career facts and no news, so the reader takes no claim from them.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 
 from mercato.extraction.careers.spells import SpellDraft
+from mercato.extraction.grammar.items import ItemKind
+from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, NodeKind
 from mercato.extraction.steps.event import Club, Event
+from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.scene import REACH, TIME_REACH, Absence, Scene, absence, length_of_stay
 from mercato.model import EvidenceRole
 
@@ -24,9 +28,10 @@ _LEAVE = frozenset({"leave", "sell"})
 class PastSteps:
     """Reads the steps of a sentence that lie behind on the day of publication."""
 
-    def __init__(self, day: date | None, openers: frozenset[str]) -> None:
+    def __init__(self, day: date | None, language: Language) -> None:
         self.day = day
-        self.openers = openers
+        self.openers: frozenset[str] = language.words.get("career_openers", frozenset())
+        self._others = OtherTimes(day, language)
 
     def read(self, scene: Scene) -> tuple[list[SpellDraft], list[Event]]:
         """The spells that such steps begin and end, and the steps."""
@@ -55,7 +60,7 @@ class PastSteps:
         opened = not finite and self._is_opened(scene, event)
         if not finite and not opened:
             return
-        time = scene.time(*event.span)
+        time = self._own_time(scene, event)
         if time is not None and not time.past and self.day is not None:
             time = None
         again = any(m.start < event.span[1] + REACH and event.span[0] <= m.end for m in scene.named("again"))
@@ -72,6 +77,14 @@ class PastSteps:
             draft = self._draft(who, club, event)
             draft.finish(time)
             yield draft
+
+    def _own_time(self, scene: Scene, event: Event) -> Time | None:
+        def is_own(time: Time) -> bool:
+            year = time.until or time.date or time.window or ""
+            in_figures = any(item.kind is ItemKind.DATE and time.start <= item.start < time.end for item in scene.items)
+            return not self._others.holds(scene.nodes, event.span, time.start, int(year[:4]) if in_figures else None)
+
+        return replace(scene, times=list(filter(is_own, scene.times))).time(*event.span)
 
     def _is_opened(self, scene: Scene, event: Event) -> bool:
         """ "following his move to", "since joining": right after a word by which the step has happened."""

@@ -158,6 +158,8 @@ class Decisions:
         for candidate, claim in found:
             if claim.stage is Stage.DONE and self._vetoes.is_history(candidate):
                 continue
+            if claim.kind not in _FACTS and self._vetoes.is_bystander(candidate):
+                continue
             is_replaced = claim.kind is ClaimKind.EXIT and claim.stage is Stage.DONE and claim.from_ in hiring
             if is_replaced and self._vetoes.is_told_in_passing(candidate):
                 continue

@@ -14,6 +14,7 @@ from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.phrases.nodes import NodeKind, aside_around
 from mercato.extraction.terms.deals import deals_in_idioms, denied_deals
 from mercato.model import ENDS, LADDER, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
 
@@ -197,6 +198,18 @@ class Vetoes:
         (first, *more) = self._candidates.mentions[candidate.being]
         before = [node for node in self._candidates.trace.sentences[first.sentence].nodes if node.end <= first.start]
         return not more and any(node.has("relatives") for node in before[-_RELATIVE:-1])
+
+    def is_bystander(self, candidate: Candidate) -> bool:
+        """Whether its person is named once, in words on another without a step or a club: "X, an admirer of Y"."""
+        first, *more = self._candidates.mentions[candidate.being]
+        nodes = self._candidates.trace.sentences[first.sentence].nodes
+        aside = None if more or self._of(candidate) else aside_around(nodes, first.start)
+        if aside is None or aside.before.kind is not NodeKind.PERSON:
+            return False
+        if aside.opens_with("prep", "amid") or any(n.kind in (NodeKind.EVENT, NodeKind.CLUB) for n in aside.nodes):
+            return False  # ", with the future of Y in doubt"
+        owns = any(node.role == "of" and node.start <= first.start < node.end for node in aside.nodes)
+        return owns or aside.opens_with("relatives")
 
     def is_call_up(self, candidate: Candidate) -> bool:
         """Whether somebody who is known to play would move to a national team."""

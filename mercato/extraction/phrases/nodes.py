@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TYPE_CHECKING, ClassVar
+from itertools import pairwise
+from typing import TYPE_CHECKING, ClassVar, NamedTuple
 
 import msgspec
 
@@ -173,3 +174,24 @@ class Mark(msgspec.Struct, eq=False, gc=False):
     end: int
     entry: Entry
     key: str
+
+
+class Aside(NamedTuple):
+    """The `nodes` from a comma to the next or to the end, and the one `before` that comma."""
+
+    before: Node
+    nodes: Sequence[Node]
+    start: int
+
+    def opens_with(self, *categories: str) -> bool:
+        """Whether its very first word is of one of these; words that no table has are no nodes."""
+        return self.nodes[0].start <= self.start + 1 and any(map(self.nodes[0].has, categories))
+
+
+def aside_around(nodes: Sequence[Node], place: int) -> Aside | None:
+    """What a comma sets off around the character `place`; None before the first comma."""
+    commas = [at for at, node in enumerate(nodes) if node.key == "," and at]
+    for opening, closing in pairwise([*commas, len(nodes)]):
+        if nodes[opening].end <= place < nodes[closing - 1].end:
+            return Aside(nodes[opening - 1], nodes[opening + 1 : closing], nodes[opening].end)
+    return None

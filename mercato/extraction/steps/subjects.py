@@ -101,13 +101,19 @@ class Subjects(Assigning):
         return people[-1] if comma and people else subject
 
     def _before_relative(self, nodes: list[Node], at: int) -> int:
-        """ "X, den Y holen wollte, wechselt", "Newcastle, who said he would stay, bought": before a clause about it."""
-        if at > 1 and nodes[at - 1].key == ",":
-            for index in range(at - 2, 0, -1):
+        """Where the search for a subject begins: before a clause or an apposition that the step's verb follows.
+
+        "X, den Y holen wollte, wechselt", "X, who played beside Y, has signed", "X, a team-mate of Y, is leaving".
+        """
+        comma = at - 1
+        while comma > 0 and (nodes[comma].has("have") or nodes[comma].has("be")):
+            comma -= 1
+        if comma > 0 and nodes[comma].key == ",":
+            for index in range(comma - 1, 0, -1):
                 if nodes[index].has("relatives"):
                     return index - 1
                 if nodes[index].key == ",":
-                    break
+                    return index if index == 1 and nodes[0].kind is NodeKind.PERSON and not nodes[0].role else at - 1
         return at - 1
 
     def _alone_before(self, nodes: list[Node], at: int, event_at: int) -> bool:

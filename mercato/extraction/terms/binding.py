@@ -13,6 +13,7 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import Amount, distance
 from mercato.extraction.terms.deals import told_deals
+from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.term_dates import TermDates
 from mercato.extraction.terms.term_tools import index_after, is_paid, may_play
 from mercato.model import LOANS, ClaimKind, Deal, EvidenceRole, Money
@@ -40,6 +41,7 @@ class TermReader(TermDates):
         self.by_calendar_year = bool(countries) and countries <= resolver.register.calendar.by_calendar_year
         self.until_words = language.words.get("until_words", frozenset())
         self.hindsight = language.words.get("hindsight", frozenset())
+        self.other_times = OtherTimes(self.day, language)
         self.fresh = language.words.get("fresh_contract_words", frozenset())
         self.elliptic = "dropped_subjects" in language.words["switches"]
         # A sentence in which one of these stands tells of no running contract.

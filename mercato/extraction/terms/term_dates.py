@@ -10,6 +10,7 @@ from mercato.extraction.grammar.language import TIME_LEFT
 from mercato.extraction.grammar.times import figure_in
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import year_month
+from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.term_tools import LINK_REACH, figure_of
 
 Span = tuple[int, int]
@@ -25,6 +26,7 @@ class TermDates:
     """Whether the seasons of all clubs of the text end in December."""
     until_words: frozenset[str]
     hindsight: frozenset[str]
+    other_times: OtherTimes
 
     def date_at(self, nodes: list[Node], at: int) -> tuple[str, Span] | None:
         """The date that a node stands for, as YYYY or YYYY-MM."""
@@ -120,10 +122,11 @@ class TermDates:
             figure = figure_of(node, ItemKind.DATE)
             ends = at > 0 and nodes[at - 1].key.rsplit(" ", 1)[-1] in self.until_words  # "hasta el 30 de junio"
             ends = ends or (at > 1 and nodes[at - 1].has("articles") and nodes[at - 2].key in self.until_words)
-            if figure is not None and figure.date is not None and not ends and self._before_now(figure.date):
-                return True
-            if node.has("time", "past"):
-                return True
+            written = figure.date if figure is not None and not ends else None
+            if (written and self._before_now(written)) or node.has("time", "past"):
+                year = int(written[:4]) + ("/" in written) if written and written[0].isdigit() else None
+                if not self.other_times.holds(nodes, draft.event.span, node.start, year):
+                    return True
         return False
 
     def _before_now(self, written: str) -> bool:

@@ -123,3 +123,5 @@ delayed: ["drags on", "dragging on", "has been delayed", "is delayed"]
 year_ranges: ["from to", "between and", "from until"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["last"]
+# The auxiliaries of a tense that takes no past year: "has signed" is news, whatever year stands near.
+present_perfect: ["has", "have", "they've", "we've", "who've"]

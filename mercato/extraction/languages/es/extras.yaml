@@ -105,3 +105,4 @@ no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de
 year_ranges: ["entre y", "de a", "desde hasta"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["pasado"]
+present_perfect: ["ha", "han"]

@@ -1,0 +1,52 @@
+"""Past times that stand near a step and date something else: "have signed Harkin, who won the cup in 2021".
+
+Taken for the step's own, such a time would make an old career fact of today's news.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from datetime import date
+from itertools import takewhile
+
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.phrases.nodes import PARTIES, Node, NodeKind, aside_around
+
+Span = tuple[int, int]
+_ADVERBIAL = 12  # characters from a comma to a time that stands by itself: ", back in 2021,"
+_AUXILIARY_REACH = 3  # nodes: "have now completed the signing of"
+
+
+class OtherTimes:
+    """Tells them in one language, on the day of publication."""
+
+    def __init__(self, day: date | None, language: Language) -> None:
+        self._day = day
+        self._perfect: frozenset[str] = language.words.get("present_perfect", frozenset())
+
+    def holds(self, nodes: Sequence[Node], step: Span, start: int, year: int | None) -> bool:
+        """Whether the time at the character `start` is not the step's; `year` is the last that it has in figures."""
+        if year is not None and self._is_perfect(nodes, step):
+            return True
+        if _is_set_off(nodes, step, start):
+            return True
+        # "joined after scoring 20 goals in 2019" lies behind all the same; after last season's goals it may be news.
+        is_recent = year is None or (self._day is not None and year >= self._day.year - 1)
+        return is_recent and any(node.has("background") for node in nodes if step[1] <= node.start < start)
+
+    def _is_perfect(self, nodes: Sequence[Node], step: Span) -> bool:
+        """A present perfect takes no past year, where the language has a simple past for that."""
+        before = [node for node in nodes if node.end <= step[0]][-_AUXILIARY_REACH:]
+        own = takewhile(lambda node: node.kind not in (*PARTIES, NodeKind.MARK), reversed(before))
+        return any(node.key in self._perfect for node in own)
+
+
+def _is_set_off(nodes: Sequence[Node], step: Span, start: int) -> bool:
+    """Whether a time stands in a relative clause or an apposition of a name, and the step outside that."""
+    aside = aside_around(nodes, start)
+    if aside is None or aside.start <= step[0] < aside.nodes[-1].end:
+        return False
+    is_early = start - aside.start <= _ADVERBIAL
+    if aside.opens_with("relatives") or (is_early and aside.opens_with("articles")):  # "der 2021 Meister wurde"
+        return True
+    return aside.before.kind in PARTIES and not (is_early or aside.opens_with("prep", "conjunctions"))
