@@ -52,3 +52,11 @@ def test_a_signing_of_an_earlier_year_is_none(language: str, text: str) -> None:
 )
 def test_who_stands_in_an_aside_does_not_take_the_step(language: str, text: str) -> None:
     assert [claim.person.name for claim in steps(text, DAY, language)] == ["Tom Harkin"]
+
+
+@pytest.mark.parametrize(
+    "text", ["Tom Harkin has impressed since joining Leeds in 2021.", "Tom Harkin, who joined Leeds in 2021, is fit."]
+)
+def test_a_spell_keeps_its_year(text: str) -> None:
+    (spell,) = read(text, DAY)
+    assert "2021" in {evidence.span.text for evidence in spell.evidence}

@@ -12,7 +12,7 @@ from datetime import date
 from mercato.extraction.careers.spells import SpellDraft
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.times import Time, figure_in
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, NodeKind
 from mercato.extraction.steps.event import Club, Event
@@ -80,9 +80,8 @@ class PastSteps:
 
     def _own_time(self, scene: Scene, event: Event) -> Time | None:
         def is_own(time: Time) -> bool:
-            year = time.until or time.date or time.window or ""
-            in_figures = any(item.kind is ItemKind.DATE and time.start <= item.start < time.end for item in scene.items)
-            return not self._others.holds(scene.nodes, event.span, time.start, int(year[:4]) if in_figures else None)
+            figure = figure_in(scene.items, time.start, time.end, ItemKind.DATE)
+            return not self._others.holds(scene.nodes, event.span, time.start, figure.date if figure else None)
 
         return replace(scene, times=list(filter(is_own, scene.times))).time(*event.span)
 

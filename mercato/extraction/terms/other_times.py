@@ -7,14 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date
-from itertools import takewhile
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.phrases.nodes import PARTIES, Node, NodeKind, aside_around
 
 Span = tuple[int, int]
 _ADVERBIAL = 12  # characters from a comma to a time that stands by itself: ", back in 2021,"
-_AUXILIARY_REACH = 3  # nodes: "have now completed the signing of"
+_AUXILIARY_REACH = 3  # nodes: "have now officially signed"
 
 
 class OtherTimes:
@@ -24,8 +23,9 @@ class OtherTimes:
         self._day = day
         self._perfect: frozenset[str] = language.words.get("present_perfect", frozenset())
 
-    def holds(self, nodes: Sequence[Node], step: Span, start: int, year: int | None) -> bool:
-        """Whether the time at the character `start` is not the step's; `year` is the last that it has in figures."""
+    def holds(self, nodes: Sequence[Node], step: Span, start: int, written: str | None) -> bool:
+        """Whether the time at the character `start` is not the step's; `written` is its `Figure.date`, if any."""
+        year = int(written[:4]) + ("/" in written) if written and written[0].isdigit() else None  # of a season's end
         if year is not None and self._is_perfect(nodes, step):
             return True
         if _is_set_off(nodes, step, start):
@@ -37,8 +37,11 @@ class OtherTimes:
     def _is_perfect(self, nodes: Sequence[Node], step: Span) -> bool:
         """A present perfect takes no past year, where the language has a simple past for that."""
         before = [node for node in nodes if node.end <= step[0]][-_AUXILIARY_REACH:]
-        own = takewhile(lambda node: node.kind not in (*PARTIES, NodeKind.MARK), reversed(before))
-        return any(node.key in self._perfect for node in own)
+        at = len(before) - 1
+        while at >= 0 and before[at].kind in (NodeKind.WORD, NodeKind.EVENT):  # not "has impressed since joining"
+            at -= 1
+        is_infinitive = at > 0 and before[at - 1].has("prep")  # "is thought to have joined"
+        return at >= 0 and before[at].key in self._perfect and not is_infinitive
 
 
 def _is_set_off(nodes: Sequence[Node], step: Span, start: int) -> bool:

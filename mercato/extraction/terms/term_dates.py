@@ -123,10 +123,9 @@ class TermDates:
             ends = at > 0 and nodes[at - 1].key.rsplit(" ", 1)[-1] in self.until_words  # "hasta el 30 de junio"
             ends = ends or (at > 1 and nodes[at - 1].has("articles") and nodes[at - 2].key in self.until_words)
             written = figure.date if figure is not None and not ends else None
-            if (written and self._before_now(written)) or node.has("time", "past"):
-                year = int(written[:4]) + ("/" in written) if written and written[0].isdigit() else None
-                if not self.other_times.holds(nodes, draft.event.span, node.start, year):
-                    return True
+            is_behind = (written and self._before_now(written)) or node.has("time", "past")
+            if is_behind and not self.other_times.holds(nodes, draft.event.span, node.start, written):
+                return True
         return False
 
     def _before_now(self, written: str) -> bool:
