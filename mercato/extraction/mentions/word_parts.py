@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from functools import cached_property
 from itertools import pairwise
@@ -17,7 +16,6 @@ from mercato.register.index import fold_name
 from mercato.register.matching import club_names
 
 _OWNERS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.PERSON, NameKind.COUNTRY, NameKind.CITY})
-_CLIPPED = re.compile(r"[\w.]+\. \w+")
 _COMPOUND = 4  # items before the last of a compound, at most: two words and their hyphens
 _TIME_WORDS = 2  # before the noun: "im kommenden Sommer"
 _NEAR = 2000  # characters
@@ -242,7 +240,8 @@ class WordParts:
     def clipped(self) -> frozenset[str]:
         """The pairs of words in the names of shipped clubs that have a stop between them: "1. FC", "Atl. Madrid"."""
         names = (name for club in self.register.clubs.values() if club.shipped for name in club_names(club))
-        return frozenset(pair for name in names if ". " in name for pair in _CLIPPED.findall(name))
+        pairs = (pair for name in names if ". " in name for pair in pairwise(name.replace("-", " ").split()))
+        return frozenset(f"{first} {second}" for first, second in pairs if first.endswith("."))
 
     @cached_property
     def _given(self) -> frozenset[bytes]:
