@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Protocol, TypeVar, runtime_checkable
 
-from mercato.errors import MercatoError, ReaderFailed, described
+from mercato.errors import MercatoError, ReaderFailed, SourceUnusable, described
 from mercato.model import Claim, Document
 
 T = TypeVar("T")
@@ -130,21 +130,26 @@ def read_together(reader: Reader, documents: Sequence[Document | None]) -> list[
 
 def _read_all(reader: Reader, documents: Sequence[Document]) -> Sequence[Read]:
     if len(documents) < 2 or not isinstance(reader, BatchReader):
-        return [_tried(reader, document) for document in documents]
+        return _one_by_one(reader, documents)
     try:
         return reader.read_batch(documents)
     except Exception as fault:
-        each = [_tried(reader, document) for document in documents]  # which text was it of?
+        each = _one_by_one(reader, documents)  # which text was it of?
         if not any(isinstance(read, MercatoError) for read in each):
             _LOG.warning("A batch failed, and its texts were read one by one: %s", described(fault))
         return each
 
 
-def _tried(reader: Reader, document: Document) -> Read:
-    try:
-        return read_alone(reader, document)
-    except MercatoError as error:
-        return error
+def _one_by_one(reader: Reader, documents: Sequence[Document]) -> list[Read]:
+    each: list[Read] = []
+    for document in documents:
+        try:
+            each.append(read_alone(reader, document))
+        except SourceUnusable as unusable:  # where nobody answers, the rest would each wait for the same
+            return each + [unusable] * (len(documents) - len(each))
+        except MercatoError as error:
+            each.append(error)
+    return each
 
 
 def claims_of(read: Read) -> list[Claim]:

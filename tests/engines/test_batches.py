@@ -102,6 +102,22 @@ def test_a_fault_in_a_batch_comes_in_the_place_of_its_own_text(workers: int) -> 
         claims_of(fault)
 
 
+def test_a_model_that_does_not_answer_is_not_asked_for_the_rest_of_a_batch() -> None:
+    asked: list[str] = []
+
+    class Unanswered(WordReader):
+        def read(self, document: Document) -> list[Claim]:
+            asked.append(document.key)
+            if document.key != "0":
+                raise SourceUnusable("nobody answers")
+            return super().read(document)
+
+    first, *others = (read for _, read in read_ahead(Unanswered(), map(article, range(4)), Pace()))
+    assert asked == ["0", "1"]
+    assert claims_of(first)
+    assert [type(read) for read in others] == [SourceUnusable] * 3
+
+
 def test_a_batch_that_fails_for_no_text_of_its_own_is_read_and_told_of(caplog: pytest.LogCaptureFixture) -> None:
     class Loner(WordReader):
         def read_batch(self, _: Sequence[Document]) -> list[list[Claim]]:
