@@ -144,3 +144,16 @@ def test_all_that_was_read_ahead_reaches_the_ledger_in_order(tmp_path: Path, wor
     keys = [event.document.key for event in events if isinstance(event, Ingested)]
     assert keys == [str(number) for number in range(600) if number not in (550, 580)]
     assert (report.skipped, report.unusable) == ({"broken": 1, "the reader failed": 1}, ["cut off"])
+
+
+def test_a_reader_without_batches_reads_for_the_ledger_in_this_process(tmp_path: Path) -> None:
+    asked: list[str] = []
+
+    class Counting(WordReader):
+        def read(self, document: Document) -> list[Claim]:
+            asked.append(document.key)
+            return super().read(document)
+
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        ingest(["-"], Counting(), ledger, open_with=lambda *_: map(article, range(200)), workers=2)
+    assert len(asked) == 200
