@@ -64,10 +64,13 @@ def pace_for(name: str, reader: Reader, workers: int | None = None) -> Pace:
     """The pace for an input; without a number of `workers` a file gets one for each core, up to four.
 
     What comes through a pipe is answered text by text, as its writer may be waiting, unless workers are asked for.
+    A reader without batches stays in this process: a model's tally of tokens is kept there.
     """
+    if not isinstance(reader, BatchReader):
+        return ONE_BY_ONE
     if workers is not None and workers > 1:
         return Pace(workers=workers)
-    if isinstance(reader, BatchReader) and os.path.isfile(name):  # noqa: PTH113 - Path's raises for a name too long
+    if os.path.isfile(name):  # noqa: PTH113 - Path's raises for a name too long
         return Pace(workers=workers or usual_workers())
     return ONE_BY_ONE
 

@@ -12,7 +12,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from mercato.errors import MercatoError, NotFound
+from mercato.errors import MercatoError, NotFound, described
 from mercato.interfaces.opening import ledger_place
 from mercato.ledger.address import shown
 from mercato.model.counting import counted
@@ -69,9 +69,7 @@ def _guarded(section: str, name: str, look: Callable[[], Iterator[Finding]]) -> 
     except OSError as error:
         found.append(Finding(section, name, "can't be looked at", f"{error}: check the rights and the disk."))
     except Exception as error:  # a doctor that falls ill helps nobody
-        found.append(
-            Finding(section, name, f"{type(error).__name__}: {error}", "Install mercato again; if it stays, report it.")
-        )
+        found.append(Finding(section, name, described(error), "Install mercato again; if it stays, report it."))
     return found
 
 

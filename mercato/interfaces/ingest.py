@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
-from mercato.engines.batches import BatchReader, Pace, Read, Reader, claims_of, pace_for, read_ahead
+from mercato.engines.batches import Pace, Read, Reader, claims_of, pace_for, read_ahead
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
@@ -128,7 +128,6 @@ def ingest(
     then nothing more can be kept, and what was acknowledged stays.
     """
     report = Report()
-    workers = workers if isinstance(reader, BatchReader) else 1  # a model's tally of tokens is kept in this process
     for what in inputs:
         items = _opened(open_with or _opener(), what, declared)
         with closing(_events(items, reader, Shelf(ledger, as_published), pace_for(what, reader, workers))) as events:

@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from mercato.errors import DataFileError
+from mercato.errors import DataFileError, described
 from mercato.register import tables
 
 PERSON_COLUMNS = (
@@ -39,7 +39,7 @@ def person_rows(entities: Iterable[bytes]) -> Iterator[tuple[str, ...]]:
             listed = found["entities"] if isinstance(found, dict) and "entities" in found else {"": found}
             rows = [_row(entity) for entity in listed.values()]
         except (msgspec.DecodeError, ValueError, AttributeError, KeyError, TypeError) as error:
-            raise DataFileError(f"An answer of Wikidata can't be read ({type(error).__name__}: {error}).") from None
+            raise DataFileError(f"An answer of Wikidata can't be read ({described(error)}).") from None
         yield from rows
 
 

@@ -7,6 +7,7 @@ import io
 import re
 from typing import Any
 
+from mercato.errors import described
 from mercato.model import Moment
 from mercato.sources.dates import parse_moment
 from mercato.sources.entries import Entry, Listing, entry_address, once
@@ -34,7 +35,7 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
             resolve_relative_uris=True,
         )
     except Exception as error:  # the lenient parser trips over wrong nesting and references in ways without number
-        raise skipped(address, Reason.BROKEN_FEED, f"{type(error).__name__}: {error}") from error
+        raise skipped(address, Reason.BROKEN_FEED, described(error)) from error
     if not parsed.get("version") and not parsed.entries:
         raise skipped(address, Reason.BROKEN_FEED)
     head = parsed.feed

@@ -15,6 +15,8 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Generic, TypeVar
 
+from mercato.errors import described
+
 T = TypeVar("T")
 R = TypeVar("R")
 
@@ -109,7 +111,7 @@ def _serve(work: Callable[[T], R], pipe: Connection, other_end: Connection, memo
 
 
 def _said(fault: Exception) -> str:
-    return f"{type(fault).__name__}: {fault}"[:300]
+    return described(fault)[:300]
 
 
 def _cap(memory: int) -> None:

@@ -13,6 +13,7 @@ import msgspec
 
 from mercato.engines.archive.payload import ZSTANDARD
 from mercato.engines.archive.records import Bad, Fault, Limits, Page, Record
+from mercato.errors import described
 from mercato.sources import Declared
 from mercato.sources.dates import parse_moment
 from mercato.sources.jsonl import FIELDS, declared_in, field
@@ -42,7 +43,7 @@ def read_jsonl(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]:
             elif not line.isspace():
                 yield _row(line.removeprefix(b"\xef\xbb\xbf") if number == 1 else line, where)
     except (OSError, EOFError, zlib.error, ValueError) as fault:
-        yield Bad(f"{name}:{number + 1}", Fault.REST_UNREADABLE, f"{type(fault).__name__}: {fault}"[:200])
+        yield Bad(f"{name}:{number + 1}", Fault.REST_UNREADABLE, described(fault)[:200])
 
 
 def _opened(file: IO[bytes]) -> IO[bytes]:
@@ -106,7 +107,7 @@ def read_parquet(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]
                     number += 1
                     yield page_of(fields, f"{name}:{number}", limits)
     except (OSError, ValueError, MemoryError, OverflowError, pa.ArrowException) as fault:
-        yield Bad(f"{name}:{number + 1}", Fault.REST_UNREADABLE, f"{type(fault).__name__}: {fault}"[:200])
+        yield Bad(f"{name}:{number + 1}", Fault.REST_UNREADABLE, described(fault)[:200])
 
 
 _KNOWN = frozenset((*_TEXT, *_PAGE, *(one for names in FIELDS.values() for one in names)))

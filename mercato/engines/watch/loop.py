@@ -22,7 +22,7 @@ from mercato.engines.watch.policy import DAY, Event, EventKind, Policy, Totals
 from mercato.engines.watch.readings import ItemReadings
 from mercato.engines.watch.records import DueItem, DueSource
 from mercato.engines.watch.state import WatchState
-from mercato.errors import DocumentSkipped, LedgerError, MercatoError, SourceUnusable
+from mercato.errors import DocumentSkipped, LedgerError, MercatoError, SourceUnusable, described
 from mercato.model import Document
 from mercato.sources.canonical import host_of
 from mercato.sources.fetch import Answer, Known
@@ -366,4 +366,4 @@ def _outcome(future: Future[Answer]) -> tuple[Answer | None, MercatoError | None
         return None, failure
     except Exception as error:
         # One strange answer must not end a watch of weeks; it is counted like any that can't be had.
-        return None, SourceUnusable(f"The answer can't be read ({type(error).__name__}: {error}).")
+        return None, SourceUnusable(f"The answer can't be read ({described(error)}).")
