@@ -85,7 +85,7 @@ class Assembler:
         self.rows.append(row)
         self.attribution.read(number, row, noticed)
         self.conditions.drop_expiries(number, noticed)
-        note_kinds(row.items, noticed, self.language)
+        note_kinds(row.items, noticed, self.language, self.resolver.day)
         amounts = self.terms.amounts(row.items)
         facts = list(self.terms.prices(nodes, amounts, noticed, number, topic))
         other = topic is not None and deal is not None and topic is not deal.being and _is_player(topic)
@@ -376,7 +376,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.22.0")
+READER_VERSION = ReaderVersion("rules", "0.23.0")
 
 
 def _is_player(being: Being) -> bool:

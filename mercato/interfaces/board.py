@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from mercato.model import ClaimKind, ClubRef, Deal, Money, PersonRef, Stage
+from mercato.model import STEP_KINDS, ClaimKind, ClubRef, Deal, Money, PersonRef, Stage
 from mercato.model.folding import fold
 
 if TYPE_CHECKING:
@@ -20,8 +20,6 @@ if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
     from mercato.model import Claim
 
-SHOWN_KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
-"""Kinds that tell of a coming or a going; contracts, prices and careers stand behind these."""
 
 SILENCE = timedelta(days=183)
 """Half a year, one transfer window to the next but one: what is said after it is another story."""
@@ -117,7 +115,7 @@ def entries(claims: Iterable[StoredClaim]) -> list[Entry]:
     groups: dict[tuple[str, str, ClaimKind], list[StoredClaim]] = {}
     for stored in claims:
         club = _club_of(stored.claim)
-        if club is not None and stored.claim.kind in SHOWN_KINDS:
+        if club is not None and stored.claim.kind in STEP_KINDS:
             groups.setdefault((_key(stored.claim.person), _key(club), stored.claim.kind), []).append(stored)
     found = [
         Entry(club, tuple(story))

@@ -32,6 +32,8 @@ _KIND_MEANINGS = {
     ClaimKind.PRICE: "An asking price, valuation or release clause is set on the person.",
     ClaimKind.SPELL: "A career fact: the person was at `club` from one date to another.",
 }
+STEP_KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
+"""The kinds that tell of a step and have a stage; the others state a fact."""
 
 
 class Stage(StrEnum):

@@ -6,13 +6,12 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
 from mercato.ledger import DocumentHead
-from mercato.model import LOANS, SETTLED, Claim, ClaimKind, ClubRef, Deal, Role, Stage
+from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged
 
-RUMOUR_KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
 _FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
 _AUTUMN = (9, 10)
 
@@ -52,7 +51,7 @@ class Entry:
     @property
     def is_rumour(self) -> bool:
         """Whether it says where somebody goes or stays, not only a fact about them."""
-        return self.claim.kind in RUMOUR_KINDS and bool(self.club)
+        return self.claim.kind in STEP_KINDS and bool(self.club)
 
 
 def published(source: DocumentHead) -> TimeRange:

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from mercato.interfaces.board import SHOWN_KINDS, Entry, by_club, dated, entries
+from mercato.interfaces.board import Entry, by_club, dated, entries
 from mercato.interfaces.cli import demo as demo_module
 from mercato.interfaces.cli.demo import FIRST_LOOK, NEXT
 from mercato.interfaces.cli.main import main
@@ -24,6 +24,7 @@ from mercato.interfaces.samples import manifest, open_sample
 from mercato.interfaces.wording.news import LONGEST_WORDS, words
 from mercato.ledger import Ledger, StoredClaim
 from mercato.model import (
+    STEP_KINDS,
     Attribution,
     ClaimKind,
     ClubRef,
@@ -100,7 +101,7 @@ def test_all_claims_of_comings_and_goings_are_on_the_board_and_nothing_else(ledg
     claims = ledger.claims()
     assert len(claims) > 50
     expected = Counter(
-        s.claim.id for s in claims if s.claim.kind in SHOWN_KINDS and (s.claim.to or s.claim.club or s.claim.from_)
+        s.claim.id for s in claims if s.claim.kind in STEP_KINDS and (s.claim.to or s.claim.club or s.claim.from_)
     )
     assert Counter(s.claim.id for entry in entries(claims) for s in entry.claims) == expected
 

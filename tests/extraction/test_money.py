@@ -306,3 +306,41 @@ def test_numbers_that_are_part_of_a_fee_and_numbers_that_are_not(
     fee = move(language, text).fee
     assert fee is not None
     assert (fee.low, fee.high) == (low, high)
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Fulham have signed Tom Harkin from Leeds, taking their spending to £90m."),
+        ("en", "Fulham have raised their bid for Tom Harkin by £4m."),
+        ("en", "Fulham have offered Tom Harkin £90k/week."),
+        ("en", "Fulham want Leeds' £30m flop Tom Harkin."),
+        ("en", "Fulham have signed Tom Harkin from Leeds. He cost Leeds £9m three years ago."),
+        ("it", "Il Torino vuole Tom Harkin, arrivato al Genoa nel 2022 per 9 milioni."),
+        ("it", "Torino e Genoa trattano per Tom Harkin: ballano 3 milioni."),
+        ("es", "El Betis vende a Tom Harkin al Celta y se reserva una opción de recompra de 6 millones."),
+        ("de", "Freiburg will Tom Harkin, der 2022 für neun Millionen Euro nach Mainz kam."),
+        ("fr", "Lens, qui a déjà dépensé 30 M€ cet été, vise Tom Harkin."),
+    ],
+)
+def test_an_old_fee_a_gap_or_a_clubs_spending_is_no_fee(language: str, text: str) -> None:
+    assert move(language, text).fee is None
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "millions"),
+    [
+        ("en", "Fulham have bid between £600,000 and £1m for Tom Harkin.", (0.6, 1)),
+        ("de", "Freiburg bietet 700.000 bis 1,5 Millionen Euro für Tom Harkin.", (0.7, 1.5)),
+        ("en", "Fulham have bid €20m+€4m in add-ons for Tom Harkin.", (20, 24)),
+        ("en", "Fulham have signed Tom Harkin for £24m (£20m plus £4m in add-ons).", (20, 24)),
+        ("en", "Fulham have signed Tom Harkin for £24m, of which £4m is in add-ons.", (20, 24)),
+        ("it", "Il Torino ha offerto 24 milioni (20+4) per Tom Harkin.", (20, 24)),
+        ("en", "Fulham had a £20m bid for Tom Harkin rejected in 2024.", (20, 20)),
+        ("es", "El Betis paga 20 millones por Tom Harkin, que hace un año costó dos.", (20, 20)),
+    ],
+)
+def test_the_ends_of_a_fee(language: str, text: str, millions: tuple[float, float]) -> None:
+    fee = move(language, text).fee
+    assert fee is not None
+    assert (fee.low / 1e6, fee.high / 1e6) == millions

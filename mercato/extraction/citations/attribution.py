@@ -9,7 +9,9 @@ import msgspec
 
 from mercato.extraction.citations.chains import Chains
 from mercato.extraction.citations.source_names import (
+    LEADING,
     is_persons_name,
+    is_platform,
     is_stranger,
     source_names,
     without_picture_credits,
@@ -51,6 +53,7 @@ class AttributionReader:
             | language.words["breaks"]
             | language.words.get("sentence_openers", frozenset())
         )
+        self._no_outlets = any_of(language.words.get("no_outlets", frozenset()))
         self.joints: frozenset[str] = language.words["conjunctions"] | of | {","}
 
     def read(self, number: int, row: Sentence, noticed: list[Mark]) -> None:
@@ -60,12 +63,11 @@ class AttributionReader:
             return
         citation = Citation()
         ordered: list[tuple[int, int, Link]] = []
-        items = without_picture_credits(self.text, row.items)
+        items = self._citable(row.items, cues)
         for at, item in enumerate(items):
             if item.kind is ItemKind.OUTLET or self._may_be_source(item):
                 rank = self._rank(items, at, cues)
-                if rank == _RANKS["relay"] and self.language.preposition_roles.get(items[at - 1].key) != "place":
-                    self.chains.relays.add(item.start)
+                self._note_rank(items, at, rank, cues)
                 if rank is None and self._opens(items, at):
                     rank = SUBJECT
                 if rank is not None:
@@ -82,10 +84,30 @@ class AttributionReader:
         if any(m.entry.name == "back" for m in cues) and number - 1 not in self.citations:
             self.citations[number - 1] = Citation(list(citation.links))
 
+    def _note_rank(self, items: list[Item], at: int, rank: int | None, cues: list[Mark]) -> None:
+        """Notes a name that the text itself calls an origin or a relay; "en" and the like may tell a mere place."""
+        roles, start = self.language.preposition_roles, items[at].start
+        if not rank or roles.get(items[at - 1].key) == "place":
+            return
+        if rank == _RANKS["relay"]:
+            self.chains.relays.add(start)
+        cue = max((m for m in cues if m.entry.name in _RANKS and m.end <= start), key=lambda mark: mark.end)
+        is_first = not any(item.kind is ItemKind.OUTLET and item.start >= cue.end for item in items[:at])
+        if is_first and roles.get(cue.key) != "place":
+            self.chains.said_ranks[start] = rank
+
+    def _citable(self, items: list[Item], cues: list[Mark]) -> list[Item]:
+        """The items but for picture credits, and for idioms with an outlet's name where no cue leads to that."""
+        leads = [cue for cue in cues if cue.entry.name in LEADING]
+        found = self._no_outlets.finditer(self.text, items[0].start, items[-1].end) if items else ()
+        idioms = [one.span() for one in found if not any(cue.start < one.start() <= cue.end + 1 for cue in leads)]
+        plain = without_picture_credits(self.text, items)
+        return [item for item in plain if not any(start <= item.start < end for start, end in idioms)]
+
     def possible(self, items: list[Item], noticed: list[Mark]) -> list[Link]:
         """Whom a sentence may cite, for the learned step to weigh: also unknown names where a source would stand."""
         cues = [m for m in noticed if m.entry.category == "attribution"]
-        items = without_picture_credits(self.text, items)
+        items = self._citable(items, cues)
         known = [item for item in items if item.kind is ItemKind.OUTLET or self._may_be_source(item)]
         others = [run for run in source_names(self.text, items, cues, self.language) if run[0] not in known]
         inside = {item for run in others for item in items if run[0].start <= item.start < run[-1].end}
@@ -151,10 +173,12 @@ class AttributionReader:
     def _rank(self, items: list[Item], at: int, cues: list[Mark]) -> int | None:
         """The lower, the nearer to the origin; None where the name is no source here."""
         item = items[at]
+        if at and items[at - 1].key == "," and any(m.entry.name == "after" and m.start == item.end + 1 for m in cues):
+            return 0  # "As relayed by A, B claim": a clause of its own
         before = [m for m in cues if m.entry.name in _RANKS and 0 <= item.start - m.end <= REACH_BEFORE]
         before = [m for m in before if self._is_near(items, m.end, item.start)]
         if before:
-            nearest = max(before, key=lambda m: m.end)
+            nearest = max(before, key=lambda m: (m.end, abs(_RANKS[m.entry.name])))
             return _RANKS[nearest.entry.name]
         if items[at].key.startswith("@") or self.text[item.start] == "@":
             return 0
@@ -197,6 +221,8 @@ class AttributionReader:
     def _link(self, item: Item) -> Link | None:
         written = " ".join(self.text[item.start : item.end].split())
         span = Span(item.start, item.end, self.text[item.start : item.end])
+        if is_platform(written):
+            return None
         source = item.value
         if item.kind is ItemKind.CLUB:
             source = self._outlet_named(item)
@@ -207,7 +233,7 @@ class AttributionReader:
         if item.kind is ItemKind.PERSON and (journalist := self.register.journalist_names.get(written.casefold())):
             return Link(LinkKind.JOURNALIST, journalist.name, journalist.id, span)
         name = _from_handle(written) if written.startswith("@") else written
-        if not name.strip() or name.lower() in name_words()["platforms"]:
+        if not name.strip() or is_platform(name):
             return None
         if name != written and (outlet := self.register.outlet_names.get(name.casefold())):
             return Link(LinkKind.OUTLET, outlet.name, outlet.id, span)  # an unknown handle spells out a known outlet

@@ -25,6 +25,7 @@ class Chains:
         self.text = text
         self._by_surname: dict[str, Link] = {}
         self.relays: set[int] = set()  # where names begin that the text says have only passed something on
+        self.said_ranks: dict[int, int] = {}  # by where it begins, the rank of a name right behind "citing" or "via"
         of = (phrase for phrase, role in language.preposition_roles.items() if role == "of")
         self._of = language.possessive | {phrase for phrase in of if " " not in phrase}
         self._small = self._of | language.articles | language.words["outlet_nouns"]

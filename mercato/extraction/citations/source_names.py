@@ -108,6 +108,12 @@ def _picture_credit() -> re.Pattern[str]:
     return re.compile(rf"[(\[]?(?:{one_of(name_words()['pictures'])})\b(?P<names>[^()\[\]]*)", re.IGNORECASE)
 
 
+def is_platform(name: str) -> bool:
+    """Whether a name tells only where somebody has spoken: "Twitter", "YouTube-Kanal", "Podcast"."""
+    words = set(name.lower().replace("-", " ").split()) - name_words()["channels"]
+    return bool(words) and words <= name_words()["platforms"]
+
+
 def is_persons_name(name: str) -> bool:
     """Whether an unknown source has a first name and a last, and no word that outlets have."""
     first, *others = name.lower().split()

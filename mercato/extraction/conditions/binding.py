@@ -20,7 +20,7 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Stage
+from mercato.model import LADDER, STEP_KINDS, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Stage
 
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
 _OWN = (EvidenceRole.TRIGGER, EvidenceRole.PERSON, EvidenceRole.TO)
@@ -124,7 +124,7 @@ class ConditionReader:
                 d for d in drafts if d.sentence == clause.sentence and d.event is not None and not d.event.conditional
                 and not clause.span[0] <= d.event.span[0] < clause.span[1]
             ]  # fmt: skip
-            main = [d for d in same if d.kind in (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)]
+            main = [d for d in same if d.kind in STEP_KINDS]
             if main:
                 nearest = min(main, key=lambda d: self._distance(d, clause))
                 assert nearest.event is not None

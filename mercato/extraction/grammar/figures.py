@@ -146,8 +146,12 @@ class FigureReader:
         if (match := _DAY.match(text, start)) is not None:
             return Figure(ItemKind.DATE, start, match.end(), date=f"{match[3]}-{match[2]:0>2}-{match[1]:0>2}")
         if (match := self._date.match(text, start)) is not None and (date := self._date_of(match)) is not None:
-            return Figure(ItemKind.DATE, start, match.end(), date=date)
+            closes = match[0].endswith(".") and not self._is_clipped(match["month"])  # the sentence's own stop
+            return Figure(ItemKind.DATE, start, match.end() - closes, date=date)
         return None
+
+    def _is_clipped(self, month: str) -> bool:
+        return any(name.startswith(month.lower()) for name in self.months if len(name) > len(month))
 
     def _date_of(self, match: re.Match[str]) -> str | None:
         if match["alone"]:

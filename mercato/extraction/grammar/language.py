@@ -14,7 +14,7 @@ from mercato.errors import DataFileError
 from mercato.extraction.grammar.figures import FigureReader
 from mercato.extraction.grammar.frames import FRAMES
 from mercato.extraction.grammar.lexicon import FORMS, Lexicon, PatternError, Verbs
-from mercato.extraction.grammar.stages import GOVERNORS
+from mercato.extraction.grammar.stages import GOVERNORS, STANDINGS
 from mercato.extraction.grammar.times import MEANINGS
 from mercato.extraction.grammar.tokens import WordKeys, token_pattern
 from mercato.extraction.grammar.verb_forms import VerbForms, forms_of, separable
@@ -56,6 +56,7 @@ EVENT_KEYS = frozenset(
 OVERLAY = (
     "deal", "contracts", "prices", "sell_on", "costs", "lengths", "attribution", "careers", "hedges",
     "when", "seasons", "money_kinds", "wages", "other_sums", "lengths_running", "speculation", "reporting",
+    "ends", "standing",
 )  # fmt: skip
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
@@ -64,6 +65,13 @@ _SOURCE_NOUNS = ("outlet_nouns", "reporter_nouns")  # lists of words among the p
 # Months that a contract has left, about: from May on "his last season" is the one that is about to begin.
 TIME_LEFT = {"length": None, "year": 12, "season": 8, "expiring": 6}
 PERIODS = ("week", "month", "year", "season")
+_NAMED_EXTRAS: dict[str, Iterable[str]] = {
+    "when": MEANINGS,
+    "money_kinds": MoneyKind,
+    "wages": PERIODS,
+    "ends": ("old", "offered"),
+    "standing": STANDINGS,
+}
 POSITION_GROUPS = POSITIONS | {"full-back"}
 
 
@@ -276,7 +284,7 @@ class _Compiler:
 
     def _extras(self) -> None:
         extras = self.data["extras"]
-        for group, names in (("when", MEANINGS), ("money_kinds", MoneyKind), ("wages", PERIODS)):
+        for group, names in _NAMED_EXTRAS.items():
             for name, phrases in extras.get(group, {}).items():
                 self.check("extras", name, name, names, f"name in {group!r}")
                 self.add("extras", phrases, group, name)

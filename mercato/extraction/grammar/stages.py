@@ -5,7 +5,7 @@ The table is about football and holds for every language; the words that stand f
 
 from __future__ import annotations
 
-from mercato.model import Stage
+from mercato.model import ClaimKind, Stage
 
 _ANY = None
 _S = Stage
@@ -53,4 +53,16 @@ NEGATED: dict[str, Stage] = {
     "renew": _S.REJECTED,
     "talks": _S.DENIED,
     "link": _S.DENIED,
+}
+
+_MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
+# How a deal may be said to stand: the kinds of claim of which that is said, and the stages that it leaves.
+STANDINGS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...]]] = {
+    "unsettled": ((_MOVE, _STAY), (_S.INTEREST, _S.TALKS, _S.BID, _S.ADVANCED, _S.AGREED)),
+    "unannounced": ((_MOVE, _STAY), (_S.ADVANCED, _S.AGREED)),
+    "far_off": ((_MOVE,), (_S.INTEREST, _S.TALKS, _S.BID, _S.REJECTED)),
+    "unanswered": ((_MOVE, _STAY), (_S.BID,)),
+    "refused": ((_MOVE,), (_S.REJECTED,)),
+    "given_up": ((_MOVE,), (_S.WITHDRAWN,)),
+    "gone": ((_EXIT,), (_S.DONE,)),
 }

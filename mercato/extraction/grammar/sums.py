@@ -25,6 +25,7 @@ _IN_FIGURES = r"(?=\S{0,3}\s?\d)"  # "para R$ 20"; the "um" of "para um valor" i
 _CLAUSE_END = re.compile(r"[.,;:)](?!\d)|$")
 _FOR_A_NAME = re.compile(r" \w{2,4} [A-ZÀ-Þ]")
 _IN_BRACKETS = re.compile(r"\([^()]*$")
+_BRACKET = re.compile(r" \(([^()]{3,60})\)")
 _WRITTEN_OUT = 10_000  # a bare number from here on is neither millions nor a year
 
 
@@ -114,7 +115,8 @@ class SumReader:
             rf"(?:(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))|(?<![\w.]))(?P<low>{numbers})"
             rf"(?:\s?\+\s?(?P<plus>{_NUMBER})(?=\s?(?:{magnitudes})(?!\w)))?"
             rf"(?:(?:[\s-]?(?P<mag0>{magnitudes})(?!\w))?(?P<link>{links})(?:{symbols})?\s?(?P<high>{highs}))?"
-            rf"(?:(?:[\s-]?|(?P<quote>\s['‘\"“«]))(?P<mag>{magnitudes})(?!\w)(?(quote)['’\"”»])(?P<half>{one_of(data['half'])})?)?\+?"
+            rf"(?:(?:[\s-]?|(?P<quote>\s['‘\"“«]))(?P<mag>{magnitudes})(?!\w)(?(quote)['’\"”»])(?P<half>{one_of(data['half'])})?)?"
+            rf"(?:\+(?!(?:{symbols})?\d))?"  # "£50m+", but not "€65m+€15m"
             rf"(?:[\s-]?(?:(?:de|di|d[’'])\s?)?(?P<after>(?:{symbols})|(?:{codes})\b))?",
             re.I,
         )
@@ -135,7 +137,8 @@ class SumReader:
         link = self._change_link.match(text, figure.end)
         if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
             figure.money, figure.end = new.money, new.end
-        self._add_ons(text, figure)
+        if not self._parts(text, figure):
+            self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
             figure.word, figure.end = self._periods[wage[1].lower()], wage.end()
         return figure
@@ -193,7 +196,7 @@ class SumReader:
             if magnitude is None or understood is None:
                 return None
             currency = understood
-        low = self.number(match["low"]) * (self._magnitude.get((match["mag0"] or "").lower()) or magnitude or 1)
+        low = self._first(match, magnitude or 1)
         if match["half"] and magnitude and not match["high"]:  # "un milione e mezzo"
             low += magnitude / 2
         high = self._second(match, magnitude or 1) if match["high"] else low
@@ -213,6 +216,13 @@ class SumReader:
         if high < low or self._is_list(match):  # "£5m to 3" is no range
             high, end = low, match.end("mag0") if match["mag0"] else match.end("low")
         return Figure(ItemKind.MONEY, match.start(), end, money=_money(low, high, currency))
+
+    def _first(self, match: re.Match[str], magnitude: float) -> float:
+        """The first figure of a sum: it shares the second one's magnitude, unless it has its own or is written out."""
+        first = self.number(match["low"])
+        if match["mag0"]:
+            return first * self._magnitude[match["mag0"].lower()]
+        return first if match["high"] and first >= _WRITTEN_OUT else first * magnitude
 
     def _second(self, match: re.Match[str], magnitude: float) -> float:
         """The second figure of a sum: it shares the first one's magnitude, unless it is written out ("500.000")."""
@@ -234,6 +244,18 @@ class SumReader:
         """ "cut from £35m to £24m" is no range: the second figure holds."""
         before = match.string, max(match.start() - _CHANGE_REACH, 0), match.start()
         return self._change.search(*before) is not None and self._no_change.search(*before) is None
+
+    def _parts(self, text: str, figure: Figure) -> bool:
+        """Takes in a total's parts in brackets, "£60m (£55m plus £5m in add-ons)"; tells whether there are any."""
+        bracket = _BRACKET.match(text, figure.end)
+        parts = self._next(text, bracket.start(1), figure) if bracket else None
+        if bracket is None or parts is None or parts.money is None or (total := figure.money) is None:
+            return False
+        self._add_ons(text, parts)
+        if not parts.money.low < parts.money.high == total.low == total.high:
+            return False
+        figure.money, figure.end = parts.money, bracket.end()
+        return True
 
     def _add_ons(self, text: str, figure: Figure) -> None:
         """Takes in what follows as "plus £5m in add-ons", "rising to £50m" or "of which £30m is guaranteed"."""

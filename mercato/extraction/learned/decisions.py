@@ -11,21 +11,22 @@ from itertools import groupby
 import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
-from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.conditions.binding import with_condition
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.citing import CITED_TOO, Citing
+from mercato.extraction.learned.ends import each_end_once, ends_of_others
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with_purchase, without_doubted_fee
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.pay import Pay
 from mercato.extraction.learned.stage_words import StageWords
+from mercato.extraction.learned.standing import Standing
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
-from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
@@ -52,8 +53,6 @@ _BELONGS = -1.0
 _BESIDES = -1.0  # of add-ons or a total
 _HANGS = -1.0  # of a condition that the rules don't have
 _STILL_HANGS = -2.0  # of one that they have
-_CITED = 0.0
-_CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is told as a whole
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
 # What the rules say counts once more: in a language that training has seen little of, they know better.
 _VOICE = 0.7
@@ -84,8 +83,12 @@ class Decisions:
         self.record = record
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._vetoes = Vetoes(found)
+        self._citing = Citing(found)
+        self._other_ends = ends_of_others(found.trace)
         self._home: list[float] = scores.home.tolist()
         self._count_for_signings()
+        likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
+        self._standing = Standing(found, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
@@ -113,7 +116,7 @@ class Decisions:
         people = groupby(possible, key=lambda pair: pair[1].being)
         least = min(least, self.record.threshold)  # what is told by default bears on the others, whoever asks
         found = list(self._unvetoed([pair for _, his in people for pair in self._of_person(dict(his), least)]))
-        told = list(self._with_person_facts([pair for pair in found if self._is_told(pair[1])]))
+        told = list(self._with_person_facts(each_end_once([pair for pair in found if self._is_told(pair[1])])))
         yield from Pay(self.document, self.candidates, told).claims()
         yield from (claim for _, claim in found if not self._is_told(claim))
         yield from self.candidates.beyond
@@ -122,7 +125,7 @@ class Decisions:
         """The names that are taken for the source of some likely claim."""
         likely = (at for at, score in enumerate(self._claimed) if score > 0)
         ties = (tie for at in likely for tie in self._ties(at) if self._sorts[tie] == SOURCE)
-        return [self.candidates.at[self._tokens[tie]] for tie in ties if self._belongs[tie] >= _CITED_TOO]
+        return [self.candidates.at[self._tokens[tie]] for tie in ties if self._belongs[tie] >= CITED_TOO]
 
     def _ties(self, at: int) -> range:
         return range(self._first_tie[at], self._first_tie[at + 1])
@@ -204,7 +207,8 @@ class Decisions:
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
         ties = self._ties(at)
-        not_his = self._vetoes.dealt_to_others(being)
+        other_ends = self._other_ends.get(kind, set())
+        not_his = other_ends.union(self._vetoes.dealt_to_others(being))
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None
@@ -215,7 +219,8 @@ class Decisions:
         sum_ = self._term(terms, Money, _BELONGS) if priced else None
         sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
         date = self._term(terms, str, _BELONGS) if dated else None
-        fee, until = fee_of(sum_, known), str(date.value) if date else known.until if known and dated else None
+        ruled = known.until if known and dated and all(end.value != known.until for end in other_ends) else None
+        fee, until = fee_of(sum_, known), str(date.value) if date else ruled
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
         if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
@@ -238,7 +243,7 @@ class Decisions:
             fee=fee and or_usual(fee, kind, deal),
             terms=without_doubted_fee(base, fee),
             until=until,
-            attribution=self._sources(being, terms, sum_, base.attribution.chain),
+            attribution=self._sources(candidate, terms, sum_, base.attribution),
             confidence=self._confidence(at),
         )
         evidence = grounds.evidence(claim, base, home, sum_, date) + add_ons
@@ -308,7 +313,7 @@ class Decisions:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
         logits |= dict.fromkeys(self._vetoes.stages(candidate, heeded), -math.inf)
-        stage = max(logits, key=logits.__getitem__)
+        stage = max(self._standing.left(candidate, heeded), key=logits.__getitem__)
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:
@@ -335,34 +340,15 @@ class Decisions:
         return fee, (Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end)),) if told else ()
 
     def _sources(
-        self, being: Being, terms: dict[int, Mention], sum_: Mention | None, known: tuple[Link, ...]
+        self, candidate: Candidate, terms: dict[int, Mention], sum_: Mention | None, ruled: Attribution
     ) -> Attribution:
-        """Whom the text names for a claim, origin first: as the rules have them where both agree."""
-        named = {tie: mention.value for tie, mention in terms.items() if isinstance(mention.value, Link)}
-        named = {tie: link for tie, link in named.items() if not self._vetoes.only_values(terms[tie], sum_)}
-        if not named:
-            return Attribution()
-        spans = {link.span for link in known}
-        cited = {tie: self.scores.belongs[tie] + _VOICE * (link.span in spans) for tie, link in named.items()}
-        citing = {terms[tie].sentence for tie in named if cited[tie] >= _CITED}
-        links = {t: link for t, link in named.items() if terms[t].sentence in citing and cited[t] >= _CITED_TOO}
-        links = {tie: link for tie, link in links.items() if not self._is_for_others(being, terms[tie])} or links
-        ordered = [links[tie] for tie in sorted(links, key=lambda tie: -self.scores.besides[tie])]
-        chain = self.candidates.trace.attribution.chains.of(ordered)
-        agreed = {link.name for link in chain} == {link.name for link in known}
-        return Attribution(known if agreed else tuple(chain))
-
-    def _is_for_others(self, being: Being, source: Mention) -> bool:
-        """Whether a source is the credit in brackets of a paragraph on other players, as in a round-up."""
-        trace, mentions = self.candidates.trace, self.candidates.mentions
-        row = trace.sentences[source.sentence].row
-        if not ends_in_brackets(row):
-            return False
-        people = self.candidates.people
-        there = [
-            one for one in people if any(trace.sentences[m.sentence].row.block == row.block for m in mentions[one])
-        ]
-        return being not in there and any(map(trace.resolver.is_player, there))
+        spans = {link.span for link in ruled.chain}
+        named = {
+            term: (self.scores.belongs[tie] + _VOICE * (term.value.span in spans), self.scores.besides[tie])
+            for tie, term in terms.items()
+            if isinstance(term.value, Link) and not self._vetoes.only_values(term, sum_)
+        }
+        return self._citing.chain(candidate, named, ruled)
 
 
 def _sure(candidate: Candidate) -> float:

@@ -90,7 +90,8 @@ class Trace:
         self._words: list[tuple[int, str]] = []  # of the sentence, with their places
         self._sums: list[float] = []
         self._met: set[Being | str] = set()
-        self._currency = next((money.currency for r in read for item in r.row.items if (money := _sum(item))), None)
+        figures = (item.value for reading in read for item in reading.row.items if isinstance(item.value, Figure))
+        self._currency = next((figure.money.currency for figure in figures if figure.money), None)
         clubs = [item.value for reading in read for item in reading.row.items if isinstance(item.value, ClubName)]
         self._allusions = Allusions(clubs)
         self._by_name = {club.key for club in clubs if not club.nickname}  # a nickname alone may be another club's

@@ -15,6 +15,7 @@ from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
 
 _SENTENCES = 2  # a headline and its teaser
+_WORD = 40  # characters that hold any word
 _LIKELY = -2.0  # log-odds of a surname; generous, as the learned step can drop a person and can't find one
 
 
@@ -28,8 +29,18 @@ def name_in_headline(text: str, rows: list[Sentence], parts: WordParts) -> None:
             if before is not None and text[before.end : item.start] == " ":
                 row.items.remove(before)
                 item.start = before.start
+            if _is_owner(text, item, parts):
+                item.end -= 1
+                row.items.insert(row.items.index(item) + 1, Item(ItemKind.MARK, item.end, item.end + 1, "'s"))
             name = text[item.start : item.end]
             item.become(ItemKind.PERSON, PersonName(name, parts.by_surname(name)))
+
+
+def _is_owner(text: str, item: Item, parts: WordParts) -> bool:
+    """ "Kimmichs Vertrag": the ending of a genitive, and a noun right behind it."""
+    word, noun = text[item.start : item.end], text[item.end : item.end + _WORD].split()[:1]
+    is_before_noun = bool(noun) and noun[0].istitle() and parts.is_noun(noun[0].lower())
+    return word.endswith(parts.genitive) and is_before_noun and not parts.is_surname(word)
 
 
 def _may_be_name(text: str, items: list[Item], at: int, parts: WordParts, has_somebody: bool) -> bool:

@@ -101,6 +101,7 @@ class NameShapes:
                     found.append(item)
             elif item.kind is ItemKind.WORD and item.key not in self.vocabulary and self._is_name_word(text, items, at):
                 found += [item] if stands_like_a_club(text, items, at, self.parts) else []
+        found = [item for item in found if text[item.start : item.end].lower() not in self.words["platforms"]]
         return [item for item in found if not is_staff_or_agency(text, item, self.language)]
 
     def _is_well_known(self, surname: str) -> bool:

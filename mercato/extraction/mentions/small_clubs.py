@@ -1,10 +1,11 @@
-"""Clubs that no register knows, where every noun has a capital: "SV Mattersburg", "Bahlinger SC", "VfB Oldenburg"."""
+"""Clubs that no register knows, by a word that many have: "SV Mattersburg", "Bahlinger SC", "Inter Turku"."""
 
 from __future__ import annotations
 
 from itertools import pairwise
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
 
@@ -13,12 +14,10 @@ _LONGEST = 3  # words
 
 def with_small_clubs(text: str, items: list[Item], parts: WordParts) -> list[Item]:
     """The items with each such name as one; a known club's short name before a strange town is not that club."""
-    if "club_openers" not in parts.language.words:
-        return items
     out: list[Item] = []
     at = 0
     while at < len(items):
-        item, end = items[at], _end(text, items, at, parts)
+        item, end = items[at], max(_end(text, items, at, parts), _namesakes_end(text, items, at, parts))
         if end > at:
             name = ClubName(text[item.start : items[end].end])
             item = Item(ItemKind.CLUB, item.start, items[end].end, KEYS[ItemKind.CLUB], value=name)
@@ -27,9 +26,30 @@ def with_small_clubs(text: str, items: list[Item], parts: WordParts) -> list[Ite
     return out
 
 
+def _namesakes_end(text: str, items: list[Item], at: int, parts: WordParts) -> int:
+    """As `_end`, for a famous club's short name that is a common one: "Atlético Sanluqueño", "Inter de Bogotá"."""
+    name = items[at].value
+    club = name.club if isinstance(name, ClubName) else None
+    if club is None or at + 1 == len(items):
+        return at
+    if text[items[at].start : items[at].end].lower() not in name_words()["common_clubs"]:
+        return at
+    linked = parts.language.preposition_roles.get(items[at + 1].key) == "of" and at + 2 < len(items)
+    town = items[at + 1 + linked]
+    if town.start - items[at + linked].end != 1 or text[town.end : town.end + 2].istitle():
+        return at
+    if linked or town.kind is ItemKind.CITY:
+        is_elsewhere = town.kind is ItemKind.CITY and all(entry.id != club.id for entry in town.names)
+        return at + 1 + linked if is_elsewhere else at
+    is_raised = text[town.start].isupper() and parts.is_mere_word(town.key) and not parts.nouns  # "Grêmio Prudente"
+    return at + 1 if (is_raised or _is_town(text, town, parts)) and town.key not in club.name.lower() else at
+
+
 def _end(text: str, items: list[Item], at: int, parts: WordParts) -> int:
     """The last item of such a name that begins at `at`; `at` where none does."""
     first, words = items[at], parts.language.words
+    if "club_openers" not in words:
+        return at
     opens = text[first.start : first.end].lower() in words["club_openers"]
     end = at
     for index, (before, item) in enumerate(pairwise(items[at : at + _LONGEST]), at + 1):

@@ -6,17 +6,20 @@ import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.mentions.names import PersonName
+from mercato.extraction.mentions.prefixes import with_prefixes
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import Journalist
 
 _NICKNAMED = re.compile(r"\b(?P<first>[A-ZÀ-Þ]\w{1,20}) ['\"‘“„«][A-ZÀ-Þ][\w ]{1,20}['\"’”“»] (?=[A-ZÀ-Þ])")
+# What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
+_BEHIND_GIVEN: dict[type, tuple[str, ...]] = {Journalist: (" ",), PersonName: ("' ", "’ ")}
 
 
 def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Item]:
     """The items of a sentence with the pieces of each name as one."""
     out: list[Item] = []
-    for item in _around_nicknames(text, items, parts):
-        pieces = 2 if len(out) > 1 and out[-1].key == "-" else 1
+    for item in with_prefixes(text, _around_nicknames(text, items, parts), parts):
+        pieces = 2 if len(out) > 1 and out[-1].key in ("-", "'", "’") else 1
         if out and _goes_on(text, out[-pieces], item, parts):
             name, item.start = item.value, out[-pieces].start
             people = name.people if isinstance(name, PersonName) and " " in name.name else ()
@@ -46,9 +49,11 @@ def _as_pair(text: str, item: Item, parts: WordParts) -> list[Item]:
 
 def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     """ "Pierre-Michel Lasogga": a first name before an unknown full name; "Tom Dele-Bashiru": a second surname."""
+    between = text[first.end : second.start]
+    if isinstance(second.value, PersonName) and between in _BEHIND_GIVEN.get(type(first.value), ()):
+        return parts.is_given_name(text[first.start : first.end])
     if not isinstance(first.value, PersonName):
         return False
-    between = text[first.end : second.start]
     if isinstance(second.value, Journalist):  # "Phallon Tullis-Joyce" is no word of Paul Joyce
         return between == "-" and " " in first.value.name and " " not in text[second.start : second.end]
     if not isinstance(second.value, PersonName):

@@ -126,13 +126,14 @@ class WordParts:
         return head
 
     def _own_with_word_before(self, items: list[Item], text: str) -> bool:
-        """ "Aston Villas": the last two items become one where they are a club's name in the genitive."""
-        item = items[-1]
-        found = self.register.index.lookup(text[items[-2].start : item.end - 1]) if len(items) > 1 else ()
-        if not any(entry.kind is NameKind.CLUB for entry in found) or not text[items[-2].start].isupper():
+        """ "Aston Villas": the last items become one where they are a club's name in the genitive."""
+        item, first = items[-1], -3 if len(items) > 2 and items[-2].key == "." else -2  # "St. Paulis"
+        found = self.register.index.lookup(text[items[first].start : item.end - 1]) if len(items) > 1 else ()
+        if not any(entry.kind is NameKind.CLUB for entry in found) or not text[items[first].start].isupper():
             return False
         item.kind, item.key, item.names = ItemKind.NAME, "<name>", found
-        item.start, item.end = items.pop(-2).start, item.end - 1
+        item.start, item.end = items[first].start, item.end - 1
+        del items[first:-1]
         return True
 
     def _own(self, item: Item, text: str) -> bool:
@@ -161,7 +162,7 @@ class WordParts:
         before_noun = (
             " " in stem and self.nouns and text[after : after + 1] == " " and text[after + 1 : after + 2].isupper()
         )
-        known = self.is_borne(last) and not self.is_borne(name.rsplit(" ", 1)[-1])
+        known = any(knows(last) and not knows(name.rsplit(" ", 1)[-1]) for knows in (self.is_borne, self.is_surname))
         return stem if known or before_noun or f"{last} " in text or f"{last}," in text or f"{last}." in text else None
 
     def own_surname(self, item: Item, surnames: dict[str, PersonName]) -> PersonName | None:

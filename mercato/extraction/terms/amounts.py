@@ -36,7 +36,7 @@ def year_month(means: str, day: date | None, by_calendar_year: bool = False) -> 
         case "january_next":
             return f"{this + 1}-01"
         case "season_next":
-            return str(season_ends + 1)
+            return str(this + 1 + (day.month > 7 and not by_calendar_year))  # in July it has not begun
         case "month_next":
             return f"{this + (day.month == 12)}-{day.month % 12 + 1:02d}"
         case "month_this" | "week_this":

@@ -23,6 +23,7 @@ from mercato.extraction.terms.term_tools import gap
 from mercato.model import (
     LOANS,
     PURCHASES,
+    STEP_KINDS,
     Certainty,
     ClaimKind,
     EvidenceRole,
@@ -38,7 +39,6 @@ AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
 _EARNED_REACH = 7  # words from "earns" to the sum
 _CUES = frozenset({"costs", "lengths", "sell_on", "speculation", "reporting"})
 _FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT})
-_STEPS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
 _PARTS = (MoneyKind.LOAN_FEE, *PURCHASES)
 _SURENESS = (Certainty.ASKED, Certainty.SPECULATED, Certainty.REPORTED, Certainty.FACT)
 _TERM_ROLES = frozenset({EvidenceRole.COST, EvidenceRole.WAGE, EvidenceRole.LENGTH, EvidenceRole.SELL_ON})
@@ -86,7 +86,7 @@ class ExtrasReader:
         if said.question:
             for draft in drafts:
                 draft.certainty = Certainty.ASKED
-        steps = [d for d in drafts if d.kind in _STEPS and d.event is not None]
+        steps = [d for d in drafts if d.kind in STEP_KINDS and d.event is not None]
         if not steps or (
             _CUES.isdisjoint({m.entry.category for m in said.marks})
             and _FIGURES.isdisjoint({i.kind for i in said.items})

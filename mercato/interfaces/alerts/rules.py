@@ -13,7 +13,7 @@ import yaml
 
 from mercato.errors import DataFileError, Misused
 from mercato.interfaces.files import written_whole
-from mercato.model import ClaimKind, Stage
+from mercato.model import STEP_KINDS, ClaimKind, Stage
 
 Word = TypeVar("Word", bound=StrEnum)
 
@@ -40,8 +40,6 @@ _MEANINGS = {
 }
 
 MOST_RULES = 1_000
-KINDS = (ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY)
-"""What a rumour can be about."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +166,7 @@ def make_rule(
         club=club,
         person=person,
         outlet=outlet,
-        kinds=tuple(_member(KINDS, kind, "kind") for kind in kinds),
+        kinds=tuple(_member(STEP_KINDS, kind, "kind") for kind in kinds),
         stage=_member(Stage, stage, "stage") if stage else None,
         probability=float(probability) if isinstance(probability, int | float) else None,
         to=receivers,

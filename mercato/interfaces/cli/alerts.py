@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import MercatoError, Misused, NotFound
-from mercato.interfaces.alerts.rules import KINDS, Event, Rule
+from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.book_options import catch_up, doubts_about, open_book, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import book_of, ledger_place
 from mercato.interfaces.wording.harmless import one_line
-from mercato.model import Stage
+from mercato.model import STEP_KINDS, Stage
 from mercato.settings import alerts_path, home
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def alerts() -> None:
 @click.option("--club", help="A club that would get, lose or keep the person: name or id.")
 @click.option("--person", help="Whole words of a name, or an id.")
 @click.option("--outlet", help="A report of this outlet, or one that rests on it.")
-@click.option("--kind", "kinds", multiple=True, type=click.Choice([str(k) for k in KINDS]), help="Else: all three.")
+@click.option("--kind", "kinds", multiple=True, type=click.Choice([*map(str, STEP_KINDS)]), help="Else: all three.")
 @click.option("--stage", type=click.Choice([str(stage) for stage in Stage]), help="The least stage.")
 @click.option("--probability", type=float, help="With `--on probability`: the figure that is crossed, such as 0.5.")
 def add(

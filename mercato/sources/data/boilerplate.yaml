@@ -25,6 +25,7 @@ agencies:
   - Imago Images
   - PA Images
   - PA Wire
+  - /PA
   - AP Photo
   - AFP via Getty Images
   - Alamy

@@ -42,7 +42,7 @@ costs: ["nominal fee|figure|sum", "small fee", "undisclosed fee|sum|figure", "ma
 cost_openers: ["a", "an", "the", "for", "either", "on", "just", "only"]
 cost_links: ["or", "either", "and", "for", "a", "an", "the", "maybe", "perhaps", "possibly", "even", "at", "most", "on", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus [of] [about]? <money>", "agent|agents 's|' fee|fees [of] [about]? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|loss|losses|profit|profits|turnover|revenue|gap|difference [of] [about]? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "<money> apart|short|shy", "offer|bid|price|valuation|demands by <money>", "earns|earning [about]? <money>", "<length> contract worth [about]? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>", "new <money> contract"]
+other_sums: ["signing-on|sign-on|signing|loyalty|agent|agents|agency|intermediary fee|fees|bonus [of] [about]? <money>", "agent|agents 's|' fee|fees [of] [about]? <money>", "<money> in|as? a? signing-on|sign-on|signing|loyalty fee|fees|bonus", "<money> in|as? an? agent|agents|agency|intermediary 's|'? fee|fees", "<money> in|as|of? commission|commissions|wages|salary|salaries", "commission|commissions|salary|salaries|wage|wages|budget|debt|debts|loss|losses|profit|profits|turnover|revenue|gap|difference [of] [about]? <money>", "<money> transfer|summer? budget|kitty", "<money> war chest", "<money> apart|short|shy", "offer|bid|price|valuation|demands by <money>", "earns|earning [about]? <money>", "<length> contract worth [about]? <money>", "with a|an <money> buy-back|buyback", "with a buy-back|buyback clause|option of|worth <money>", "new <money> contract", "spending|outlay|expenditure|spend to|past|beyond|over|of [about]? <money>", "already|have|has spent [about]? <money> this|so|already|in", "already spent [about]? <money>", "<money> to spend", "<money> spree|spending", "<money> gap|difference|profit|loss|saving|shortfall", "<money> more|less than", "want|wants|demand|demanding|seeking <money> more", "raised|increased|improved|upped|raise|increase|improve|lowered|cut|dropped|reduced|lower|slashed .. by [about]? <money>", "bid|offer|price for <person> by <money>", "earn|pocket [about]? <money> net|gross|over|after", "he|who will|would|could earn|pocket [about]? <money>", "a <money> contract|salary|wage|pay", "<money> flop|misfit|outcast|man|record-signing", "<money> <club> flop|misfit|outcast", "combined|collective fee|total|sum|cost? of? [about]? <money>", "<money> double|triple|combined", "<money> for the pair|duo|two|trio", "save|saving [about]? <money>", "need|needs|must|have to? raise <money>", "record signing .. at <money>", "buy-back|buyback clause|option of|worth <money>"]
 wages:
   week: ["<money> net|gross a|per week", "weekly salary|wage|wages|pay [of] [about]? <money>", "<money> weekly salary|wage|wages|pay"]
   month: ["<money> net|gross a|per month", "monthly salary|wage|wages|pay [of] [about]? <money>", "<money> monthly salary|wage|wages|pay"]
@@ -125,3 +125,19 @@ year_ranges: ["from to", "between and", "from until"]
 last_of_its_name: ["last"]
 # The auxiliaries of a tense that takes no past year: "has signed" is news, whatever year stands near.
 present_perfect: ["has", "have", "they've", "we've", "who've"]
+# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
+arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "move", "signing", "arrival", "switch", "paid"]
+# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
+ends:
+  old: ["previous|old|original|former contract|deal|agreement|terms", "current|existing|present contract|deal|agreement|terms", "contract|deal was|had been? due|set to", "beyond"]
+  offered: ["offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running", "personal terms .. on|over a contract|deal", "will sign a contract|deal"]
+# How a deal stands, whatever steps the sentence names.
+standing:
+  unsettled: ["not|n't yet signed|accepted|agreed|closed|completed|finalised|done", "yet to accept|sign|agree", "still no agreement|deal", "stalled", "at a standstill"]
+  unannounced: ["not|n't yet been? official|announced", "not|n't official|announced yet", "yet to be announced"]
+  far_off: ["far from done|complete|completed|agreed|finalised|certain"]
+  given_up: ["no longer interested|keen|pursuing|chasing|targeting", "no longer a|an target|option", "failed a|his|her|the medical", "not|n't pass a|his|her|the medical"]
+  refused: ["after .. first|opening|initial bid|offer was|being rejected|refused"]
+  unanswered: ["not|n't yet accepted .. offer|bid", "yet to accept .. offer|bid"]
+# Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
+no_outlets: ["as reported", "as revealed", "as confirmed", "as detailed", "goal machine", "times are", "times have"]

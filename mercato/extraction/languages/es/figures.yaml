@@ -33,10 +33,10 @@ fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "
 fixed_words: ["fijos", "garantizados", "son fijos", "serían fijos", "serán fijos"]
 rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de"]
 periods:
-  week: ["a la semana", "por semana", "semanales"]
-  month: ["al mes", "por mes", "mensuales"]
-  year: ["al año", "por año", "anuales", "brutos anuales", "netos anuales", "netos al año", "brutos al año"]
-  season: ["por temporada", "por curso", "netos por temporada", "brutos por temporada", "por campaña", "netos por curso"]
+  week: ["a la semana", "por semana", "semanales", "/semana"]
+  month: ["al mes", "por mes", "mensuales", "/mes"]
+  year: ["al año", "por año", "anuales", "brutos anuales", "netos anuales", "netos al año", "brutos al año", "/año"]
+  season: ["por temporada", "por curso", "netos por temporada", "brutos por temporada", "por campaña", "netos por curso", "/temporada"]
 age_suffixes: [" años"]
 born_suffixes: ["-nacido"]
 length_suffixes:
@@ -74,3 +74,4 @@ times:
   past: ["el mes pasado", "el verano pasado", "el pasado verano", "el año pasado", "la semana pasada", "la temporada pasada", "la pasada temporada", "el curso pasado", "el pasado curso", "el curso anterior", "en el pasado", "hace años", "hace un año", "hace dos veranos", "hace dos años", "hace año y medio"]
 # Months that are a first name before a word with a capital.
 months_as_names: ["Julio"]
+add_on_fillers: ["son", "son en", "serían", "serán"]

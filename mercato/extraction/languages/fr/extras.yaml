@@ -37,7 +37,7 @@ costs: ["euro symbolique", "somme symbolique", "prix cassé", "montant non divul
 cost_openers: ["un", "une", "le", "la", "pour", "à", "contre"]
 cost_links: ["ou", "et", "pour", "un", "une", "peut-être", "même", "à", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["prime à|de la? signature [of] [about]? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget|pertes|déficit", "commission|commissions|salaire|budget|dette|déficit [of] [about]? <money>", "qui|il gagne|gagnait [about]? <money>", "contrat de [about]? <money>"]
+other_sums: ["prime à|de la? signature [of] [about]? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget|pertes|déficit", "commission|commissions|salaire|budget|dette|déficit [of] [about]? <money>", "qui|il gagne|gagnait [about]? <money>", "contrat de [about]? <money>", "déjà dépensé|investi [about]? <money>", "écart|différence|plus-value|économie .. de|d' [about]? <money>", "<money> d' écart|économies", "<money> de plus-value|différence", "<money> séparent|séparaient", "augmenté|augmente|relevé|baissé|baisse .. de <money> son|sa", "<person> , qui touchera|toucherait|gagnera|gagnerait [about]? <money>", "<money> à dépenser", "économise|économiser|économisera [about]? <money>", "clause|option de rachat de|à [about]? <money>", "<money> pour les deux", "<money> pour le duo"]
 wages:
   week: ["<money> nets|bruts par semaine"]
   month: ["<money> nets|bruts par mois", "<money> nets|bruts mensuels", "salaire mensuel [of] [about]? <money>"]
@@ -102,3 +102,20 @@ no_deals: ["champ libre", "voie libre", "électron libre", "libre de choisir"]
 year_ranges: ["de à", "entre et"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["dernier"]
+# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
+arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué"]
+# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
+ends:
+  old: ["précédent|ancien|actuel contrat|bail", "contrat|bail précédent|actuel|initial", "initialement", "expirait|courait|s'achevait"]
+  offered: ["propose|proposé|offre|offert|offrir .. un contrat|bail", "signera|signerait un contrat|bail"]
+# How a deal stands, whatever steps the sentence names.
+standing:
+  unsettled: ["pas encore signé|accepté|bouclé|conclu|finalisé|fait", "pas encore donné son", "toujours pas d' accord", "au point mort", "se complique", "menace de capoter|tomber|échouer"]
+  unannounced: ["pas encore été? officiel|officielle|annoncé|annoncée|officialisé|officialisée"]
+  far_off: ["peu probable que|qu'", "est|reste|semble possible|improbable .", "loin d' être bouclé|bouclée|conclu|conclue|fait|finalisé|acté", "pourrait être trouvé"]
+  refused: ["après|malgré le|un premier? refus de|du|d' l'? <club>", "l' a|ont refusée|repoussée|rejetée"]
+  given_up: ["est|sont|serait|seraient plus intéressé|intéressée|intéressés", "n' intéresse plus", "n' est plus une cible|piste", "pas réussi|satisfait à? la|sa visite"]
+  gone: ["n' est plus un? joueur"]
+  unanswered: ["pas encore accepté l'|la offre|proposition"]
+# Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
+no_outlets: ["du monde", "equipe de france"]

@@ -36,7 +36,7 @@ costs: ["valor simbólico", "verba simbólica", "preço de saldo", "valor record
 cost_openers: ["um", "uma", "o", "a", "por", "pelo"]
 cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>"]
+other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>", "já gastou|investiu [about]? <money> nesta|neste|em|no", "diferença|distância|lucro|mais-valia|economia|poupança .. de [about]? <money>", "<money> de diferença|lucro|mais-valia", "sobe|subiu|aumenta|aumentou|baixa|baixou|reduziu em [about]? <money>", "que|onde vai ganhar|auferir [about]? <money>", "<money> para gastar|investir|reforços|contratações", "poupa|poupar|economiza|economizar [about]? <money>", "opção|cláusula de recompra de|por <money>", "<money> pelos dois", "<money> pela dupla", "<money> pelo mecanismo de solidariedade"]
 wages:
   week: ["<money> limpos|brutos por semana"]
   month: ["<money> mensais", "<money> por mês", "salário|ordenado|vencimento mensal [of] [about]? <money>"]
@@ -107,3 +107,20 @@ no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos"]
 year_ranges: ["entre e", "de a"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["passado", "último"]
+# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
+arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou"]
+# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
+ends:
+  old: ["anterior|antigo|atual contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo|atual", "terminava|expirava|acabava|findava", "ia até"]
+  offered: ["oferece|ofereceu|oferecido|propõe|propôs .. contrato", "assinará|assinaria um? contrato"]
+# How a deal stands, whatever steps the sentence names.
+standing:
+  unsettled: ["ainda não assinou|aceitou|fechou|acertou|deu", "ainda não está|foi fechado|fechada|concluído|concluída", "ainda não há|existe acordo", "pode cair|melar", "em risco", "complica-se", "se complica"]
+  unannounced: ["ainda não é oficial", "ainda não foi anunciado|anunciada|oficializado|oficializada", "ainda não anunciou|oficializou a contratação|chegada|transferência"]
+  far_off: ["improvável que", "pouco provável que", "é|parece possível|improvável .", "longe de estar|ser fechado|fechada|concluído|concluída"]
+  refused: ["após ter .. proposta|oferta recusada|rejeitada", "após|apesar a|da primeira? recusa|nega|negativa do|da <club>"]
+  given_up: ["já não interessa", "já não está|estão interessado|interessada|interessados", "não interessa mais", "não tem mais interesse", "já não é alvo", "não passou nos exames"]
+  gone: ["não é mais jogador|atleta", "já não é jogador", "deixa|deixou de ser jogador"]
+  unanswered: ["ainda não aceitou a proposta|oferta"]
+# Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
+no_outlets: ["do mundo"]

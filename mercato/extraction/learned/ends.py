@@ -1,0 +1,48 @@
+"""Which contract a date ends: the one that is running, or one that is offered or signed. The network gives both."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from mercato.extraction.learned.candidates import Candidate
+from mercato.extraction.learned.trace import Mention, Trace
+from mercato.model import Claim, ClaimKind, EvidenceRole
+
+Told = tuple[Candidate, Claim]
+_REACH = 50  # characters from the words for a contract to its end
+_RUNNING = 0.6  # a contract that is less sure is mostly the new one; chosen on the texts that were learned from
+
+
+def ends_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
+    """The dates that a kind of claim can't have, by the words before them or around them (`ends` of a language).
+
+    No renewal or loan ends when the "previous contract" did, and no contract is running that is "on offer".
+    """
+    ends: dict[str, set[Mention]] = {"old": set(), "offered": set()}
+    for number, sentence in enumerate(trace.sentences):
+        for mark in (mark for mark in sentence.marks if mark.entry.category == "ends"):
+            dates = (m for m in trace.mentions if m.sentence == number and isinstance(m.value, str))
+            date = next((m for m in dates if mark.start <= m.start <= mark.end + _REACH), None)
+            ends[mark.entry.name].update([date] if date else ())
+    return {
+        ClaimKind.STAY: ends["old"],
+        ClaimKind.CONTRACT: ends["offered"],
+        ClaimKind.MOVE: ends["old"] | ends["offered"],
+    }
+
+
+def each_end_once(told: Sequence[Told]) -> list[Told]:
+    """The claims, where a person's stay and his running contract end alike with that date left to one of them."""
+    contracts = {(c.being, claim.until): claim for c, claim in told if claim.kind is ClaimKind.CONTRACT}
+    kept = list(told)
+    for at, (candidate, stay) in enumerate(told):
+        contract = contracts.get((candidate.being, stay.until)) if stay.kind is ClaimKind.STAY else None
+        if contract is not None and (contract.confidence or 0) >= _RUNNING:
+            evidence = tuple(words for words in stay.evidence if words.role is not EvidenceRole.UNTIL)
+            kept[at] = candidate, replace(stay, until=None, evidence=evidence)
+        elif contract is not None:
+            del contracts[candidate.being, stay.until]
+    return [
+        (c, claim) for c, claim in kept if claim.kind is not ClaimKind.CONTRACT or (c.being, claim.until) in contracts
+    ]

@@ -1,0 +1,62 @@
+"""Surnames with something before them that is taken for a word of its own: "De Frutos", "Salem al-Dawsari"."""
+
+from __future__ import annotations
+
+import re
+
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.mentions.names import PersonName
+from mercato.extraction.mentions.word_parts import WordParts
+
+_LAST = r"(?P<last>[A-ZÀ-Þ][^\W\d_]{2,20})(?![\w-])"
+_FIRST = r"(?P<first>[A-ZÀ-Þ][^\W\d_]{1,20})"
+_BEHIND_GIVEN_NAME = re.compile(rf"\b{_FIRST} (?:[ae]l-|St\. |van ['’]t ){_LAST}")
+_BEHIND_NICKNAME = re.compile(rf"['\"‘“«]{_FIRST}['\"’”»] {_LAST}")
+_BEHIND_PARTICLE = re.compile(rf"\b(?P<first>D[aei]|Del|Della)(?: las?| los)? {_LAST}")
+
+
+def with_prefixes(text: str, items: list[Item], parts: WordParts) -> list[Item]:
+    """The items of a sentence, with one for each such name."""
+    if not items:
+        return items
+    sentence = text, items[0].start, items[-1].end
+    for found in _BEHIND_GIVEN_NAME.finditer(*sentence):
+        if parts.is_given_name(found["first"]) or _is_person(items, found.start()):
+            _join(items, found, found[0], parts)
+    for found in _BEHIND_NICKNAME.finditer(*sentence):
+        is_other = parts.register.index.lookup(found["first"]) or parts.is_word(found["first"])
+        if not (parts.nouns or is_other) and (
+            parts.is_surname(found["last"]) or _is_person(items, found.start("last"))
+        ):
+            _join(items, found, f"{found['first']} {found['last']}", parts)
+    for found in _BEHIND_PARTICLE.finditer(*sentence):
+        if _is_particle(items, found, parts):
+            _join(items, found, found[0], parts)
+    return items
+
+
+def _is_particle(items: list[Item], found: re.Match[str], parts: WordParts) -> bool:
+    """Inside a sentence a preposition has no capital. At its start a step must follow: "De Frutos ficha"."""
+    at = next((at for at, item in enumerate(items) if item.start == found.start()), None)
+    if at is None or items[at].kind is not ItemKind.WORD or found["last"].lower() in name_words()["club"]:
+        return False
+    if any(item.kind is ItemKind.GROUND and found.start() < item.end <= found.end() for item in items):
+        return False
+    if at > 0 and items[at - 1].kind is not ItemKind.MARK:
+        return found.string[items[at - 1].start].islower()
+    behind = next((at for at, item in enumerate(items) if item.start == found.end() + 1), None)
+    phrase = parts.language.lexicon.match([item.key for item in items], behind) if behind else None
+    return phrase is not None and "event" in phrase[1].categories and _is_person(items, found.start("last"))
+
+
+def _is_person(items: list[Item], start: int) -> bool:
+    return any(item.start == start and item.kind is ItemKind.PERSON for item in items)
+
+
+def _join(items: list[Item], found: re.Match[str], name: str, parts: WordParts) -> None:
+    """Makes one person of the items in these words, unless they are one already or a name goes on beyond them."""
+    inside = [at for at, item in enumerate(items) if item.start < found.end() and found.start() < item.end]
+    if len(inside) > 1 and (items[inside[0]].start, items[inside[-1]].end) == found.span():
+        person = PersonName(name, parts.register.people_called(name) or parts.by_last_names(name))
+        items[inside[0] : inside[-1] + 1] = [Item(ItemKind.PERSON, *found.span(), KEYS[ItemKind.PERSON], value=person)]

@@ -1,0 +1,44 @@
+"""Names with a part that is something else by itself."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+DAY = "2025-07-10"
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "person"),
+    [
+        ("en", "Fulham have bid for Omar al-Harbi.", "Omar al-Harbi"),
+        ("en", "Fulham have signed Kevin St. Rose from Leeds.", "Kevin St. Rose"),
+        ("en", "Fulham have signed Harry May.", "Harry May"),
+        ("es", "De Zabalza ficha por el Betis.", "De Zabalza"),
+        ("es", "El Betis ha hecho una oferta por el 'Pocho' Ávila, de Osasuna.", "Pocho Ávila"),
+        ("it", "Il Torino ha fatto un'offerta per Del Prato del Parma.", "Del Prato"),
+        ("it", "Il Torino ha fatto un'offerta per Nicolo' Zorzetto del Genoa.", "Nicolo' Zorzetto"),
+        ("de", "Werder-Star Romano Schulz wechselt zu Fulham.", "Romano Schulz"),
+        ("de", "Zorzettos Wechsel zu Fulham ist perfekt.", "Zorzetto"),
+        ("fr", "Lens a fait une offre pour le Diable Rouge Tom Harkin.", "Tom Harkin"),
+    ],
+)
+def test_it_is_one_person_with_the_whole_name(language: str, text: str, person: str) -> None:
+    assert [claim.person.name for claim in steps(text, DAY, language)] == [person]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "seller"),
+    [
+        ("en", "Fulham have signed Tom Harkin from Inter Turku.", "Inter Turku"),
+        ("es", "El Betis ficha a Tom Harkin, del Atlético Sanluqueño.", "Atlético Sanluqueño"),
+        ("es", "El Betis ficha a Tom Harkin, del Inter de Bogotá.", "Inter de Bogotá"),
+        ("es", "El Betis ficha a Tom Harkin, del Atlético de Simeone.", "Atlético Madrid"),
+        ("de", "Werder bietet für St. Paulis Tom Harkin.", "St. Pauli"),
+        ("de", "Sorgenkind Tom Harkin wechselt zu Mainz.", None),
+        ("es", "El Betis quiere fichar a Tom Harkin, según Fabrizio Romano en su cuenta de Twitter.", None),
+    ],
+)
+def test_the_club_left(language: str, text: str, seller: str | None) -> None:
+    assert [claim.from_ and claim.from_.name for claim in steps(text, DAY, language)] == [seller]

@@ -1,0 +1,40 @@
+"""Words that tell how a deal stands: "not yet" ends nothing, "no longer" does."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.model import LADDER, Stage
+from tests.extraction.reading import steps
+
+DAY = "2025-07-10"
+OPEN, EARLY = LADDER[:-1], LADDER[:3]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "stages"),
+    [
+        ("it", "Il passaggio di Tom Harkin al Torino non è ancora ufficiale.", (Stage.ADVANCED, Stage.AGREED)),
+        ("pt", "Tom Harkin ainda não assinou pelo Braga.", OPEN),
+        ("fr", "Les négociations entre Lens et Nantes pour Tom Harkin sont au point mort.", OPEN),
+        ("it", "Il Genoa non ha ancora accettato l'offerta del Torino per Tom Harkin.", (Stage.BID,)),
+        ("it", "È improbabile che Tom Harkin firmi con il Torino.", EARLY),
+        ("fr", "Le transfert de Tom Harkin à Lens est loin d'être bouclé.", EARLY),
+        ("es", "Al Betis ya no le interesa Tom Harkin.", (Stage.WITHDRAWN,)),
+        ("it", "Il Torino aveva chiuso per Tom Harkin. L'attaccante non ha superato le visite.", (Stage.WITHDRAWN,)),
+        ("es", "El Betis ha presentado una oferta por Tom Harkin. El Celta la ha rechazado.", (Stage.REJECTED,)),
+        ("fr", "Malgré le refus de Nantes, Lens prépare une nouvelle offre pour Tom Harkin.", (Stage.REJECTED,)),
+        ("pt", "Tom Harkin não é mais jogador do Flamengo.", (Stage.DONE,)),
+        # What goes on from there holds.
+        ("it", "Dopo il no del Genoa, il Torino ha offerto 12 milioni per Tom Harkin.", (Stage.BID,)),
+        ("en", "Fulham were said to be no longer interested, but have signed Tom Harkin.", (Stage.DONE,)),
+    ],
+)
+def test_the_stage_is_one_that_the_words_leave(language: str, text: str, stages: tuple[Stage, ...]) -> None:
+    (claim,) = steps(text, DAY, language)
+    assert claim.stage in stages
+
+
+def test_of_two_players_in_a_sentence_none_is_meant() -> None:
+    claims = steps("El Betis ha fichado a Tom Harkin y ya no le interesa Joe Brindle.", DAY, "es")
+    assert [claim.stage for claim in claims if claim.person.name == "Tom Harkin"] == [Stage.DONE]
