@@ -14,10 +14,11 @@ from mercato.ledger import ClaimFilter, Ledger, LedgerView
 from mercato.model import ClubRef, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
-from mercato.model.rumours import Rumour
+from mercato.model.rumours import Rival, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import order
-from mercato.rumours.chains import Chain, chains
+from mercato.rumours.chain_parts import Chain
+from mercato.rumours.chains import chains
 from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
@@ -138,6 +139,12 @@ class RumourBook:
     def standing(self, rumour: Rumour) -> Standing:
         """Where a rumour stands at the book's moment."""
         return standing(rumour, self.now, self._rates)
+
+    def rivals(self, rumour: Rumour) -> list[tuple[Rival, RumourStatus]]:
+        """The other rumours on its person in its window, each with its status now."""
+        his = self.iterate(RumourFilter(person=rumour.person_name, window=rumour.window)) if rumour.rivals else ()
+        statuses = {other.id: status_of(other, self.now.date()) for other in his}
+        return [(rival, statuses[rival.id]) for rival in rumour.rivals if rival.id in statuses]
 
     def changes(self, since: datetime, asked: RumourFilter | None = None) -> list[Change]:
         """The reports with news that became known since, latest first; of the rumours that a filter lets through."""

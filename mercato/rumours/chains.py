@@ -7,101 +7,17 @@ another, and who joins one club leaves another, which then needs one.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
-from enum import StrEnum
 
 from mercato.model import ENDS, SETTLED, ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
+from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
 from mercato.rumours.names import Names
 
-_LONGEST_STRAND = 3  # links: the need, the move, and the need that it leaves; what follows has a root of its own
-
-
-class EventState(StrEnum):
-    """What has become of an event."""
-
-    OPEN = "open"
-    IN_DOUBT = "in doubt"
-    HAPPENED = "happened"
-    BROKEN = "broken"
-    HANGS_ON_BROKEN = "hangs on a broken link"
-
-
 _OPPOSITE = {EventState.HAPPENED: EventState.BROKEN, EventState.BROKEN: EventState.HAPPENED}
-
-
-@dataclass(frozen=True, slots=True)
-class ChainEvent:
-    """One node of a chain. `why` says what its state rests on; `club` and `position` are set where a club needs one."""
-
-    key: str
-    words: str
-    state: EventState
-    why: str = ""
-    rumour: str | None = None
-    club: str = ""
-    position: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class ChainLink:
-    """`effect` hangs on `cause`. `origins` said so; where none did, the link is inferred."""
-
-    cause: str
-    effect: str
-    origins: tuple[str, ...] = ()
-
-    @property
-    def inferred(self) -> bool:
-        """Whether it follows from other links, and nobody said it."""
-        return not self.origins
-
-
-@dataclass(frozen=True, slots=True)
-class Chain:
-    """Events that hang together, causes before effects."""
-
-    window: str
-    events: tuple[ChainEvent, ...]
-    links: tuple[ChainLink, ...]
-
-    def effects(self, key: str) -> list[str]:
-        """What hangs on an event directly."""
-        return [link.effect for link in self.links if link.cause == key]
-
-    def roots(self) -> list[str]:
-        """The events that hang on nothing."""
-        caused = {link.effect for link in self.links}
-        return [event.key for event in self.events if event.key not in caused]
-
-    def strands(self) -> Iterator[Chain]:
-        """For each root the tree of what hangs on it. In a real window nearly all is one chain."""
-        events = {event.key: event for event in self.events}
-        onward: dict[str, list[ChainLink]] = {}
-        for link in self.links:
-            onward.setdefault(link.cause, []).append(link)
-        for root in self.roots():
-            reached: dict[str, ChainLink] = {}
-            front = [root]
-            for _ in range(_LONGEST_STRAND):
-                new = {link.effect: link for key in front for link in onward.get(key, ()) if link.effect not in reached}
-                reached |= new
-                front = list(new)
-            yield Chain(self.window, tuple(events[key] for key in (root, *reached)), tuple(reached.values()))
-
-    def around(self, names: Collection[str]) -> Chain:
-        """The events in which one of these folded names stands, with what they hang on and what hangs on them."""
-        named = {e.key for e in self.events if any(f" {name} " in f" {fold(e.words)} " for name in names)}
-        before, after = set(named), set(named)
-        for _ in range(_LONGEST_STRAND - 1):
-            before |= {link.cause for link in self.links if link.effect in before}
-            after |= {link.effect for link in self.links if link.cause in after}
-        links = tuple(link for link in self.links if link.effect in before or link.cause in after)
-        kept = named | {key for link in links for key in (link.cause, link.effect)}
-        return Chain(self.window, tuple(event for event in self.events if event.key in kept), links)
 
 
 class _Graph:
@@ -121,6 +37,7 @@ class _Graph:
         self._called = {key: {f" {fold(r.person_name)} " for r in theirs} for key, theirs in self.of_person.items()}
         self.events: dict[str, ChainEvent] = {}
         self.links: dict[tuple[str, str], tuple[str, ...]] = {}
+        self._ways: dict[str, set[str]] = {}  # by which moves somebody may leave
         self.needs: dict[str, list[Rumour]] = {}  # each with the moves around it
 
     def add(self, event: ChainEvent) -> str:
@@ -191,12 +108,17 @@ class _Graph:
     def leave(self, person: str, name: str, club: str | None, club_name: str | None) -> str:
         state, why, rumour = self.departure(person, club)
         words = f"{name} leaves {club_name}" if club_name else f"{name} leaves"
-        return self.add(ChainEvent(f"leave {person} {club or ''}", words, state, why, rumour))
+        key = self.add(ChainEvent(f"leave {person} {club or ''}", words, state, why, rumour))
+        self._ways[key] = {f"rumour {one.id}" for one in self._away(person, club)}
+        return key
+
+    def _away(self, person: str, club: str | None) -> list[Rumour]:
+        theirs = self.of_person.get(person, [])
+        return [r for r in theirs if r.kind is ClaimKind.EXIT or (r.kind is ClaimKind.MOVE and r.club != club)]
 
     def departure(self, person: str, club: str | None) -> tuple[EventState, str, str | None]:
         """What has become of somebody's leaving a club in this window."""
-        theirs = self.of_person.get(person, [])
-        away = [r for r in theirs if r.kind is ClaimKind.EXIT or (r.kind is ClaimKind.MOVE and r.club != club)]
+        theirs, away = self.of_person.get(person, []), self._away(person, club)
         listed = next((r for r in away if r.outcome), None)
         if listed:
             return EventState.HAPPENED, str(listed.outcome), listed.id
@@ -250,16 +172,11 @@ class _Graph:
         bad = {key for key, event in self.events.items() if event.state is EventState.BROKEN}
         while more := {k for k, c in causes.items() if k not in bad and c <= bad and self._waits(k)}:
             bad |= more
-        doubtful = {key for key, event in self.events.items() if event.state is EventState.IN_DOUBT}
-        found = {}
-        for key, event in self.events.items():
-            hangs = causes.get(key, set())
-            if key in bad and event.state is EventState.OPEN:
-                event = replace(event, state=EventState.HANGS_ON_BROKEN, why=self._because(hangs & bad, "not"))
-            elif event.state is EventState.OPEN and hangs & doubtful:
-                event = replace(event, state=EventState.IN_DOUBT, why=self._because(hangs & doubtful, "in doubt"))
-                doubtful.add(key)
-            found[key] = event
+        found = self.events | self._doubted(causes, bad)
+        for key in filter(self._waits, bad):
+            found[key] = replace(
+                found[key], state=EventState.HANGS_ON_BROKEN, why=self._because(causes[key], "{} is off")
+            )
         came = {cause: effect for cause, effect in self.links if self.events[effect].state is EventState.HAPPENED}
         for key in self.needs:
             arrival = self.events[came[key]].words if key in came else self._other_arrival(found[key])
@@ -268,6 +185,23 @@ class _Graph:
             elif key not in bad:
                 found[key] = self._unmet(found[key], causes[key], bad)
         return found
+
+    def _doubted(self, causes: Mapping[str, set[str]], bad: set[str]) -> dict[str, ChainEvent]:
+        """The open events that hang on a doubtful one, and the departures of which each known way is that or worse."""
+        doubtful = {key: event for key, event in self.events.items() if event.state is EventState.IN_DOUBT}
+        while True:
+            whys = {}
+            for key in (key for key in self.events if self._waits(key) and key not in bad and key not in doubtful):
+                ways = self._ways.get(key, set())
+                if hangs := causes.get(key, set()) & doubtful.keys():
+                    whys[key] = self._because(hangs, "it hangs on {}")
+                elif ways and all(way in bad or way in doubtful for way in ways):
+                    whys[key] = self._because(ways, "the way out is {}")
+            if not whys:
+                return doubtful
+            doubtful |= {
+                key: replace(self.events[key], state=EventState.IN_DOUBT, why=why) for key, why in whys.items()
+            }
 
     def _other_arrival(self, need: ChainEvent) -> str | None:
         """The first signing for a need's position since it was told, though no report ties the two together."""
@@ -294,13 +228,13 @@ class _Graph:
             return replace(need, state=EventState.BROKEN, why=f"the window closed on {closes}")
         if need.why or not any(self.links[cause, need.key] for cause in causes & bad):
             return need
-        return replace(need, why=self._because({min(causes - bad)}, "still"))
+        return replace(need, why=self._because({min(causes - bad)}, "{} still stands"))
 
     def _waits(self, key: str) -> bool:
         return self.events[key].state is EventState.OPEN
 
-    def _because(self, causes: set[str], word: str) -> str:
-        return "; ".join(f"{word}: {self.events[cause].words}" for cause in sorted(causes))
+    def _because(self, causes: set[str], form: str) -> str:
+        return "; ".join(form.format(f'"{self.events[cause].words}"') for cause in sorted(causes))
 
 
 def chains(rumours: Iterable[Rumour], day: date, names: Names) -> list[Chain]:

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import islice
 
-from mercato.model import ClaimKind
+from mercato.model import ENDS, ClaimKind
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name
 from mercato.rumours.book import RumourBook
-from mercato.rumours.chains import EventState
+from mercato.rumours.chain_parts import EventState
 from mercato.rumours.contracts import ContractSituation, contracts_at
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.status import WEEK, status_of
@@ -48,7 +48,7 @@ class ClubView:
 def club_view(book: RumourBook, name: str, window: str | None = None, open_only: bool = True) -> ClubView:
     """A club's business in a window or in all, at most MOST of each, the latest news first.
 
-    `open_only` leaves out what is over, but for this window's signings and this week's refusals.
+    `open_only` leaves out what is over, but for this week's refusals, and a window's signings until a week after it.
     Raises Misused where `window` is none.
     """
     if window is not None:
@@ -78,8 +78,9 @@ def _is_of_today(rumour: Rumour, now: datetime) -> bool:
     status = status_of(rumour, now.date())
     is_fresh = now - rumour.last_news.when.latest <= WEEK
     if status is RumourStatus.DONE:  # an exit that is done by a move stands there as that move
-        return rumour.elsewhere is None and (is_fresh or now.date() <= rumour.closes)
-    return status is RumourStatus.OPEN or (status is RumourStatus.OFF and is_fresh)
+        return rumour.elsewhere is None and (is_fresh or (now - WEEK).date() <= rumour.closes)
+    has_failed = status is RumourStatus.OFF or (status is RumourStatus.WINDOW_CLOSED and rumour.stage in ENDS)
+    return status is RumourStatus.OPEN or (has_failed and is_fresh)
 
 
 def earliest_open(now: datetime) -> str:

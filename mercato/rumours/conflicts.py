@@ -13,7 +13,7 @@ from mercato.model.reports import OriginNode, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
-from mercato.rumours.rates import current_fees, yearly_rates
+from mercato.rumours.rates import current_fees, is_conversion, middle_one, yearly_rates
 
 SAME_FEE = 0.15
 """Fees no further apart than this share of the larger one are one fee, rounded differently."""
@@ -132,6 +132,8 @@ def fees_said(
             before = found.get((origin, paid))
             if before and report.rests_on and (before[0] == now or report.stage not in SETTLED):
                 continue  # passed on again, not said again
+            if report.rests_on and any(by == origin and is_conversion(paid, said, day) for by, said in found):
+                continue  # the relay's arithmetic, not its source's word
             found.pop((origin, paid), None)
             found[origin, paid] = (now, SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day))
     last, latest = max(reversed(found.values()), key=lambda pair: pair[0], default=(0, None))
@@ -263,8 +265,9 @@ def fee_conflict(fees: Sequence[SaidFee]) -> Conflict | None:
         ConflictValue(text, tuple(f.origin for f in said), tuple(f.claim for f in said))
         for text, said in groups.items()
     )
-    middle = max(main[(len(main) - 1) // 2], main[len(main) // 2], key=lambda fee: fee.day)
-    return Conflict("fee", values, _amount(middle), "the middle one of each origin's last word; of two the later")
+    return Conflict(
+        "fee", values, _amount(middle_one(ends)), "the middle one of each origin's last word; of two the later"
+    )
 
 
 def _comparable(fees: Sequence[SaidFee]) -> dict[SaidFee, tuple[float, float]]:

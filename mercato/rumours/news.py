@@ -6,10 +6,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import LADDER, Certainty, Claim, Stage
+from mercato.model import LADDER, Certainty, Claim, Money, Stage
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
+from mercato.rumours.rates import is_conversion
 
 STALE_AFTER = timedelta(days=14)
 """A transfer story that brought nothing for two weeks has stopped moving, in the middle of a window or out of it."""
@@ -28,14 +29,17 @@ class Heard:
 
     `new` is what each document brought, `turns` are the documents that changed the stage. `said` has for each origin
     the stages that it gave, and when it last did; `done` who had it completed, and whether that was surely read;
-    `announced` that a club has; `going_on` who has told of bargaining well after that.
+    `announced` that a club has; `going_on` who has told of bargaining well after that. `ended` is when the deal
+    was told to be off, while it is.
     """
 
     closes: date
     new: dict[str, tuple[Newness, ...]] = field(default_factory=dict)
     turns: set[str] = field(default_factory=set)
     facts: set[str] = field(default_factory=set)
+    sums: set[Money] = field(default_factory=set)
     stage: Stage | None = None
+    ended: datetime | None = None
     said: dict[str, dict[Stage, datetime]] = field(default_factory=dict)
     done: set[tuple[str, bool]] = field(default_factory=set)
     announced: bool = False
@@ -66,9 +70,7 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
     if claim.condition:
         person = claim.condition.person
         yield f"if {(person.name.split()[-1] if person else claim.condition.text).casefold()}"
-    amounts = {amount for amount in (claim.fee, *claim.terms.amounts) if amount}
-    for amount in sorted(amounts, key=lambda m: (m.kind, m.low, m.high, m.currency)):
-        yield f"{amount.kind.value} {amount.low:.0f}-{amount.high:.0f} {amount.currency}"
+    yield from map(_sum_fact, _sums(claim))
     terms = claim.terms
     if terms.wage:
         yield f"wage {terms.wage.low:.0f}-{terms.wage.high:.0f} {terms.wage.currency} a {terms.wage.period}"
@@ -80,6 +82,14 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
         yield f"sell-on {terms.sell_on_percent:g} %"
     if terms.cost:
         yield f"cost {terms.cost.casefold()}"
+
+
+def _sums(claim: Claim) -> set[Money]:
+    return {amount for amount in (claim.fee, *claim.terms.amounts) if amount}
+
+
+def _sum_fact(amount: Money) -> str:
+    return f"{amount.kind.value} {amount.low:.0f}-{amount.high:.0f} {amount.currency}"
 
 
 def certainty_of(report: Sourced) -> Certainty:
@@ -107,10 +117,14 @@ def news_of(
 def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> None:
     """Take one more report into what has been said."""
     stage, at = report.stage, report.when.latest
-    adds = not heard.said or (report.copy is None and not facts <= heard.facts)
+    sums = set().union(*(_sums(entry.claim) for entry in report.entries))
+    converted = {_sum_fact(one) for one in sums if any(is_conversion(one, other, at.date()) for other in heard.sums)}
+    adds = not heard.said or (report.copy is None and not facts - converted <= heard.facts)
     said = heard.said.get(origin, {})
-    drifts = _drifts(report, said)
-    is_word = not drifts and not _retells(report, said, adds=adds)
+    # Who writes just after an end may not have heard of it: what his source said before is then as if just said.
+    lately = {step: max(when, heard.ended or when) for step, when in said.items()}
+    drifts = _drifts(report, lately)
+    is_word = not drifts and not _retells(report, lately, adds=adds)
     if is_word and _goes_on(report, heard):
         heard.going_on.add(origin)
     turns = stage is not None and (heard.stage is None or (is_word and _overturns(report, heard)))
@@ -126,9 +140,10 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     late = heard.last_news is not None and at - heard.last_news >= STALE_AFTER
     heard.new[report.document_id] = new or (Newness.STALE if late else Newness.REPETITION,)
     heard.facts |= facts
+    heard.sums |= sums
     heard.said[origin] = said | {stage: at} if stage and is_word else said
     if turns:
-        heard.stage = stage
+        heard.stage, heard.ended = stage, at if stage in _UNDOING else None
         heard.turns.add(report.document_id)
         heard.announced, heard.done, heard.going_on = False, set(), set()  # they hold for the stage that stood
     if stage is Stage.DONE:

@@ -10,14 +10,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from functools import cache
+from math import isclose
 from pathlib import Path
-from statistics import median
 from typing import NamedTuple
 
 from mercato.errors import DataFileError
+from mercato.model import Money
 from mercato.model.rumours import FusedFee, SaidFee
 
 YEARLY = Path(__file__).parent / "data" / "yearly_rates.csv"
+_CONVERTED = 0.06  # what rounding and the rates within a year make of a sum
 LONGEST_GAP = timedelta(days=7)
 """The central bank sets no rates at weekends and on holidays; the last rate before holds that long."""
 _CURRENT_DAYS = 30
@@ -108,19 +110,28 @@ def current_fees(fees: Sequence[SaidFee]) -> list[SaidFee]:
 
 
 def fuse(fees: Sequence[SaidFee], rates: Rates) -> FusedFee | None:
-    """One fee of the `current_fees`; the middle is their median."""
-    ends = [
-        (low, high)
-        for fee in current_fees(fees)
-        if (low := rates.to_euros(fee.low, fee.currency, fee.day))
-        and (high := rates.to_euros(fee.high, fee.currency, fee.day))
-    ]
-    if not ends:
+    """One fee of the `current_fees`, in euros: their range, and their `middle_one`."""
+    units = {fee: unit for fee in current_fees(fees) if (unit := rates.to_euros(1, fee.currency, fee.day))}
+    if not units:
         return None
-    middles = [(low.amount + high.amount) / 2 for low, high in ends]
-    about = any(low.about for low, _ in ends)
-    lowest, highest = min(low.amount for low, _ in ends), max(high.amount for _, high in ends)
-    return FusedFee(lowest, median(middles), highest, len(ends), about)
+    ends = {fee: (fee.low * unit.amount, fee.high * unit.amount) for fee, unit in units.items()}
+    lowest, highest = min(low for low, _ in ends.values()), max(high for _, high in ends.values())
+    about = any(unit.about for unit in units.values())
+    return FusedFee(lowest, sum(ends[middle_one(ends)]) / 2, highest, len(ends), about)
+
+
+def middle_one(ends: Mapping[SaidFee, tuple[float, float]]) -> SaidFee:
+    """The median of some fees by their `ends` in one currency; of two the later, as their mean is nobody's word."""
+    ordered = sorted(ends, key=lambda fee: sum(ends[fee]))
+    return max(ordered[(len(ordered) - 1) // 2], ordered[len(ordered) // 2], key=lambda fee: fee.day)
+
+
+def is_conversion(one: Money, other: Money, day: date) -> bool:
+    """Whether two sums are one and the same in two currencies, by the shipped average of the year."""
+    if one.currency == other.currency or one.kind is not other.kind:
+        return False
+    first, second = (yearly_rates().to_euros(sum_.high, sum_.currency, day) for sum_ in (one, other))
+    return first is not None and second is not None and isclose(first.amount, second.amount, rel_tol=_CONVERTED)
 
 
 def _text(data: bytes, name: str) -> str:

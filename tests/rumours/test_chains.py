@@ -9,7 +9,7 @@ import pytest
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, ClubRef, Condition, PersonRef
 from mercato.register import Register
-from mercato.rumours.chains import EventState
+from mercato.rumours.chain_parts import EventState
 from tests.rumours.made import book, move, say
 
 FIRST, SECOND = "Ada Novello", "Bea Lindqvist"
@@ -135,3 +135,18 @@ def test_a_signing_for_the_position_meets_a_need_and_puts_the_other_candidates_i
     states = [EventState.HAPPENED, EventState.IN_DOUBT] if is_met else [EventState.OPEN] * 2
     assert [event.state for event in chain.events[1:]] == states
     assert (signed in chain.events[-1].why) is is_met
+
+
+def test_doubt_goes_on_through_a_departure_whose_only_way_is_off(ledger: Ledger, register: Register) -> None:
+    def if_gone(person: str, club: str) -> Condition:
+        return Condition("if she goes", None, ClaimKind.EXIT, PersonRef(person), from_=ClubRef(club))
+
+    say(ledger, "2024-07-01", "Marca", move(SECOND, "Lyon", "Roma", condition=if_gone(FIRST, "Lyon")))
+    say(ledger, "2024-07-02", "Bild", move("Cara Holt", "Roma", condition=if_gone(SECOND, "Roma")))
+    say(ledger, "2024-07-09", "AS", move(FIRST, None, stage="done", kind=ClaimKind.STAY, club="Lyon"))
+
+    def state(day: str) -> EventState:
+        events = (event for chain in book(ledger, register, day).chains("Cara Holt") for event in chain.events)
+        return next(event.state for event in events if event.words == "Cara Holt to Roma")
+
+    assert (state("2024-07-05"), state("2024-07-15")) == (EventState.OPEN, EventState.IN_DOUBT)

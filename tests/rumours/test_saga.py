@@ -10,7 +10,7 @@ from mercato.model.reports import Newness, ReportRole
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.book import RumourBook
-from mercato.rumours.chains import Chain, EventState
+from mercato.rumours.chain_parts import Chain, EventState
 from mercato.rumours.filters import RumourFilter
 from tests.extraction.reading import reader
 from tests.rumours.made import at, book

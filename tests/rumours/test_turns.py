@@ -175,3 +175,44 @@ def test_one_slip_does_not_give_a_club_the_contract_of_anothers_player(ledger: L
     say(ledger, "2024-07-03", "AS", move(ADA, "Fulham", "Roma"), bound(ClaimKind.CONTRACT, "Roma", "2025"))
     held = book(ledger, register, "2024-07-10")
     assert [len(club_view(held, club).contracts) for club in ("Roma", "Lazio")] == [1, 0]
+
+
+@pytest.mark.parametrize(("day", "stands"), [("16", "withdrawn"), ("25", "agreed")])
+def test_a_relay_just_after_a_collapse_does_not_revive_the_deal(
+    ledger: Ledger, register: Register, day: str, stands: str
+) -> None:
+    tell(ledger, ("10", "Bild", step("agreed")), ("15", "Kicker", step("withdrawn")))
+    tell(ledger, (day, "AS", step("agreed", cites=["Bild"])))
+    assert only(ledger, register).stage == stands
+
+
+@pytest.mark.parametrize(("pounds", "is_new"), [(42.0, False), (55.0, True)])
+def test_a_fee_in_other_money_is_news_only_where_it_is_another_fee(
+    ledger: Ledger, register: Register, pounds: float, is_new: bool
+) -> None:
+    converted = step("bid", cites=["Marca"]) | {"fee": Money(pounds * 1e6, pounds * 1e6, "GBP")}
+    tell(ledger, ("01", "Marca", step("bid", 50)), ("02", "Daily Mail", converted))
+    rumour = only(ledger, register)
+    assert (Newness.NEW_FACT in rumour.reports[-1].new, len(rumour.fees)) == (is_new, 1 + is_new)
+
+
+def test_of_two_fees_the_later_heads_the_rumour_and_settles_the_conflict(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("bid", 55)), ("02", "Bild", step("bid", 40)))
+    rumour = only(ledger, register)
+    fee = book(ledger, register).standing(rumour).fee
+    assert fee is not None
+    assert (fee.middle, rumour.conflicts[0].chosen) == (40e6, "EUR 40,000,000")
+
+
+def test_a_rival_is_told_with_its_status(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", move(ADA, "Chelsea", "Roma", "agreed")), ("09", "Bild", step("done")))
+    held = book(ledger, register, "2024-07-30")
+    (signing,) = (rumour for rumour in held.rumours() if rumour.came_true)
+    assert [(rival.club_name, status) for rival, status in held.rivals(signing)] == [("Chelsea", "elsewhere")]
+
+
+@pytest.mark.parametrize(("today", "shown"), [("2024-09-01", 2), ("2024-09-20", 0)])
+def test_a_club_shows_its_deadline_day_for_a_week(ledger: Ledger, register: Register, today: str, shown: int) -> None:
+    say(ledger, "2024-07-01", "Marca", move("Bea Lindqvist", "Arsenal", "Lyon", "done"))
+    say(ledger, "2024-08-30", "Bild", step("withdrawn"))
+    assert len(club_view(book(ledger, register, today), "Arsenal").ins) == shown

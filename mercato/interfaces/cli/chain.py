@@ -15,7 +15,7 @@ from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 
 if TYPE_CHECKING:
-    from mercato.rumours.chains import Chain
+    from mercato.rumours.chain_parts import Chain
 
 
 @click.command()

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -11,6 +12,10 @@ from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 
+if TYPE_CHECKING:
+    from mercato.model.reports import Report
+
+_LATE = timedelta(days=2)
 _COLUMNS = ("known since", "rumour", "person", "what", "stage", "outlet", "rests on", "new")
 
 
@@ -51,10 +56,17 @@ def changes(
                     c.report.stage.value if c.report.stage else "",
                     c.report.outlet,
                     c.report.path[0] if len(c.report.path) > 1 else "",
-                    ", ".join(item.value for item in c.report.new),
+                    _new(c.report),
                 )
                 for c in found
             ),
         )
     else:
         say(f"Nothing new since {since:%Y-%m-%d %H:%M} UTC.")
+
+
+def _new(report: Report) -> str:
+    """What a report has brought; an old one that was read late would look like today's news."""
+    new = ", ".join(item.value for item in report.new)
+    is_late = report.known_at - report.when.latest > _LATE
+    return f"{new} (published {report.when.latest:%Y-%m-%d})" if is_late else new

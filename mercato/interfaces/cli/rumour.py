@@ -44,6 +44,7 @@ def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of:
         print_lines(one_line(line) if line.strip() else "" for line in _head(found, standing))
         print_lines(_path(found))
         print_lines(_facts(found, standing))
+        print_lines(_others(book, found))
         show_prices(book, found.person if found.person in book.register.people else found.person_name)
         print_lines(_evidence(book, found))
 
@@ -56,7 +57,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     closes = f"{found.closes}" if found.closes_certain else f"about {found.closes}"
     left = f"{counted(standing.days_left, 'day')} left" if standing.days_left >= 0 else "closed"
     stage = found.stage.value if found.stage else "no stage"
-    yield f"{standing.status.value} · {stage} · window closes {closes} ({left}) · {standing.momentum.value}"
+    momentum = f" · {standing.momentum.value}" if standing.is_open else ""
+    yield f"{standing.status.value} · {stage} · window closes {closes} ({left}){momentum}"
     if found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
         yield "that it is done rests on one origin, in words that may be misread"
     if found.renewed and not found.came_true:
@@ -87,7 +89,6 @@ def _path(found: Rumour) -> Iterator[str]:
 
 
 def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
-    from mercato.interfaces.wording.claims import SHORT_ID
     from mercato.interfaces.wording.rumours import fee_words, said_fee, when
 
     if found.contract:
@@ -107,16 +108,27 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
         yield from (f"  {value.value}: {', '.join(value.origins)}" for value in conflict.values)
         if conflict.what == "current club":
             yield '  two people of one name? mercato split "NAME @ CLUB" "NAME @ OTHER CLUB"'
-    if found.conditions:
-        yield from ("", "conditions", *dict.fromkeys(f"  {said.text} ({said.origin})" for said in found.conditions))
-    if found.rivals:
-        yield from ("", "rivals")
-        yield from (f"  {r.id[:SHORT_ID]}  {r.kind.value} {r.club_name}: {r.stage or 'no stage'}" for r in found.rivals)
     if found.denials:
         yield from ("", "denials")
     for report in found.denials:
         who = f"by {', '.join(report.voices)}, " if report.voices else ""
         yield f"  {when(report)}  {who}in {' → '.join(report.path)}"
+
+
+def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
+    """What it hangs on and what competes with it, and what has become of those."""
+    from mercato.interfaces.wording.claims import SHORT_ID
+    from mercato.rumours.chain_parts import EventState
+
+    if found.conditions:
+        yield from ("", "conditions", *dict.fromkeys(f"  {said.text} ({said.origin})" for said in found.conditions))
+        events = (event for chain in book.chains(found.person_name, window=found.window) for event in chain.events)
+        shaken = (event for event in events if event.state in (EventState.IN_DOUBT, EventState.HANGS_ON_BROKEN))
+        yield from (f"  {one.state.value}: {one.why}" for one in shaken if one.key == f"rumour {found.id}")
+    if found.rivals:
+        yield from ("", "rivals")
+    for rival, status in book.rivals(found):
+        yield f"  {rival.id[:SHORT_ID]}  {rival.kind.value} {rival.club_name}: {rival.stage or 'no stage'} ({status})"
 
 
 def _evidence(book: RumourBook, found: Rumour) -> Iterator[str]:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from mercato.interfaces.web.show import Node, address
 from mercato.model.reports import Report, ReportRole
-from mercato.rumours.chains import Chain
+from mercato.rumours.chain_parts import Chain
 
 _ACROSS, _DOWN, _EDGE = 32, 8, 6
 """Room between columns, between rows, and around all."""

@@ -55,7 +55,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
             forecast=history[-1] if history else None, chance=history[-1].of(found) if history else None,
             evidence=_evidence(book, shown), documents=_documents_of_claims(found),
             link=link, earlier=found.reports[max(0, start - show.MOST_REPORTS) : start],
-            later=found.reports[start + show.MOST_REPORTS :],
+            later=found.reports[start + show.MOST_REPORTS :], rivals=book.rivals(found),
             chains=[drawing.dominoes(c, visit.carried) for c in _its_chains(book, found)],
         )  # fmt: skip
 
