@@ -123,7 +123,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     said = heard.said.get(origin, {})
     # Who writes just after an end may not have heard of it: what his source said before is then as if just said.
     lately = {step: max(when, heard.ended or when) for step, when in said.items()}
-    drifts = _drifts(report, lately)
+    drifts = _drifts(report, said)
     is_word = not drifts and not _retells(report, lately, adds=adds)
     if is_word and _goes_on(report, heard):
         heard.going_on.add(origin)

@@ -19,7 +19,7 @@ from mercato.model import Money
 from mercato.model.rumours import FusedFee, SaidFee
 
 YEARLY = Path(__file__).parent / "data" / "yearly_rates.csv"
-_CONVERTED = 0.06  # what rounding and the rates within a year make of a sum
+_CONVERTED = 0.04  # what rounding and the rates within a year make of a sum
 LONGEST_GAP = timedelta(days=7)
 """The central bank sets no rates at weekends and on holidays; the last rate before holds that long."""
 _CURRENT_DAYS = 30

@@ -15,6 +15,7 @@ def chains(language: str, text: str) -> list[list[str]]:
     ("language", "text", "chain"),
     [
         ("en", "As reported in The Times, Fulham want Tom Harkin.", ["The Times"]),
+        ("en", "Fulham want Tom Harkin, AS reported.", ["AS"]),
         ("en", "According to AS, Fulham want Tom Harkin.", ["AS"]),
         ("de", "Freiburg will Tom Harkin verpflichten, einen der besten Stürmer der Welt.", []),
         ("de", "Laut der Welt will Freiburg Tom Harkin verpflichten.", ["Die Welt"]),

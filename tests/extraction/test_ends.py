@@ -27,6 +27,7 @@ def test_a_renewal_does_not_end_with_the_running_contract(language: str, text: s
     ("language", "text", "until"),
     [
         ("en", "Tom Harkin has signed a new Fulham deal. His previous contract was due to expire in 2027.", None),
+        ("pt", "Tom Harkin, que terminava contrato, renovou com o Braga até 2030.", "2030"),
         ("de", "Tom Harkin hat seinen bis 2026 laufenden Vertrag beim SC Freiburg bis 2030 verlängert.", "2030"),
     ],
 )

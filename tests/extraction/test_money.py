@@ -336,6 +336,9 @@ def test_an_old_fee_a_gap_or_a_clubs_spending_is_no_fee(language: str, text: str
         ("en", "Fulham have signed Tom Harkin for £24m (£20m plus £4m in add-ons).", (20, 24)),
         ("en", "Fulham have signed Tom Harkin for £24m, of which £4m is in add-ons.", (20, 24)),
         ("it", "Il Torino ha offerto 24 milioni (20+4) per Tom Harkin.", (20, 24)),
+        ("en", "Fulham have raised their bid for Tom Harkin by £4m to £24m.", (24, 24)),
+        ("en", "Tom Harkin has joined Fulham for £20m after scoring six goals last season.", (20, 20)),
+        ("en", "Fulham have signed last season's top scorer Tom Harkin for £20m.", (20, 20)),
         ("en", "Fulham had a £20m bid for Tom Harkin rejected in 2024.", (20, 20)),
         ("es", "El Betis paga 20 millones por Tom Harkin, que hace un año costó dos.", (20, 20)),
     ],
@@ -344,3 +347,17 @@ def test_the_ends_of_a_fee(language: str, text: str, millions: tuple[float, floa
     fee = move(language, text).fee
     assert fee is not None
     assert (fee.low / 1e6, fee.high / 1e6) == millions
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Fulham want Tom Harkin, who joined Leeds on a free transfer in 2023."),
+        ("en", "Leeds could sell Tom Harkin to Fulham to avoid losing him for free."),
+        ("it", "Scambio di documenti tra Torino e Genoa per Tom Harkin."),
+        ("es", "El Getafe ficha a Tom Harkin, procedente del Villarreal, por un año con opción a otro."),
+        ("de", "Es steht fest: Tom Harkin wechselt zum FC Bayern."),
+    ],
+)
+def test_an_old_move_or_an_idiom_tells_no_form_of_deal(language: str, text: str) -> None:
+    assert move(language, text).deal is None

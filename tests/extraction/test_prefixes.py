@@ -20,6 +20,7 @@ DAY = "2025-07-10"
         ("it", "Il Torino ha fatto un'offerta per Del Prato del Parma.", "Del Prato"),
         ("it", "Il Torino ha fatto un'offerta per Nicolo' Zorzetto del Genoa.", "Nicolo' Zorzetto"),
         ("de", "Werder-Star Romano Schulz wechselt zu Fulham.", "Romano Schulz"),
+        ("it", "Secondo Romano Tom Harkin ha un accordo con il Torino.", "Tom Harkin"),
         ("de", "Zorzettos Wechsel zu Fulham ist perfekt.", "Zorzetto"),
         ("fr", "Lens a fait une offre pour le Diable Rouge Tom Harkin.", "Tom Harkin"),
     ],
@@ -32,7 +33,7 @@ def test_it_is_one_person_with_the_whole_name(language: str, text: str, person: 
     ("language", "text", "seller"),
     [
         ("en", "Fulham have signed Tom Harkin from Inter Turku.", "Inter Turku"),
-        ("es", "El Betis ficha a Tom Harkin, del Atlético Sanluqueño.", "Atlético Sanluqueño"),
+        ("es", "El Betis ficha a Tom Harkin, del Atlético Antoniano.", "Atlético Antoniano"),
         ("es", "El Betis ficha a Tom Harkin, del Inter de Bogotá.", "Inter de Bogotá"),
         ("es", "El Betis ficha a Tom Harkin, del Atlético de Simeone.", "Atlético Madrid"),
         ("de", "Werder bietet für St. Paulis Tom Harkin.", "St. Pauli"),

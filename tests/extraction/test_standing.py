@@ -25,7 +25,15 @@ OPEN, EARLY = LADDER[:-1], LADDER[:3]
         ("es", "El Betis ha presentado una oferta por Tom Harkin. El Celta la ha rechazado.", (Stage.REJECTED,)),
         ("fr", "Malgré le refus de Nantes, Lens prépare une nouvelle offre pour Tom Harkin.", (Stage.REJECTED,)),
         ("pt", "Tom Harkin não é mais jogador do Flamengo.", (Stage.DONE,)),
-        # What goes on from there holds.
+        ("en", "Tom Harkin has no interest in joining Leeds.", (Stage.REJECTED,)),
+        ("en", "Leeds have no interest in signing Tom Harkin.", (Stage.DENIED,)),
+        ("en", "Tom Harkin's move to Fulham is in danger of collapsing.", OPEN),
+        ("de", "Der Wechsel von Tom Harkin zum FC Bayern ist noch nicht vom Tisch.", OPEN),
+        ("de", "Tom Harkin wechselt wohl zu Borussia Dortmund.", (Stage.ADVANCED, Stage.AGREED)),
+        # What another clause tells holds, and what is said of somebody else's deal changes nothing.
+        ("it", "Il Torino tratta con Tom Harkin, che non interessa più al suo club.", (Stage.TALKS,)),
+        ("it", "Dopo il no del Genoa, il Torino pensa a Tom Harkin.", (Stage.INTEREST,)),
+        ("en", "Leeds rejected Fulham's bid for Tom Harkin and there is still no agreement.", (Stage.REJECTED,)),
         ("it", "Dopo il no del Genoa, il Torino ha offerto 12 milioni per Tom Harkin.", (Stage.BID,)),
         ("en", "Fulham were said to be no longer interested, but have signed Tom Harkin.", (Stage.DONE,)),
     ],

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left
 from itertools import pairwise
 
@@ -98,11 +99,10 @@ class AttributionReader:
 
     def _citable(self, items: list[Item], cues: list[Mark]) -> list[Item]:
         """The items but for picture credits, and for idioms with an outlet's name where no cue leads to that."""
-        leads = [cue for cue in cues if cue.entry.name in LEADING]
         found = self._no_outlets.finditer(self.text, items[0].start, items[-1].end) if items else ()
-        idioms = [one.span() for one in found if not any(cue.start < one.start() <= cue.end + 1 for cue in leads)]
+        idioms = [idiom.span() for idiom in found if not _cites(idiom, cues)]
         plain = without_picture_credits(self.text, items)
-        return [item for item in plain if not any(start <= item.start < end for start, end in idioms)]
+        return [item for item in plain if not any(start <= item.start and item.end <= end for start, end in idioms)]
 
     def possible(self, items: list[Item], noticed: list[Mark]) -> list[Link]:
         """Whom a sentence may cite, for the learned step to weigh: also unknown names where a source would stand."""
@@ -298,6 +298,14 @@ class AttributionReader:
         row = rows[number]
         last = number + 1 >= len(rows) or rows[number + 1].block != row.block
         return last and ends_in_brackets(row)
+
+
+def _cites(idiom: re.Match[str], cues: list[Mark]) -> bool:
+    """Whether such words name the outlet after all: "laut der Welt", "AS reported", "im Bild-Podcast"."""
+    if idiom.string.startswith("-", idiom.end()) or any(map(str.isupper, idiom[0].split())):
+        return True
+    led = any(cue.entry.name in LEADING and cue.start < idiom.start() <= cue.end + 1 for cue in cues)
+    return led or any(cue.entry.name == "after" and cue.start == idiom.end() + 1 for cue in cues)
 
 
 def ends_in_brackets(row: Sentence) -> bool:

@@ -99,3 +99,5 @@ class Figure(msgspec.Struct, eq=False, gc=False):
     number: float | None = None
     date: str | None = None
     word: str = ""
+    # Whether a sum is the last of two that tell of a change: "by £5m to £65m".
+    is_changed: bool = False

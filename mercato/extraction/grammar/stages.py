@@ -5,7 +5,7 @@ The table is about football and holds for every language; the words that stand f
 
 from __future__ import annotations
 
-from mercato.model import ClaimKind, Stage
+from mercato.model import AT_HAND, ENDS, LADDER, ClaimKind, Stage
 
 _ANY = None
 _S = Stage
@@ -56,13 +56,16 @@ NEGATED: dict[str, Stage] = {
 }
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
-# How a deal may be said to stand: the kinds of claim of which that is said, and the stages that it leaves.
-STANDINGS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...]]] = {
-    "unsettled": ((_MOVE, _STAY), (_S.INTEREST, _S.TALKS, _S.BID, _S.ADVANCED, _S.AGREED)),
-    "unannounced": ((_MOVE, _STAY), (_S.ADVANCED, _S.AGREED)),
-    "far_off": ((_MOVE,), (_S.INTEREST, _S.TALKS, _S.BID, _S.REJECTED)),
-    "unanswered": ((_MOVE, _STAY), (_S.BID,)),
-    "refused": ((_MOVE,), (_S.REJECTED,)),
-    "given_up": ((_MOVE,), (_S.WITHDRAWN,)),
-    "gone": ((_EXIT,), (_S.DONE,)),
+_OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
+# How a deal may be said to stand: of which kinds of claim, the stages that are ruled out, and those in their place.
+STANDINGS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...], tuple[Stage, ...]]] = {
+    "unsettled": ((_MOVE, _STAY), _OVER, _OPEN),
+    "unannounced": ((_MOVE, _STAY), _OVER, (_S.ADVANCED, _S.AGREED)),
+    "unanswered": ((_MOVE, _STAY), (_S.INTEREST, *_OVER), (_S.BID,)),
+    "far_off": ((_MOVE, _STAY), (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID)),
+    "refused": ((_MOVE,), _OPEN, (_S.REJECTED,)),
+    "refused_before": ((_MOVE,), (_S.INTEREST,), (_S.REJECTED,)),
+    "given_up": ((_MOVE,), (*_OPEN, _S.DENIED), (_S.WITHDRAWN,)),
+    "denied": ((_MOVE,), (_S.INTEREST,), (_S.DENIED,)),
+    "gone": ((_EXIT,), _OPEN, (_S.DONE,)),
 }

@@ -136,7 +136,7 @@ class SumReader:
             return None
         link = self._change_link.match(text, figure.end)
         if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
-            figure.money, figure.end = new.money, new.end
+            figure.money, figure.end, figure.is_changed = new.money, new.end, True
         if not self._parts(text, figure):
             self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
@@ -211,11 +211,12 @@ class SumReader:
             return None
         end = match.end()
         leads_to = match["high"] and match["link"].strip().lower() == self._to
-        if leads_to and (match["mag"] or not magnitude) and self._is_changed(match):
+        is_changed = bool(leads_to and (match["mag"] or not magnitude) and self._is_changed(match))
+        if is_changed:
             low = high
         if high < low or self._is_list(match):  # "£5m to 3" is no range
             high, end = low, match.end("mag0") if match["mag0"] else match.end("low")
-        return Figure(ItemKind.MONEY, match.start(), end, money=_money(low, high, currency))
+        return Figure(ItemKind.MONEY, match.start(), end, money=_money(low, high, currency), is_changed=is_changed)
 
     def _first(self, match: re.Match[str], magnitude: float) -> float:
         """The first figure of a sum: it shares the second one's magnitude, unless it has its own or is written out."""

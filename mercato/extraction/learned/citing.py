@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from bisect import bisect
+from collections.abc import Iterable, Mapping
 
 from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.phrases.nodes import Node, NodeKind
 from mercato.model import Attribution, Link
 
 CITED = 0.0  # log-odds, chosen on the texts that training keeps aside
@@ -56,8 +58,9 @@ class Citing:
         nodes = self._candidates.trace.sentences[source.sentence].nodes
         turns = [node.start for node in nodes if node.has("contrasts")]
 
-        def clauses(mentions: list[Mention]) -> set[int]:
-            return {sum(turn < m.start for turn in turns) for m in mentions if m.sentence == source.sentence}
+        def clauses(parts: Iterable[Mention | Node]) -> set[int]:
+            return {bisect(turns, part.start) for part in parts if nodes[0].start <= part.start < nodes[-1].end}
 
-        its = clauses(self._candidates.mentions[candidate.club.key])
-        return its.isdisjoint(clauses([source])) and not its.isdisjoint(clauses(sources))
+        its, theirs = clauses(self._candidates.mentions[candidate.club.key]), clauses([source])
+        has_step = theirs <= clauses(node for node in nodes if node.kind is NodeKind.EVENT)
+        return has_step and its.isdisjoint(theirs) and not its.isdisjoint(clauses(sources))

@@ -313,7 +313,8 @@ class Decisions:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
         logits |= dict.fromkeys(self._vetoes.stages(candidate, heeded), -math.inf)
-        stage = max(self._standing.left(candidate, heeded), key=logits.__getitem__)
+        stage = max(logits, key=logits.__getitem__)
+        stage = max(self._standing.left(candidate, stage, heeded), key=logits.__getitem__)
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:
@@ -322,7 +323,8 @@ class Decisions:
         logits |= dict.fromkeys(self._vetoes.deals(candidate.being), -math.inf)
         if candidate.proposed and candidate.proposed.deal:
             logits[candidate.proposed.deal] += _VOICE * _sure(candidate)
-        return max(logits, key=logits.__getitem__)
+        deal = max(logits, key=logits.__getitem__)
+        return None if deal in self._vetoes.in_idioms else deal  # the network's second best would be a mere guess
 
     def _term(self, terms: dict[int, Mention], sort: type, least: float) -> Mention | None:
         """The sum, the date or the condition that belongs to a claim most likely, with these log-odds at `least`."""

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from mercato.extraction.learned.candidates import Candidate
 from mercato.extraction.learned.trace import Mention, Trace
+from mercato.extraction.phrases.nodes import CLAUSE_MARKS
 from mercato.model import Claim, ClaimKind, EvidenceRole
 
 Told = tuple[Candidate, Claim]
@@ -24,7 +25,8 @@ def ends_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
         for mark in (mark for mark in sentence.marks if mark.entry.category == "ends"):
             dates = (m for m in trace.mentions if m.sentence == number and isinstance(m.value, str))
             date = next((m for m in dates if mark.start <= m.start <= mark.end + _REACH), None)
-            ends[mark.entry.name].update([date] if date else ())
+            if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[mark.end : date.start]):
+                ends[mark.entry.name].add(date)
     return {
         ClaimKind.STAY: ends["old"],
         ClaimKind.CONTRACT: ends["offered"],

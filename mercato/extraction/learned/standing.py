@@ -11,12 +11,11 @@ from mercato.extraction.grammar.stages import STANDINGS
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Mark
+from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Mark, Node
 from mercato.model import ENDS, STEP_KINDS, Stage
 
 _LOOKS_BACK = 2  # sentences in which he is named of whom "the club have turned it down" is said
-_CLAUSES = CLAUSE_WORDS | {"contrasts"}
-_BEYOND_TALKS = frozenset(Stage) - {Stage.INTEREST, Stage.TALKS}
+_PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
 
 class Standing:
@@ -31,49 +30,66 @@ class Standing:
             if marks and not sentence.row.is_question and (candidate := self._subject(number)) is not None:
                 self._said[candidate] = number, max(marks, key=lambda mark: (mark.end, -mark.start))
 
-    def left(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
-        """The stages that a candidate may have, where the network takes its stage from the sentence `heeded`."""
+    def left(self, candidate: Candidate, stage: Stage, heeded: int) -> Collection[Stage]:
+        """The stages that a candidate may have, which the network has at `stage` by the sentence `heeded`."""
         if candidate not in self._said:
-            return tuple(Stage)
+            return (stage,)
         number, mark = self._said[candidate]
-        kinds, stages = STANDINGS[mark.entry.name]
+        kinds, wrong, right = STANDINGS[mark.entry.name]
+        is_last_word = number == heeded or (number > heeded and ENDS.issuperset(right))
+        if candidate.kind not in kinds or stage not in wrong or not is_last_word:
+            return (stage,)
         sentences = self._candidates.trace.sentences
-        if candidate.kind not in kinds or number < heeded or _is_overtaken(mark, stages, sentences[number]):
-            return tuple(Stage)
         later = (draft for sentence in sentences[number + 1 :] for draft in sentence.drafts)
-        goes_on = any(draft.being is candidate.being and draft.stage is not None for draft in later)
-        return tuple(Stage) if goes_on or (number > heeded and not ENDS.issuperset(stages)) else stages
+        if any(draft.being is candidate.being and draft.stage is not None for draft in later):
+            return (stage,)
+        return right if _holds(mark, sentences[number], candidate, stage) else (stage,)
 
     def _subject(self, sentence: int) -> Candidate | None:
         """The deal that a sentence is of, where it can be of one only: of the one player spoken of, with one club."""
         people: list[Being] = []
         for number in range(sentence, max(sentence - _LOOKS_BACK - 1, -1), -1):
-            people = people or [
-                one for one in self._candidates.people if self._is_in(one, number) and self._counts(one)
-            ]
+            people = people or [one for one in self._candidates.people if self._counts(one, number)]
         his = [candidate for candidate in self._steps if [candidate.being] == people]
         named = [one for one in his if one.club is not None and self._is_in(one.club.key, sentence)]
         found = his if len(his) == 1 else named
         return found[0] if len(found) == 1 else None
 
-    def _counts(self, being: Being) -> bool:
-        return self._candidates.trace.resolver.is_player(being) or any(one.being is being for one in self._steps)
+    def _counts(self, being: Being, sentence: int) -> bool:
+        is_player = self._candidates.trace.resolver.is_player
+        return self._is_in(being, sentence) and (is_player(being) or any(one.being is being for one in self._steps))
 
     def _is_in(self, party: Being | str, sentence: int) -> bool:
         return any(mention.sentence == sentence for mention in self._candidates.mentions[party])
 
 
-def _is_overtaken(mark: Mark, stages: Collection[Stage], sentence: Reading) -> bool:
-    """Whether the sentence affirms a step that the words rule out: in another clause, or later than an end."""
+def _holds(mark: Mark, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:
+    """Whether the words are of a candidate's deal, and no other clause of their sentence bears its `stage` out."""
+    opener, start, end = _clause(mark, sentence)
+    if opener is not None and opener.has("relatives") and opener.start < mark.start:
+        return False
     affirmed = (event for event in sentence.events if not (event.negated or event.unreached or event.aside))
-    steps = [event for event in affirmed if event.stage in _BEYOND_TALKS and event.stage not in stages]
-    if ENDS.issuperset(stages):
-        is_earlier = any(node.start == mark.start and node.has("background") for node in sentence.nodes)
-        return any(is_earlier or step.span[0] >= mark.end for step in steps)
-    return any(_is_parted(step.span, mark, sentence) for step in steps)
+    others = [event for event in affirmed if not start <= event.span[0] < end and event.stage is not Stage.INTEREST]
+    match mark.entry.name:
+        case "refused_before":  # else the club may have turned to him after a refusal in another deal
+            return not others and any(event.frame == "bid" for event in sentence.events)
+        case "given_up" | "denied" if _names_only_others(sentence, start, end, candidate):
+            return False
+        case "given_up" | "denied" | "refused":
+            return all(event.span[0] < mark.start for event in others)
+    return all(event.stage is not stage for event in others)
 
 
-def _is_parted(step: tuple[int, int], mark: Mark, sentence: Reading) -> bool:
-    low, high = min(step[1], mark.end), max(step[0], mark.start)
-    between = (node for node in sentence.nodes if low <= node.start < high)
-    return any(node.key in CLAUSE_MARKS or not node.categories.isdisjoint(_CLAUSES) for node in between)
+def _clause(mark: Mark, sentence: Reading) -> tuple[Node | None, int, int]:
+    """What opens the clause of some words, and its characters."""
+    parting = [n for n in sentence.nodes if n.key in CLAUSE_MARKS or not n.categories.isdisjoint(_PARTING)]
+    opener = next((node for node in reversed(parting) if node.start <= mark.start), None)
+    end = next((node.start for node in parting if node.start >= mark.end), sentence.row.end)
+    return opener, opener.start if opener else sentence.row.start, end
+
+
+def _names_only_others(sentence: Reading, start: int, end: int, candidate: Candidate) -> bool:
+    """Whether a clause has clubs, and not the candidate's: his own may have lost interest in him."""
+    clubs = (club.settled for node in sentence.nodes.clubs if start <= node.start < end for club in node.clubs)
+    keys = {club.key for club in clubs if club is not None}
+    return bool(keys) and candidate.club is not None and candidate.club.key not in keys

@@ -29,7 +29,7 @@ from mercato.model import Link, LinkKind, Money
 from mercato.register import Club, NameKind
 
 _WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
-_MILLION = 1_000_000
+_HUNDRED, _MILLION = 100, 1_000_000
 _SUMS_COMPARED = 12
 _MANY_CLUBS = 4  # in the top division; with fewer, as in Madrid, the best known is a fair guess
 _SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
@@ -140,7 +140,7 @@ class Trace:
             self._sums.append(mention.value.low)
 
     def _add_words(self, start: int, end: int, notes: dict[int, Features]) -> None:
-        word, noted = self._word, notes.get
+        word, noted, roles = self._word, notes.get, self.language.preposition_roles
         clubs, numbers = self._allusions.by_word, self._figures.sums.number_words
         for found in _WORD.finditer(self.text, start, end):
             lower = found[0].lower()
@@ -148,7 +148,9 @@ class Trace:
                 features = self._of_club(club, "by region") + named(f"by a part of its name {lower not in clubs}")
                 self._add_mention(Mention(*found.span(), found.start(), club, features), {})
             elif numbers.get(lower, 0) > 1 and self._currency and len(self.ends) - self._last_sum <= 1:
-                self._add_mention(self._bare_sum(numbers[lower], *found.span()), {})
+                is_share = numbers[lower] == _HUNDRED and self._words and self._words[-1][1] in roles  # "por ciento"
+                if not is_share:
+                    self._add_mention(self._bare_sum(numbers[lower], *found.span()), {})
             self._words.append((len(self.tokens), lower))
             self.tokens.append(word(found[0]) + noted(found.start(), ()))
             self.spans.append(found.span())

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 
 from mercato.extraction.conditions.clauses import Clause
@@ -11,10 +11,11 @@ from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.respective import of_the_others
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import NodeKind, aside_around
+from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.deals import deals_in_idioms, denied_deals
 from mercato.model import ENDS, LADDER, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
 
@@ -35,8 +36,7 @@ class Vetoes:
         self._of_the_others = of_the_others(trace)
         self._persists: dict[Being, bool] = {}
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
-        idioms = any_of(trace.language.words.get("no_deals", frozenset())).finditer(trace.text)
-        self._in_idioms = deals_in_idioms([s.marks for s in trace.sentences], [idiom.span() for idiom in idioms])
+        self.in_idioms = deals_in_idioms([sentence.marks for sentence in trace.sentences], list(_no_deals(trace)))
         self._renews = any(event.frame == "renew" for sentence in trace.sentences for event in sentence.events)
         for sentence in trace.sentences:
             for draft in sentence.drafts:
@@ -83,10 +83,10 @@ class Vetoes:
     def deals(self, being: Being) -> Collection[Deal]:
         """The deals that are ruled out where a person is spoken of, or nobody."""
         if not self._denies_deals:
-            return self._in_idioms
+            return ()
         others = self._spoken_of - {mention.sentence for mention in self._candidates.mentions[being]}
         his = [s.marks for at, s in enumerate(self._candidates.trace.sentences) if at not in others]
-        return self._in_idioms | denied_deals(his)
+        return denied_deals(his)
 
     @cached_property
     def _spoken_of(self) -> set[int]:
@@ -252,3 +252,14 @@ class Vetoes:
 
     def _of(self, candidate: Candidate) -> list[Draft]:
         return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
+
+
+def _no_deals(trace: Trace) -> Iterator[tuple[int, int]]:
+    """Where words for a deal tell of none in the news: in idioms, and of an earlier move."""
+    yield from (
+        idiom.span() for idiom in any_of(trace.language.words.get("no_deals", frozenset())).finditer(trace.text)
+    )
+    for sentence in trace.sentences:
+        for mark in (mark for mark in sentence.marks if mark.entry.category == "deal"):
+            if is_bygone(mark.start, sentence.row.items, sentence.marks, trace.language, trace.resolver.day):
+                yield mark.start, mark.end

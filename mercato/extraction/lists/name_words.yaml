@@ -7,9 +7,9 @@ surnames: [al, villa, pec, velez, real, forest, park, bridge, lane, street, marc
 # What a club is called for short once its full name has been given.
 shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, union, fortuna, eintracht, borussia, united, city, villa, pirates]
 # Of these, the ones that all the world uses for one club: the first of their row in shared_names.
+renowned: [united, city]
 # What a famous club is called for short, and many a small one before its town.
 common_clubs: [inter, atlético, atletico, athletic, real, rayo, grêmio, nacional, racing, sporting, deportivo, dynamo, dinamo, estudiantes, independiente]
-renowned: [united, city]
 # Last words of clubs' names: behind a town or a strange word they make another club of it.
 club_endings: [united, city, town, rovers, wanderers, county, albion, athletic]
 # What stands behind a club's name for its second team.
@@ -43,9 +43,9 @@ platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, blu
 # What the name of a site ends in, also with a capital: "Football.London".
 site_endings: [com, net, org, london]
 # Words that open the credit of a picture.
+pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]
 # Beside a platform's name these name no outlet.
 channels: [channel, kanal, canal, canale, chaîne, live]
-pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]
 # Groups that own clubs; no club, no person and no source.
 owners: [ineos, blueco, clearlake, fsg, kse, enic, pif, qsi, redbird, oaktree, exor, suning]
 # Makers of boots and shirts, with whom players sign as with clubs; likewise none of these.

@@ -27,7 +27,7 @@ def with_small_clubs(text: str, items: list[Item], parts: WordParts) -> list[Ite
 
 
 def _namesakes_end(text: str, items: list[Item], at: int, parts: WordParts) -> int:
-    """As `_end`, for a famous club's short name that is a common one: "Atlético Sanluqueño", "Inter de Bogotá"."""
+    """As `_end`, for a famous club's short name that is a common one: "Atlético Antoniano", "Inter de Bogotá"."""
     name = items[at].value
     club = name.club if isinstance(name, ClubName) else None
     if club is None or at + 1 == len(items):
@@ -41,8 +41,7 @@ def _namesakes_end(text: str, items: list[Item], at: int, parts: WordParts) -> i
     if linked or town.kind is ItemKind.CITY:
         is_elsewhere = town.kind is ItemKind.CITY and all(entry.id != club.id for entry in town.names)
         return at + 1 + linked if is_elsewhere else at
-    is_raised = text[town.start].isupper() and parts.is_mere_word(town.key) and not parts.nouns  # "Grêmio Prudente"
-    return at + 1 if (is_raised or _is_town(text, town, parts)) and town.key not in club.name.lower() else at
+    return at + 1 if _is_town(text, town, parts) and town.key not in club.name.lower() else at
 
 
 def _end(text: str, items: list[Item], at: int, parts: WordParts) -> int:

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.language import ANY
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.prefixes import with_prefixes
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import Journalist
 
+_WORD = 20  # characters that hold a word of citing
 _NICKNAMED = re.compile(r"\b(?P<first>[A-ZÀ-Þ]\w{1,20}) ['\"‘“„«][A-ZÀ-Þ][\w ]{1,20}['\"’”“»] (?=[A-ZÀ-Þ])")
 # What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
 _BEHIND_GIVEN: dict[type, tuple[str, ...]] = {Journalist: (" ",), PersonName: ("' ", "’ ")}
@@ -51,7 +53,8 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     """ "Pierre-Michel Lasogga": a first name before an unknown full name; "Tom Dele-Bashiru": a second surname."""
     between = text[first.end : second.start]
     if isinstance(second.value, PersonName) and between in _BEHIND_GIVEN.get(type(first.value), ()):
-        return parts.is_given_name(text[first.start : first.end])
+        is_cited = isinstance(first.value, Journalist) and _is_cited(text, first, second, parts)
+        return parts.is_given_name(text[first.start : first.end]) and not is_cited
     if not isinstance(first.value, PersonName):
         return False
     if isinstance(second.value, Journalist):  # "Phallon Tullis-Joyce" is no word of Paul Joyce
@@ -65,6 +68,17 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     may_join = not second.value.is_well_known or (bool(first.value.people) and not first.value.is_well_known)
     behind_first_names = between == " " and parts.is_given_name(last) and may_join
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
+
+
+def _is_cited(text: str, journalist: Item, player: Item, parts: WordParts) -> bool:
+    """ "Secondo Romano Victor Osimhen ha": behind a word of reporting, or before a name that is whole by itself."""
+    first, _, rest = text[player.start : player.end].partition(" ")
+    is_whole = parts.by_surname(first) or (rest and parts.is_given_name(first))
+    before = text[max(journalist.start - _WORD, 0) : journalist.start].lower().split()[-1:]
+    cues = (
+        lexicon.match(before, 0) for word in before for lexicon in parts.language.overlay.get(word, {}).get(ANY, ())
+    )
+    return bool(is_whole) or any(found and "attribution" in found[1].categories for found in cues)
 
 
 def _around_nicknames(text: str, items: list[Item], parts: WordParts) -> list[Item]:

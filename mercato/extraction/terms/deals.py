@@ -33,7 +33,8 @@ def deals_in_idioms(sentences: list[list[Mark]], idioms: list[tuple[int, int]]) 
     """The deals whose words a text has only in these `idioms`: "vía libre" tells of no free transfer."""
     if not idioms:
         return set()
-    starts = {place for start, end in idioms for place in range(start, end)}
+    places = {place for start, end in idioms for place in range(start, end)}
     deals = [mark for marks in sentences for mark in marks if mark.entry.category == "deal"]
-    names = {m.entry.name for m in deals if m.start in starts} - {m.entry.name for m in deals if m.start not in starts}
+    meant = {mark.entry.name for mark in deals if places.isdisjoint(range(mark.start, mark.end))}
+    names = {mark.entry.name for mark in deals} - meant
     return {deal for deal in Deal if deal in names}

@@ -5,13 +5,13 @@ from __future__ import annotations
 import math
 from dataclasses import replace
 from datetime import date
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import figure_in
-from mercato.extraction.phrases.nodes import CLAUSE_MARKS, Mark
-from mercato.extraction.terms.scene import times_of
+from mercato.extraction.phrases.nodes import Mark
+from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.term_tools import LINK_REACH, gap
 from mercato.model import LOANS, PURCHASES, ClaimKind, Deal, Money, MoneyKind
 
@@ -19,7 +19,6 @@ OTHER = "other_sums"
 """In the place of a wage's period: money that no club gets for a player, such as an agent's."""
 REACH = 30  # characters between a sum and the words for what it pays for
 PURCHASE_REACH = 60  # "an option to buy him at the end of the season for"
-_CLAUSE_REACH = 12  # words on either side of a sum
 _LOAN_SHARE = 0.5  # of the price of a purchase, that a loan costs at most
 _MOST_IN_ALL = 2  # times the fee; a greater sum is no total with add-ons but another price
 
@@ -28,7 +27,8 @@ def note_kinds(items: list[Item], marks: list[Mark], language: Language, day: da
     """Gives pay its period, sets apart what is neither pay nor a price of `day`, and gives other sums their kind."""
     for category in ("wages", OTHER):
         for mark in (m for m in marks if m.entry.category == category):
-            if (figure := figure_in(items, mark.start, mark.end, ItemKind.MONEY)) is not None:
+            figure = figure_in(items, mark.start, mark.end, ItemKind.MONEY)
+            if figure is not None and not (category == OTHER and figure.is_changed):
                 figure.word = figure.word or mark.entry.name
     sums = [item.value for item in items if isinstance(item.value, Figure) and item.value.money]
     if not sums:
@@ -44,26 +44,9 @@ def note_kinds(items: list[Item], marks: list[Mark], language: Language, day: da
         if mark.entry.name == MoneyKind.LOAN_FEE and mark.end <= figure.start and apart <= LINK_REACH:
             figure.word = ""  # "a loan fee of £5m a season" is nobody's pay
     for figure in sums:
-        if not figure.word and _is_old_fee(figure, items, marks, language, day):
+        if not figure.word and is_bygone(figure.start, items, marks, language, day):
             figure.word = OTHER
     _note_loan_fee([figure for figure in sums if not figure.word])
-
-
-def _is_old_fee(sum_: Figure, items: list[Item], marks: list[Mark], language: Language, day: date | None) -> bool:
-    """ "arrivato nel 2021 per 85 milioni": whether the sum's own clause tells of an arrival in an earlier year."""
-    at = next(at for at, item in enumerate(items) if item.value is sum_)
-    ends = CLAUSE_MARKS | language.words["conjunctions"] | language.words["relatives"] | {"(", ")", "<money>"}
-    clause = [
-        item
-        for side in (reversed(items[max(at - _CLAUSE_REACH, 0) : at]), items[at + 1 : at + 1 + _CLAUSE_REACH])
-        for item in takewhile(lambda item: item.key not in ends, side)
-    ]
-    if day is None or language.words.get("arrivals", frozenset()).isdisjoint(item.key for item in clause):
-        return False
-    starts = {item.start for item in clause}
-    own = [mark for mark in marks if mark.start in starts]
-    times = times_of(sorted(clause, key=lambda item: item.start), own, day, behind=False)
-    return any(time.past and (time.value or "")[:4] < str(day.year) for time in times)
 
 
 def _sum_of(mark: Mark, sums: list[Figure], items: list[Item], language: Language) -> tuple[int, Figure] | None:

@@ -35,7 +35,7 @@ costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "sy
 cost_openers: ["eine", "einer", "für", "zu", "der", "die", "zum"]
 cost_links: ["oder", "und", "für", "eine", "einer", "vielleicht", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden|verlust|umsatz", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden|verlust|umsatz [of] [about]? <money>", "er verdient|verdiente [about]? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>", "salär [of] [about]? <money>", "bereits|schon [about]? <money> ausgegeben|investiert", "<money> auseinander|differenz|gewinn|transferplus|ausbildungsentschädigung|solidaritätsbeitrag|marktwert", "differenz|lücke|gewinn|transferplus|ausbildungsentschädigung [of] [about]? <money>", "um <money> auf|erhöht|aufgestockt|gesenkt|nachgebessert", "<money> netto|brutto", "verdient dort|künftig [about]? <money>", "<money> verdienen", "<money> zur verfügung", "spart|sparen [about]? <money>", "rückkaufoption|rückkaufklausel [of] [about]? <money>", "<money> für beide", "<money> für das duo"]
+other_sums: ["<money> an|als? handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|schulden|verlust|umsatz", "handgeld|provision|provisionen|beraterhonorar|beraterhonorare|beraterprovision|beratergebühren|gehalt|budget|transferbudget|schulden|verlust|umsatz [of] [about]? <money>", "er verdient|verdiente [about]? <money>", "mit einer? rückkaufoption|rückkaufklausel von|über|für <money>", "salär [of] [about]? <money>", "bereits|schon [about]? <money> ausgegeben|investiert", "<money> auseinander|differenz|gewinn|transferplus|ausbildungsentschädigung|solidaritätsbeitrag|marktwert", "differenz|lücke|gewinn|transferplus|ausbildungsentschädigung [of] [about]? <money>", "um <money> erhöht|aufgestockt|gesenkt|nachgebessert", "<money> netto|brutto", "verdient dort|künftig [about]? <money>", "<money> verdienen", "<money> zur verfügung", "spart|sparen [about]? <money>", "rückkaufoption|rückkaufklausel [of] [about]? <money>", "<money> für beide", "<money> für das duo", "um <money> auf <money>"]
 wages:
   week: ["<money> pro woche", "<money> netto|brutto pro woche", "wochengehalt [of] [about]? <money>"]
   month: ["<money> pro monat", "<money> netto|brutto pro monat", "monatsgehalt [of] [about]? <money>"]
@@ -94,16 +94,21 @@ delayed: ["zieht sich hin", "zieht sich in die länge", "verzögert sich"]
 year_ranges: ["von bis", "zwischen und"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["vergangenen", "letzten"]
-# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
-arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte"]
+# Beside one of these and an earlier year a sum or a form of deal is an old move's.
+arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte", "ausgeliehen", "verliehen"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
 ends:
-  old: ["bisheriger|bisherige|bisheriges|bisherigen|alter|alte|aktueller|aktuelles vertrag|kontrakt|arbeitspapier", "<date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden", "ursprünglich"]
-  offered: ["bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt", "bietet|bot|bieten <club> .. einen vertrag", "soll .. einen vertrag"]
+  old: ["bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier", "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden", "ursprünglich"]
+  offered: ["bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt", "bietet|bot|bieten <club> .. einen vertrag"]
 # How a deal stands, whatever steps the sentence names.
 standing:
-  unsettled: ["noch nicht unterschrieben|angenommen|zugesagt|perfekt|fix", "noch immer keine einigung", "droht zu platzen|scheitern"]
-  unannounced: ["noch nicht offiziell|verkündet"]
-  given_up: ["nicht mehr an <person> interessiert", "kein thema|interesse mehr", "medizincheck nicht bestanden"]
+  unsettled: ["noch|bislang|bisher nicht unterschrieben|angenommen|zugesagt|perfekt|fix|verlängert|geeinigt", "noch keinen neuen vertrag", "noch immer keine einigung", "droht zu platzen|scheitern", "nicht ausgeschlossen", "nicht|keineswegs vom tisch", "nicht|keineswegs|fast|beinahe geplatzt|gescheitert|abgebrochen", "nicht aus ."]
+  unannounced: ["noch nicht offiziell|verkündet", "nichts mehr? im weg|wege", "wechselt|verlängert|unterschreibt|verpflichtet|holt wohl", "vorgestellt|präsentiert werden"]
+  far_off: ["weit entfernt", "keineswegs sicher"]
+  refused: ["wies das|die angebot|offerte zurück", "<club> lehnte ab"]
+  given_up: ["nicht mehr an <person> interessiert", "kein interesse mehr an", "medizincheck nicht bestanden", "verhandelt nicht mehr", "keine gespräche mehr", "nicht mehr auf dem|der zettel|liste"]
+  denied: ["nicht auf dem|der zettel|liste"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["der welt", "die welt des", "aller welt", "blick auf", "ersten blick", "im bild", "anderes bild", "klares bild", "ein bild", "das bild ist", "im spiegel der"]
+# Idioms with a word for a deal in them.
+no_deals: ["steht fest", "stehe fest", "stand fest", "ablösefreien abgang zu verhindern", "ablösefreien abgang verhindern", "ablösefrei zu verlieren", "ablösefrei verlieren"]

@@ -36,7 +36,7 @@ costs: ["precio simbólico", "cantidad simbólica", "precio de ganga", "precio d
 cost_openers: ["un", "una", "el", "la", "por", "a"]
 cost_links: ["o", "y", "por", "un", "una", "quizá", "incluso", "a", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["prima de|por fichaje|firma [of] [about]? <money>", "<money> de|en|como prima|comisión|comisiones|salario|sueldo|ficha|presupuesto|deuda|pérdidas", "comisión|comisiones|presupuesto|deuda|pérdidas [of] [about]? <money>", "que|donde cobra|cobraba|gana|ganaba [about]? <money>", "con una? opción de recompra de|por [about]? <money>", "contrato de [about]? <money>", "ya ha|lleva gastado|gastados|invertido [about]? <money>", "diferencia|distancia|brecha|rebaja .. de [about]? <money>", "<money> de diferencia|distancia|plusvalía|beneficio", "plusvalía|beneficio|ahorro de [about]? <money>", "sube|subió|subido|eleva|elevó|aumenta|aumentó|mejora|rebaja|rebajó en [about]? <money>", "cobrará|cobraría|percibirá|percibiría|ganará|ganaría [about]? <money> netos|brutos", "<person> , que cobrará|cobraría|ganará|ganaría [about]? <money>", "<money> netos", "<money> para fichajes|fichar|gastar|reforzarse", "necesita|debe ingresar [about]? <money>", "ahorra|ahorrará|ahorraría|ahorrarse [about]? <money>", "opción|cláusula de recompra de|por [about]? <money>", "<money> por ambos|los dos", "<money> en|por derechos de formación"]
+other_sums: ["prima de|por fichaje|firma [of] [about]? <money>", "<money> de|en|como prima|comisión|comisiones|salario|sueldo|ficha|presupuesto|deuda|pérdidas", "comisión|comisiones|presupuesto|deuda|pérdidas [of] [about]? <money>", "que|donde cobra|cobraba|gana|ganaba [about]? <money>", "con una? opción de recompra de|por [about]? <money>", "contrato de [about]? <money>", "ya ha|lleva gastado|gastados|invertido [about]? <money>", "diferencia|distancia|brecha|rebaja es? de [about]? <money>", "<money> de diferencia|distancia|plusvalía|beneficio", "plusvalía|beneficio|ahorro de [about]? <money>", "sube|subió|subido|eleva|elevó|aumenta|aumentó|mejora|rebaja|rebajó en [about]? <money>", "cobrará|cobraría|percibirá|percibiría|ganará|ganaría [about]? <money> netos|brutos", "<person> , que cobrará|cobraría|ganará|ganaría [about]? <money>", "<money> para fichajes|fichar|gastar|reforzarse", "necesita|debe ingresar [about]? <money>", "ahorra|ahorrará|ahorraría|ahorrarse [about]? <money>", "opción|cláusula de recompra de|por [about]? <money>", "<money> por ambos|los dos", "<money> en|por derechos de formación"]
 wages:
   week: ["<money> netos|brutos a la semana"]
   month: ["<money> netos|brutos al mes", "salario|sueldo mensual [of] [about]? <money>"]
@@ -100,26 +100,27 @@ imminent: ["en las próximas horas", "será oficial", "hará oficial", "anunciar
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["se retrasa", "se demora", "se alarga", "se dilata", "se enquista", "se eterniza"]
 # Idioms with a word for a deal in them.
-no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de marca", "día libre", "días libres", "no cede ante", "no cede en"]
+no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de marca", "día libre", "días libres", "no cede ante", "no cede en", "intercambio de documentos", "intercambio de documentación", "opción a otro", "opción a otra", "opción a un año", "opción a una temporada", "opción a una tercera", "opción a una segunda", "no se vaya gratis", "no se marche gratis", "perderlo gratis"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre y", "de a", "desde hasta"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["pasado"]
 present_perfect: ["ha", "han"]
-# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
-arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó"]
+# Beside one of these and an earlier year a sum or a form of deal is an old move's.
+arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó", "cedido"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
 ends:
-  old: ["anterior|antiguo|actual contrato|vínculo|acuerdo|vinculación", "contrato|vínculo|acuerdo|vinculación anterior|actual", "finalizaba|terminaba|acababa|expiraba|vencía|concluía"]
+  old: ["anterior|antiguo contrato|vínculo|acuerdo|vinculación", "contrato|vínculo|acuerdo|vinculación anterior", "finalizaba|terminaba|acababa|expiraba|vencía|concluía"]
   offered: ["ofrece|ofrecido|ofreció|propone|propuesto .. un contrato", "firmará|firmaría un? contrato"]
 # How a deal stands, whatever steps the sentence names.
 standing:
   unsettled: ["aún|todavía no ha|han|está|se ha firmado|aceptado|cerrado|hecho", "aún|todavía no ha|han|está firmado|aceptado|cerrado|hecho|dado", "aún|todavía no firmó|aceptó|cerró", "aún|todavía no hay acuerdo", "se complica", "peligra", "en el aire"]
   unannounced: ["aún|todavía no es oficial", "aún|todavía no se? ha anunciado|oficializado", "aún|todavía no se? ha hecho oficial"]
+  unanswered: ["aún|todavía no ha|han aceptado la oferta|propuesta", "aún|todavía no aceptó la oferta|propuesta"]
   far_off: ["es|parece posible|improbable .", "lejos de cerrarse|concretarse|completarse|estar"]
-  refused: ["tras|pese|a pesar el|al|del|de|a la? primer|primera? no|rechazo|negativa del|de <club>", "la ha|han rechazado", "la rechazó|rechazaron", "oferta|propuesta ha sido rechazada", "oferta|propuesta fue rechazada"]
+  refused: ["la ha|han rechazado", "la rechazó|rechazaron", "oferta|propuesta ha sido rechazada", "oferta|propuesta fue rechazada"]
+  refused_before: ["tras|pese|a pesar el|al|del|de|a la? primer|primera? no|rechazo|negativa del|de <club>"]
   given_up: ["ya no le|les? interesa", "ya no está|están interesado|interesada|interesados", "ya no es un? objetivo", "ya no quiere a <person>", "no pasó|superó la|el revisión|reconocimiento", "no ha pasado|superado la|el revisión|reconocimiento"]
   gone: ["ya no es jugador|futbolista", "deja|dejó de ser jugador|futbolista"]
-  unanswered: ["aún|todavía no ha|han aceptado la oferta|propuesta", "aún|todavía no aceptó la oferta|propuesta"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]

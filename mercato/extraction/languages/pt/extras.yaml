@@ -102,25 +102,25 @@ imminent: ["nas próximas horas", "será oficial", "anunciará", "oficializará"
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["arrasta-se", "se arrasta", "atrasa-se", "está atrasada"]
 # Idioms with a word for a deal in them.
-no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos"]
+no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos", "troca de documentos", "troca de documentação", "opção por mais", "opção de renovação", "opção de recompra", "perder a custo zero", "perdê-lo a custo zero"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre e", "de a"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["passado", "último"]
-# Beside one of these and an earlier year a sum is an old fee, and none of the deal in the news.
-arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou"]
+# Beside one of these and an earlier year a sum or a form of deal is an old move's.
+arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
 ends:
-  old: ["anterior|antigo|atual contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo|atual", "terminava|expirava|acabava|findava", "ia até"]
+  old: ["anterior|antigo contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo", "terminava|expirava|acabava|findava", "ia até"]
   offered: ["oferece|ofereceu|oferecido|propõe|propôs .. contrato", "assinará|assinaria um? contrato"]
 # How a deal stands, whatever steps the sentence names.
 standing:
   unsettled: ["ainda não assinou|aceitou|fechou|acertou|deu", "ainda não está|foi fechado|fechada|concluído|concluída", "ainda não há|existe acordo", "pode cair|melar", "em risco", "complica-se", "se complica"]
   unannounced: ["ainda não é oficial", "ainda não foi anunciado|anunciada|oficializado|oficializada", "ainda não anunciou|oficializou a contratação|chegada|transferência"]
+  unanswered: ["ainda não aceitou a proposta|oferta"]
   far_off: ["improvável que", "pouco provável que", "é|parece possível|improvável .", "longe de estar|ser fechado|fechada|concluído|concluída"]
-  refused: ["após ter .. proposta|oferta recusada|rejeitada", "após|apesar a|da primeira? recusa|nega|negativa do|da <club>"]
+  refused_before: ["após ter .. proposta|oferta recusada|rejeitada", "após|apesar a|da primeira? recusa|nega|negativa do|da <club>"]
   given_up: ["já não interessa", "já não está|estão interessado|interessada|interessados", "não interessa mais", "não tem mais interesse", "já não é alvo", "não passou nos exames"]
   gone: ["não é mais jogador|atleta", "já não é jogador", "deixa|deixou de ser jogador"]
-  unanswered: ["ainda não aceitou a proposta|oferta"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["do mundo"]
