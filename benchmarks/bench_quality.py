@@ -38,6 +38,7 @@ SETS = {
     "held_out/idioms": "corpus, idioms",
     "held_out/other": "corpus, other news",
     "held_out/headlines": "corpus, headlines",
+    "held_out/pitfalls": "corpus, pitfalls",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",

@@ -31,7 +31,7 @@ OPEN, EARLY = LADDER[:-1], LADDER[:3]
         ("de", "Der Wechsel von Tom Harkin zum FC Bayern ist noch nicht vom Tisch.", OPEN),
         ("de", "Tom Harkin wechselt wohl zu Borussia Dortmund.", (Stage.ADVANCED, Stage.AGREED)),
         # What another clause tells holds, and what is said of somebody else's deal changes nothing.
-        ("it", "Il Torino tratta con Tom Harkin, che non interessa più al suo club.", (Stage.TALKS,)),
+        ("it", "Il Milan tratta Dusan Vlahovic, che non interessa più alla Juventus.", (Stage.TALKS,)),
         ("it", "Dopo il no del Genoa, il Torino pensa a Tom Harkin.", (Stage.INTEREST,)),
         ("en", "Leeds rejected Fulham's bid for Tom Harkin and there is still no agreement.", (Stage.REJECTED,)),
         ("it", "Dopo il no del Genoa, il Torino ha offerto 12 milioni per Tom Harkin.", (Stage.BID,)),
