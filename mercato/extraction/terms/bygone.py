@@ -20,7 +20,7 @@ def is_bygone(start: int, items: list[Item], marks: list[Mark], language: Langua
     ends = CLAUSE_MARKS.union("()", words["conjunctions"], words["relatives"], words["background"])
 
     def goes_on(item: Item) -> bool:
-        return item.key not in ends and item.kind is not ItemKind.MONEY
+        return item.key not in ends and item.kind not in (ItemKind.MONEY, ItemKind.NUMBER)
 
     before = [*takewhile(goes_on, reversed(items[max(at - _REACH, 0) : at]))]
     clause = [*reversed(before), items[at], *takewhile(goes_on, items[at + 1 : at + 1 + _REACH])]

@@ -15,7 +15,7 @@ positions:
   left winger: ["ala sinistra", "esterno sinistro"]
   forward: ["attaccante", "attaccanti", "punta", "seconda punta", "punte", "avanti"]
   striker: ["centravanti", "prima punta", "bomber", "goleador", "cannoniere", "numero nove", "numero 9", "ariete", "puntero"]
-players: ["giocatore", "calciatore", "ragazzo", "capitano", "talento", "gioiello", "fuoriclasse", "campione", "campioncino", "talentino", "bandiera", "svincolato", "parametro zero", "stella", "big", "veterano", "nazionale", "jolly", "baby", "titolare", "figlio d'arte", "obiettivo", "pupillo", "gioiellino", "fantasista", "classe", "numero nove", "numero dieci", "perno", "leader", "senatore", "atleta", "diretto interessato", "assistito", "pallone d'oro"]
+players: ["giocatore", "calciatore", "ragazzo", "capitano", "talento", "gioiello", "fuoriclasse", "campione", "campioncino", "talentino", "bandiera", "svincolato", "parametro zero", "stella", "big", "veterano", "nazionale", "jolly", "baby", "titolare", "figlio d'arte", "obiettivo", "pupillo", "gioiellino", "fantasista", "classe", "numero nove", "numero dieci", "perno", "leader", "senatore", "atleta", "diretto interessato", "assistito"]
 academy: ["prodotto del vivaio", "scuola"]
 natives: ["nativo"]
 coaches: ["allenatore", "tecnico", "mister", "commissario tecnico", "ct", "direttore sportivo", "ds", "direttore tecnico", "dt", "vice allenatore", "vice", "secondo allenatore", "uomo mercato", "coach", "timoniere", "condottiero", "direttore dell'area tecnica"]
