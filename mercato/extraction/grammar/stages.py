@@ -58,7 +58,7 @@ NEGATED: dict[str, Stage] = {
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
 # How a deal may be said to stand: of which kinds of claim, the stages that are ruled out, and those in their place.
-STANDINGS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...], tuple[Stage, ...]]] = {
+QUALIFIERS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...], tuple[Stage, ...]]] = {
     "unsettled": ((_MOVE, _STAY), _OVER, _OPEN),
     "unannounced": ((_MOVE, _STAY), _OVER, (_S.ADVANCED, _S.AGREED)),
     "unanswered": ((_MOVE, _STAY), (_S.INTEREST, *_OVER), (_S.BID,)),

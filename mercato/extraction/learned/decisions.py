@@ -17,14 +17,14 @@ from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
-from mercato.extraction.learned.ends import each_end_once, ends_of_others
+from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with_purchase, without_doubted_fee
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.pay import Pay
+from mercato.extraction.learned.qualifiers import Qualifiers
 from mercato.extraction.learned.stage_words import StageWords
-from mercato.extraction.learned.standing import Standing
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.mentions.names import ClubName, club_ref
@@ -84,11 +84,11 @@ class Decisions:
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         self._vetoes = Vetoes(found)
         self._citing = Citing(found)
-        self._other_ends = ends_of_others(found.trace)
+        self._other_expiries = expiries_of_others(found.trace)
         self._home: list[float] = scores.home.tolist()
         self._count_for_signings()
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
-        self._standing = Standing(found, likely)
+        self._qualifiers = Qualifiers(found, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
@@ -116,7 +116,7 @@ class Decisions:
         people = groupby(possible, key=lambda pair: pair[1].being)
         least = min(least, self.record.threshold)  # what is told by default bears on the others, whoever asks
         found = list(self._unvetoed([pair for _, his in people for pair in self._of_person(dict(his), least)]))
-        told = list(self._with_person_facts(each_end_once([pair for pair in found if self._is_told(pair[1])])))
+        told = list(self._with_person_facts(each_expiry_once([pair for pair in found if self._is_told(pair[1])])))
         yield from Pay(self.document, self.candidates, told).claims()
         yield from (claim for _, claim in found if not self._is_told(claim))
         yield from self.candidates.beyond
@@ -207,8 +207,8 @@ class Decisions:
         if home is None and kind is not ClaimKind.MOVE:
             home = being.club
         ties = self._ties(at)
-        other_ends = self._other_ends.get(kind, set())
-        not_his = other_ends.union(self._vetoes.dealt_to_others(being))
+        other_expiries = self._other_expiries.get(kind, set())
+        not_his = other_expiries.union(self._vetoes.dealt_to_others(being))
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None
@@ -219,7 +219,7 @@ class Decisions:
         sum_ = self._term(terms, Money, _BELONGS) if priced else None
         sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
         date = self._term(terms, str, _BELONGS) if dated else None
-        ruled = known.until if known and dated and all(end.value != known.until for end in other_ends) else None
+        ruled = known.until if known and dated and known.until not in [m.value for m in other_expiries] else None
         fee, until = fee_of(sum_, known), str(date.value) if date else ruled
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
@@ -314,7 +314,7 @@ class Decisions:
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
         logits |= dict.fromkeys(self._vetoes.stages(candidate, heeded), -math.inf)
         stage = max(logits, key=logits.__getitem__)
-        stage = max(self._standing.left(candidate, stage, heeded), key=logits.__getitem__)
+        stage = max(self._qualifiers.left(candidate, stage, heeded), key=logits.__getitem__)
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:

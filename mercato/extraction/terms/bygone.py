@@ -16,7 +16,11 @@ _OWNED = frozenset({"'s", "<person>"})
 
 def is_bygone(start: int, items: list[Item], marks: list[Mark], language: Language, day: date | None) -> bool:
     """Whether the clause of the words at the character `start` tells of an arrival in a year before `day`."""
-    at, words = next((at for at, item in enumerate(items) if item.start >= start), 0), language.words
+    words = language.words
+    arrivals = words.get("arrivals", frozenset())
+    if day is None or arrivals.isdisjoint(item.key for item in items):  # asked of every sum: most sentences end here
+        return False
+    at = next((at for at, item in enumerate(items) if item.start >= start), 0)
     ends = CLAUSE_MARKS.union("()", words["conjunctions"], words["relatives"], words["background"])
 
     def goes_on(item: Item) -> bool:
@@ -24,7 +28,7 @@ def is_bygone(start: int, items: list[Item], marks: list[Mark], language: Langua
 
     before = [*takewhile(goes_on, reversed(items[max(at - _REACH, 0) : at]))]
     clause = [*reversed(before), items[at], *takewhile(goes_on, items[at + 1 : at + 1 + _REACH])]
-    if day is None or words.get("arrivals", frozenset()).isdisjoint(item.key for item in clause):
+    if arrivals.isdisjoint(item.key for item in clause):
         return False
     own = [mark for mark in marks if clause[0].start <= mark.start < clause[-1].end]
     past = (t for t in times_of(clause, own, day, behind=False) if t.past and (t.value or "")[:4] < str(day.year))

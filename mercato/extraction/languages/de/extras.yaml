@@ -97,11 +97,11 @@ last_of_its_name: ["vergangenen", "letzten"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte", "ausgeliehen", "verliehen"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier", "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden", "ursprünglich"]
   offered: ["bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt", "bietet|bot|bieten <club> .. einen vertrag"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["noch|bislang|bisher nicht unterschrieben|angenommen|zugesagt|perfekt|fix|verlängert|geeinigt", "noch keinen neuen vertrag", "noch immer keine einigung", "droht zu platzen|scheitern", "nicht ausgeschlossen", "nicht|keineswegs vom tisch", "nicht|keineswegs|fast|beinahe geplatzt|gescheitert|abgebrochen", "nicht aus ."]
   unannounced: ["noch nicht offiziell|verkündet", "nichts mehr? im weg|wege", "wechselt|verlängert|unterschreibt|verpflichtet|holt wohl", "vorgestellt|präsentiert werden"]
   far_off: ["weit entfernt", "keineswegs sicher"]

@@ -128,11 +128,11 @@ present_perfect: ["has", "have", "they've", "we've", "who've"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "paid", "loaned"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["previous|old|original|former contract|deal|agreement|terms", "contract|deal was|had been? due|set to", "beyond"]
   offered: ["offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running", "personal terms .. on|over a contract|deal", "will sign a contract|deal"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["not|n't yet signed|accepted|agreed|closed|completed|finalised|done", "yet to accept|sign|agree", "still no agreement|deal", "stalled", "at a standstill", "not|n't a done deal", "no means a done deal", "danger|risk|verge|brink of collapse|collapsing|falling|missing", "close to collapse|collapsing|falling", "risk|risks|fear|fears|face|faces missing|losing out", "threaten|threatens|threatened|threatening to walk|pull", "not|n't yet? off|dead|collapsed", "not|n't broken down", "far from dead|over", "refuse|refuses|refusing|refused to give up", "nearly|almost collapsed|fell"]
   unannounced: ["not|n't yet been? official|announced", "not|n't official|announced yet", "yet to be announced", "ahead of his|her move|transfer|switch to", "arrived|landed|flown .. to complete|finalise"]
   unanswered: ["not|n't yet accepted the|their offer|bid", "not|n't yet accepted <club> 's offer|bid", "yet to accept the|their offer|bid", "yet to accept <club> 's offer|bid"]

@@ -109,11 +109,11 @@ present_perfect: ["ha", "han"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó", "cedido"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["anterior|antiguo contrato|vínculo|acuerdo|vinculación", "contrato|vínculo|acuerdo|vinculación anterior", "finalizaba|terminaba|acababa|expiraba|vencía|concluía"]
   offered: ["ofrece|ofrecido|ofreció|propone|propuesto .. un contrato", "firmará|firmaría un? contrato"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["aún|todavía no ha|han|está|se ha firmado|aceptado|cerrado|hecho", "aún|todavía no ha|han|está firmado|aceptado|cerrado|hecho|dado", "aún|todavía no firmó|aceptó|cerró", "aún|todavía no hay acuerdo", "se complica", "peligra", "en el aire"]
   unannounced: ["aún|todavía no es oficial", "aún|todavía no se? ha anunciado|oficializado", "aún|todavía no se? ha hecho oficial"]
   unanswered: ["aún|todavía no ha|han aceptado la oferta|propuesta", "aún|todavía no aceptó la oferta|propuesta"]

@@ -105,11 +105,11 @@ last_of_its_name: ["dernier"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué", "prêté"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["précédent|ancien contrat|bail", "contrat|bail précédent|initial", "initialement", "expirait|courait|s'achevait"]
   offered: ["propose|proposé|offre|offert|offrir .. un contrat|bail", "signera|signerait un contrat|bail"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["pas encore signé|accepté|bouclé|conclu|finalisé|fait", "pas encore donné son", "toujours pas d' accord", "au point mort", "se complique", "menace de capoter|tomber|échouer"]
   unannounced: ["pas encore été? officiel|officielle|annoncé|annoncée|officialisé|officialisée"]
   unanswered: ["pas encore accepté l'|la offre|proposition"]

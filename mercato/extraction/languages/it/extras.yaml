@@ -104,11 +104,11 @@ last_of_its_name: ["scorso"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivato", "arrivata", "acquistato", "acquistata", "preso", "prelevato", "pagato", "pagata", "costato", "costata", "comprato", "approdato", "sbarcato", "arrivò", "costò", "prestato"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["precedente|vecchio contratto|accordo|intesa|scadenza", "contratto|accordo precedente", "scadeva", "sarebbe scaduto"]
   offered: ["pronto un contratto|accordo", "offre|offerto|propone|proposto|offrire .. un contratto", "per lui un? contratto", "firmerà|firmerebbe un contratto"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["non ha|hanno|è ancora firmato|accettato|chiuso|chiusa|concluso|conclusa|fatta", "non ha ancora detto|dato sì|il", "ancora nessun accordo", "si complica", "è a rischio", "rischia di saltare", "può|potrebbe saltare"]
   unannounced: ["non è ancora ufficiale", "non ha|è ancora stato? annunciato|ufficializzato"]
   unanswered: ["non ha|hanno ancora accettato l'|la offerta|proposta"]

@@ -110,11 +110,11 @@ last_of_its_name: ["passado", "último"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
 # The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-ends:
+expiries:
   old: ["anterior|antigo contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo", "terminava|expirava|acabava|findava", "ia até"]
   offered: ["oferece|ofereceu|oferecido|propõe|propôs .. contrato", "assinará|assinaria um? contrato"]
 # How a deal stands, whatever steps the sentence names.
-standing:
+qualifiers:
   unsettled: ["ainda não assinou|aceitou|fechou|acertou|deu", "ainda não está|foi fechado|fechada|concluído|concluída", "ainda não há|existe acordo", "pode cair|melar", "em risco", "complica-se", "se complica"]
   unannounced: ["ainda não é oficial", "ainda não foi anunciado|anunciada|oficializado|oficializada", "ainda não anunciou|oficializou a contratação|chegada|transferência"]
   unanswered: ["ainda não aceitou a proposta|oferta"]

@@ -1,13 +1,13 @@
 """Words that tell how a deal stands, whatever steps they are said of: "not yet", "unlikely", "no longer".
 
-The network hears the step in them and often misses the rest. They are `standing` in a language's `extras.yaml`.
+The network hears the step in them and often misses the rest. They are `qualifiers` in a language's `extras.yaml`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from mercato.extraction.grammar.stages import STANDINGS
+from mercato.extraction.grammar.stages import QUALIFIERS
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.beings import Being
@@ -18,7 +18,7 @@ _LOOKS_BACK = 2  # sentences in which he is named of whom "the club have turned 
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
 
-class Standing:
+class Qualifiers:
     """The stages that such words leave to the `likely` candidates of one document."""
 
     def __init__(self, candidates: Candidates, likely: Sequence[Candidate]) -> None:
@@ -26,7 +26,7 @@ class Standing:
         self._steps = [candidate for candidate in likely if candidate.kind in STEP_KINDS]
         self._said: dict[Candidate, tuple[int, Mark]] = {}
         for number, sentence in enumerate(candidates.trace.sentences):
-            marks = [mark for mark in sentence.marks if mark.entry.category == "standing"]
+            marks = [mark for mark in sentence.marks if mark.entry.category == "qualifiers"]
             if marks and not sentence.row.is_question and (candidate := self._subject(number)) is not None:
                 self._said[candidate] = number, max(marks, key=lambda mark: (mark.end, -mark.start))
 
@@ -35,7 +35,7 @@ class Standing:
         if candidate not in self._said:
             return (stage,)
         number, mark = self._said[candidate]
-        kinds, wrong, right = STANDINGS[mark.entry.name]
+        kinds, wrong, right = QUALIFIERS[mark.entry.name]
         is_last_word = number == heeded or (number > heeded and ENDS.issuperset(right))
         if candidate.kind not in kinds or stage not in wrong or not is_last_word:
             return (stage,)

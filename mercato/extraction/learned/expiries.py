@@ -15,14 +15,14 @@ _REACH = 50  # characters from the words for a contract to its end
 _RUNNING = 0.6  # a contract that is less sure is mostly the new one; chosen on the texts that were learned from
 
 
-def ends_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
-    """The dates that a kind of claim can't have, by the words before them or around them (`ends` of a language).
+def expiries_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
+    """The dates that a kind of claim can't have, by the words before them or around them (`expiries` of a language).
 
     No renewal or loan ends when the "previous contract" did, and no contract is running that is "on offer".
     """
     ends: dict[str, set[Mention]] = {"old": set(), "offered": set()}
     for number, sentence in enumerate(trace.sentences):
-        for mark in (mark for mark in sentence.marks if mark.entry.category == "ends"):
+        for mark in (mark for mark in sentence.marks if mark.entry.category == "expiries"):
             dates = (m for m in trace.mentions if m.sentence == number and isinstance(m.value, str))
             date = next((m for m in dates if mark.start <= m.start <= mark.end + _REACH), None)
             if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[mark.end : date.start]):
@@ -34,7 +34,7 @@ def ends_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
     }
 
 
-def each_end_once(told: Sequence[Told]) -> list[Told]:
+def each_expiry_once(told: Sequence[Told]) -> list[Told]:
     """The claims, where a person's stay and his running contract end alike with that date left to one of them."""
     contracts = {(c.being, claim.until): claim for c, claim in told if claim.kind is ClaimKind.CONTRACT}
     kept = list(told)
