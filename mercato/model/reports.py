@@ -63,7 +63,7 @@ class Newness(StrEnum):
 _NEWNESS_MEANINGS = {
     Newness.NEW_FACT: "A term, club, condition or price that no earlier report had.",
     Newness.NEW_STAGE: "The transfer has come further, or has fallen back.",
-    Newness.NEW_ORIGIN: "A source that had not been heard in this rumour.",
+    Newness.NEW_ORIGIN: "A source that had not been heard in this rumour, or not for the step that it stands at.",
     Newness.DRIFT: "The wording is stronger than that of the source it rests on.",
     Newness.REPETITION: "Nothing that was not said before.",
     Newness.RECYCLED: "The same story as in an earlier window, with no new fact.",
@@ -153,12 +153,16 @@ class Report:
 
 @dataclass(frozen=True, slots=True)
 class Lead:
-    """Who was first, and by how many seconds before the next; a tie where the times don't tell."""
+    """Who was first, and by how many seconds before the next; a tie where the times don't tell.
+
+    A `forerunner` had denied it, or passed it on without a name, before that: who began the story is not known.
+    """
 
     first: tuple[str, ...]
     next: str | None = None
     at_least: int = 0
     at_most: int | None = None
+    forerunner: str | None = None
 
     @property
     def is_tie(self) -> bool:

@@ -29,7 +29,7 @@ class RumourStatus(StrEnum):
 _STATUS_MEANINGS = {
     RumourStatus.OPEN: "It can still happen in its window, and nobody has ended it.",
     RumourStatus.OFF: "The latest word is a refusal, a withdrawal, a denial, a new contract, or another's appointment.",
-    RumourStatus.DONE: "It is reported or listed as completed.",
+    RumourStatus.DONE: "It is reported or listed as completed, or later reports have the person at that club.",
     RumourStatus.ELSEWHERE: "The person is reported or listed to have moved to another club, or gone, by that window.",
     RumourStatus.WINDOW_CLOSED: "Its window closed without a report that it was completed.",
     RumourStatus.NO_MOVE_KNOWN: "A stay's window has closed, and neither a move nor a new contract is known.",
@@ -80,13 +80,17 @@ class SaidFee:
 
 @dataclass(frozen=True, slots=True)
 class FusedFee:
-    """What all origins together say of the fee, in euros; `about` where a yearly average rate was used."""
+    """What all origins together say of the fee, in euros; `about` where a yearly average rate was used.
+
+    `said` is the middle one as it was told, in its own currency.
+    """
 
     low: float
     middle: float
     high: float
     origins: int
     about: bool
+    said: SaidFee
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,6 +172,8 @@ class Rumour:
     `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
     would have, by the names of single reports: before a merge, an import, or a fuller name.
     `position` is the register's for the person, else the one that this window's texts give him most often.
+    `continued_by` is the id of the next window's rumour that continues it. Where no report has a move completed, and
+    later ones have him at its club, that move and what it has ended are `inferred_from` the first such rumour.
     """
 
     id: str
@@ -209,6 +215,13 @@ class Rumour:
     taken: str | None = None
     aliases: tuple[str, ...] = ()
     position: str = ""
+    continued_by: str | None = None
+    inferred_from: str | None = None
+
+    @property
+    def home(self) -> str:
+        """The key of the club that it has the person at; empty where a move names no seller."""
+        return self.club if self.kind is not ClaimKind.MOVE else next(iter(self.from_keys), "")
 
     @property
     def is_loan(self) -> bool:
@@ -231,7 +244,8 @@ class Rumour:
         if self.outcome is not None:
             return self.outcome.came_true
         has_left = self.elsewhere is not None and self.kind is ClaimKind.EXIT
-        return self.is_reported_done or self.was_sooner or has_left
+        has_arrived = self.inferred_from is not None and self.elsewhere is None
+        return self.is_reported_done or self.was_sooner or has_left or has_arrived
 
     @property
     def independent_origins(self) -> tuple[OriginNode, ...]:

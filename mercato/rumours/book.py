@@ -11,7 +11,7 @@ from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import ClaimFilter, Ledger, LedgerView
-from mercato.model import ClubRef, Stage
+from mercato.model import ClaimKind, ClubRef, Deal, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
 from mercato.model.rumours import Rival, Rumour, RumourStatus
@@ -145,6 +145,14 @@ class RumourBook:
         his = self.iterate(RumourFilter(person=rumour.person_name, window=rumour.window)) if rumour.rivals else ()
         statuses = {other.id: status_of(other, self.now.date()) for other in his}
         return [(rival, statuses[rival.id]) for rival in rumour.rivals if rival.id in statuses]
+
+    def in_exchange(self, rumour: Rumour) -> list[Rumour]:
+        """The other half of a swap: who would go the opposite way, by a report that tells of both."""
+        if Deal.SWAP not in rumour.deals or rumour.kind is not ClaimKind.MOVE or not rumour.home:
+            return []
+        documents = {report.document_id for report in rumour.reports}
+        back = self.iterate(RumourFilter(to=rumour.from_names[0], from_=rumour.club_name, window=rumour.window))
+        return [one for one in back if one.id != rumour.id and any(r.document_id in documents for r in one.reports)]
 
     def changes(self, since: datetime, asked: RumourFilter | None = None) -> list[Change]:
         """The reports with news that became known since, latest first; of the rumours that a filter lets through."""

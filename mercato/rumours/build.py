@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from mercato.model import ENDS, Claim, ClaimKind, Deal, Role, Stage
+from mercato.model import ENDS, SETTLED, Claim, ClaimKind, Role, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
-from mercato.model.rumours import ConditionLink, Conflict, ConflictValue, Rumour, TimelinePoint
+from mercato.model.rumours import Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_one_signing, with_rivals
@@ -29,6 +29,7 @@ from mercato.rumours.paths import (
     with_stand_in,
 )
 from mercato.rumours.prints import Print
+from mercato.rumours.terms import conditions_of, deals_of, of_this_attempt
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
@@ -36,11 +37,15 @@ COPY_WITHIN = timedelta(days=21)
 
 @dataclass(frozen=True, slots=True)
 class Earlier:
-    """The same pair of person and club in earlier windows: its `last` rumour, and `since` when it is told."""
+    """The same pair of person and club in earlier windows: its `last` rumour, and the `reports` of all."""
 
     last: Rumour
-    facts: frozenset[str]
-    since: datetime
+    reports: tuple[Report, ...]
+
+    def facts_before(self, moment: datetime) -> frozenset[str] | None:
+        """What had been told of it by then; None where nothing had: a look back may be told later."""
+        told = [report.facts for report in self.reports if report.when.latest < moment]
+        return frozenset().union(*told) if told else None
 
 
 Pair = tuple[ClaimKind, str]
@@ -57,6 +62,8 @@ class _Facts:
     """How often he is said to leave each club."""
     home: str | None
     """The name of the club that is taken for his, where reports disagree."""
+    only_club: tuple[str, str] | None
+    """The key and the name of his club, where it goes without saying."""
 
 
 def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
@@ -159,7 +166,18 @@ def _person_facts(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], flo
     contract, clash = conflicts.contract_conflict(conflicts.contract_values(ordered, origins))
     club = conflicts.club_conflict(conflicts.club_values(ordered, origins, names))
     left = Counter(key for key, _ in _from(ordered, names))
-    return _Facts(contract, origins, tuple(c for c in (clash, club) if c), left, club.chosen if club else None)
+    clashes = tuple(filter(None, (clash, club)))
+    return _Facts(contract, origins, clashes, left, club.chosen if club else None, _only_club(ordered, names))
+
+
+def _only_club(ordered: Sequence[Entry], names: Names) -> tuple[str, str] | None:
+    """The one club that all reports have him at, unless he may have left it since, or has yet to join it."""
+    said = _from(ordered, names)
+    moves = [entry for entry in ordered if entry.claim.kind is not ClaimKind.STAY]
+    if not said or {entry.home for entry in ordered if entry.home} != {said[0][0]}:
+        return None
+    is_unsure = (e.claim.stage in SETTLED or (e.claim.to is not None and e.club == said[0][0]) for e in moves)
+    return None if any(is_unsure) else said[0]
 
 
 def _traced(entries: Iterable[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> list[Sourced]:
@@ -185,8 +203,7 @@ def _rumour(
     reports = with_stand_in(_traced(entries, copies, names))
     facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
     season = names.register.calendar.window(window, country := names.country(club))
-    # A look back on an earlier window may be told later than this story began.
-    warmed_up = earlier.facts if earlier and earlier.since < reports[0].when.latest else None
+    warmed_up = earlier.facts_before(reports[0].when.latest) if earlier else None
     heard = news_of(reports, facts, warmed_up, season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
@@ -194,7 +211,8 @@ def _rumour(
     nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts, names)
     id_ = rumour_id(person, kind, club, window)
     timeline = _timeline(report for report in told if report.document_id in heard.turns)
-    fees = conflicts.fees_said(entries, told, timeline, nodes)
+    current = of_this_attempt(entries, timeline)
+    fees = conflicts.fees_said(entries, told, timeline, nodes, since=current[0].when.latest.date())
     new_contract = conflicts.new_contract(entries, person_facts.origins)
     return Rumour(
         id=id_,
@@ -210,13 +228,13 @@ def _rumour(
         closes_certain=season.certain,
         reports=told,
         origins=nodes,
-        lead=lead_of(nodes),
+        lead=lead_of(nodes, told[0]),
         timeline=timeline,
         names=tuple(sorted({e.claim.person.name for e in everything})),
         from_names=tuple(sellers.values()),
         from_keys=tuple(sellers),
         country=country,
-        deals=_deals(entries),
+        deals=deals_of(current),
         conflicts=(*person_facts.conflicts, *filter(None, [conflicts.fee_conflict(fees)])),
         contract=person_facts.contract.value if person_facts.contract else None,
         contract_origins=person_facts.contract.origins if person_facts.contract else (),
@@ -224,7 +242,7 @@ def _rumour(
         new_contract_origins=new_contract.origins if new_contract else (),
         fees=fees,
         purchase=conflicts.purchase_price(entries, told),
-        conditions=_conditions(entries, person_facts, names),
+        conditions=conditions_of(current, person_facts.origins, names),
         continues=earlier.last.id if earlier else None,
         doubtful=heard.doubtful,
         was_sooner=is_retold,
@@ -233,14 +251,14 @@ def _rumour(
 
 
 def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """With the ids that its entries would give it by themselves, also without an imported register."""
+    """With the ids that its entries would give it by themselves, also before a split, and without an imported register."""
     ids: set[str] = set()
     for entry in entries:
         person, goal = entry.claim.person, goal_of(entry.claim)
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
         unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
         clubs = {rumour.club, entry.club, *unlisted}
-        people = {rumour.person, entry.node, *plain}
+        people = {rumour.person, entry.node, person.id or entry.node, *plain}
         ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
 
@@ -319,7 +337,8 @@ def _role(report: Sourced, new: Sequence[Newness], spoken: set[str]) -> ReportRo
         return ReportRole.RELAY
     if report.own in spoken:
         fresh = Newness.NEW_FACT in new or Newness.NEW_STAGE in new
-        return ReportRole.UPDATE if fresh else ReportRole.REPETITION
+        told_again = ReportRole.CONFIRMATION if Newness.NEW_ORIGIN in new else ReportRole.REPETITION
+        return ReportRole.UPDATE if fresh else told_again
     if not spoken:
         return ReportRole.ORIGIN
     return ReportRole.UPDATE if report.stage in ENDS and Newness.NEW_STAGE in new else ReportRole.CONFIRMATION
@@ -341,43 +360,14 @@ def _from(entries: Iterable[Entry], names: Names) -> list[tuple[str, str]]:
     return [(names.club_key(e.claim.from_), e.claim.from_.name) for e in entries if e.claim.from_]
 
 
-def _sellers(entries: Iterable[Entry], facts: _Facts, names: Names) -> dict[str, str]:
+def _sellers(entries: Sequence[Entry], facts: _Facts, names: Names) -> dict[str, str]:
     """The names of the clubs that the person is said to leave, by their keys; the one said most often first.
 
     Among equals it is the one that is said most often in all his rumours. The one that a conflict takes goes before.
     """
     said = _from(entries, names)
+    if not said and facts.only_club and entries[0].claim.kind is ClaimKind.MOVE:
+        said = [facts.only_club]
     called, here = dict(reversed(said)), Counter(key for key, _ in said)
     named = {key: names.club_name(key, called[key]) for key in here}
     return {key: named[key] for key in sorted(here, key=lambda k: (named[k] != facts.home, -here[k], -facts.left[k]))}
-
-
-def _deals(entries: Sequence[Entry]) -> tuple[Deal, ...]:
-    """The forms of the deal, the latest said first."""
-    return tuple(dict.fromkeys(e.claim.deal for e in reversed(entries) if e.claim.deal))
-
-
-def _conditions(entries: Iterable[Entry], facts: _Facts, names: Names) -> tuple[ConditionLink, ...]:
-    found = []
-    for entry in entries:
-        said = entry.claim.condition
-        if said is None:
-            continue
-        club = said.from_ or said.club
-        person = said.person
-        found.append(
-            ConditionLink(
-                text=said.text,
-                claim=entry.claim.id,
-                origin=facts.origins[entry.source.id].name,
-                kind=said.kind,
-                person=person.id if person else None,
-                person_name=names.person_name(person.id or "", person.name) if person else None,
-                club=names.club_key(club) if club else None,
-                club_name=names.club_name(names.club_key(club), club.name) if club else None,
-                to=names.club_key(said.to) if said.to else None,
-                to_name=names.club_name(names.club_key(said.to), said.to.name) if said.to else None,
-                negated=said.negated,
-            )
-        )
-    return tuple(found)

@@ -122,9 +122,9 @@ class _Graph:
         listed = next((r for r in away if r.outcome), None)
         if listed:
             return EventState.HAPPENED, str(listed.outcome), listed.id
-        done = next((r for r in away if r.is_reported_done), None)
+        done = next((r for r in away if r.is_reported_done or (r.came_true and not r.elsewhere)), None)
         if done:
-            return EventState.HAPPENED, f"reported as done: {_words(done)}", done.id
+            return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
         stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
         if stays:
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
@@ -155,7 +155,7 @@ class _Graph:
         if rumour.outcome:
             return EventState.HAPPENED if rumour.outcome.came_true else EventState.BROKEN, str(rumour.outcome)
         if rumour.came_true:
-            return EventState.HAPPENED, "reported as done"
+            return EventState.HAPPENED, _how_known(rumour)
         if rumour.elsewhere or rumour.stage in ENDS:
             return EventState.BROKEN, "went elsewhere" if rumour.elsewhere else f"{rumour.stage}"
         if rumour.renewed or rumour.taken:
@@ -307,6 +307,10 @@ def _words(rumour: Rumour) -> str:
             return f"{rumour.person_name} leaves {rumour.club_name}"
         case _:
             return f"{rumour.person_name} stays with {rumour.club_name}"
+
+
+def _how_known(done: Rumour) -> str:
+    return "shown by later reports" if done.inferred_from else "reported as done"
 
 
 def _position(position: str) -> str:

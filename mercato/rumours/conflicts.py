@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from typing import NamedTuple
 
 from mercato.model import ENDS, LOANS, PURCHASES, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
@@ -110,11 +110,16 @@ def club_values(entries: Iterable[Entry], origins: Origins, names: Names) -> lis
 
 
 def fees_said(
-    entries: Iterable[Entry], reports: Sequence[Report], timeline: Sequence[TimelinePoint], nodes: Iterable[OriginNode]
+    entries: Iterable[Entry],
+    reports: Sequence[Report],
+    timeline: Sequence[TimelinePoint],
+    nodes: Iterable[OriginNode],
+    since: date,
 ) -> tuple[SaidFee, ...]:
     """The fees of the move itself, each once for each origin, in the order of time; a denied one is none.
 
-    Those of an earlier round are marked as overtaken. A loan's fee and a price are not compared: the later kind stands.
+    Those of an earlier round, or from before `since`, are marked as overtaken. A loan's fee and a price are not
+    compared: the later kind stands.
     """
     claims = {entry.claim.id: entry.claim for entry in entries if entry.claim.kind is not ClaimKind.STAY}
     called = {node.key: node.name for node in nodes}
@@ -138,7 +143,7 @@ def fees_said(
             found[origin, paid] = (now, SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day))
     last, latest = max(reversed(found.values()), key=lambda pair: pair[0], default=(0, None))
     return tuple(
-        replace(fee, overtaken=round_ < last or (latest is not None and fee.kind is not latest.kind))
+        replace(fee, overtaken=round_ < last or fee.day < since or (latest is not None and fee.kind is not latest.kind))
         for round_, fee in found.values()
     )
 

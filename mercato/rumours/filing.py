@@ -13,6 +13,7 @@ from mercato.register.seasons import order
 from mercato.rumours.build import build_file, copies_among
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.finding import key_rows
+from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.joining import FileKey, earlier_of
 from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.prints import Print
@@ -35,16 +36,17 @@ class _People:
     claims: dict[FileKey, list[int]] = field(default_factory=dict)
     files: dict[FileKey, tuple[str, str]] = field(default_factory=dict)
     bodies: dict[str, str] = field(default_factory=dict)
-    gone: set[str] = field(default_factory=set)
-    earlier: dict[str, list[Rumour]] = field(default_factory=dict)
+    rumours: dict[str, list[Rumour]] = field(default_factory=dict)
+    """Each one's, as far as they are made: at first those of the windows before."""
 
 
 @dataclass
 class _Made:
-    """Rows that differ from those that are kept."""
+    """Rows that differ from those that are kept, and the ids of kept rumours that are `gone` or differ."""
 
     files: list[tuple[str, str, str, str]] = field(default_factory=list)
     rumours: list[Rumour] = field(default_factory=list)
+    gone: set[str] = field(default_factory=set)
 
 
 class Filing:
@@ -92,9 +94,14 @@ class Filing:
         documents = [{entry.source.id for entry in held} for held in files.values()]
         compared = sorted(set().union(*(held for held in documents if len(held) > 1)))
         prints = self._prints.keep(compared)
-        made = _Made()
+        made = _Made(gone=set(people.bodies))
         for key in sorted(files, key=lambda f: (f[0], order(f[1]))):
             self._build_one(key, files[key], prints, people, made)
+        for rumour in (one for theirs in people.rumours.values() for one in with_hindsight(theirs)):
+            if people.bodies.get(rumour.id) == _json(rumour):
+                made.gone.discard(rumour.id)
+            else:
+                made.rumours.append(rumour)
         self._write(people, made)
 
     def _read_kept(self, people: _People) -> None:
@@ -105,11 +112,9 @@ class Filing:
                 people.files[str(person), str(window)] = (str(documents), str(copies))
         sql = f"SELECT id, person, window_order, body FROM rumour WHERE person IN ({marks(persons)})"
         for id_, person, window_order, body in self._database.execute(sql, persons):
-            if int(str(window_order)) >= people.first[str(person)]:
-                people.bodies[str(id_)] = str(body)
-            else:
-                people.earlier.setdefault(str(person), []).append(_RUMOUR.decode(str(body)))
-        people.gone = set(people.bodies)
+            people.bodies[str(id_)] = str(body)
+            if int(str(window_order)) < people.first[str(person)]:
+                people.rumours.setdefault(str(person), []).append(_RUMOUR.decode(str(body)))
 
     def _build_one(
         self, key: FileKey, entries: Sequence[Entry], prints: Mapping[str, Print], people: _People, made: _Made
@@ -129,21 +134,15 @@ class Filing:
             made.files.append((*key, *row))
         else:
             del people.files[key]
-        before = people.earlier.setdefault(key[0], [])
-        rumours = build_file(*key, entries, copies, earlier_of(before), self._maker.names)
-        before += rumours
-        for rumour in rumours:
-            if people.bodies.get(rumour.id) == _json(rumour):
-                people.gone.discard(rumour.id)
-            else:
-                made.rumours.append(rumour)
+        before = people.rumours.setdefault(key[0], [])
+        before += build_file(*key, entries, copies, earlier_of(before), self._maker.names)
 
     def _write(self, people: _People, made: _Made) -> None:
         """Put new rows in the place of old ones; rows that are as they were stay."""
         run = self._database.execute_many
         run("DELETE FROM rumour_file WHERE person = ? AND window_label = ?", sorted(people.files))
         run("INSERT INTO rumour_file VALUES (?, ?, ?, ?)", made.files)
-        for part in parts(sorted(people.gone)):
+        for part in parts(sorted(made.gone)):
             self._database.execute(f"DELETE FROM rumour_key WHERE rumour IN ({marks(part)})", part)
             self._database.execute(f"DELETE FROM rumour WHERE id IN ({marks(part)})", part)
         run(f"INSERT INTO rumour VALUES ({marks(range(12))})", [rumour_row(rumour) for rumour in made.rumours])

@@ -9,6 +9,7 @@ from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.build import Earlier, Pair, build_file, copies_among
 from mercato.rumours.entries import Entry, EntryMaker
+from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.people import Mention, settle
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import ClaimRow
@@ -27,17 +28,14 @@ def join(rows: Iterable[ClaimRow], maker: EntryMaker, judged: Judged, prints: Pr
     files: dict[FileKey, list[Entry]] = {}
     for entry in entries:
         files.setdefault((people[entry.block, entry.node], entry.window), []).append(entry)
-    found: list[Rumour] = []
     by_person: dict[str, list[Rumour]] = {}
     for person, window in sorted(files, key=lambda f: (f[0], order(f[1]))):
         held = files[person, window]
         documents = frozenset(e.source.id for e in held)
         copies = copies_among(held, prints(sorted(documents)) if len(documents) > 1 else {}, documents, {})
         before = by_person.setdefault(person, [])
-        made = build_file(person, window, held, copies, earlier_of(before), maker.names)
-        before += made
-        found += made
-    return found
+        before += build_file(person, window, held, copies, earlier_of(before), maker.names)
+    return [rumour for theirs in by_person.values() for rumour in with_hindsight(theirs)]
 
 
 def people_of(entries: Iterable[Entry], judged: Judged) -> dict[tuple[str, str], str]:
@@ -72,10 +70,6 @@ def earlier_of(rumours: Iterable[Rumour]) -> dict[Pair, Earlier]:
     """For each pair of kind and club its last rumour among those of earlier windows."""
     found: dict[Pair, Earlier] = {}
     for rumour in sorted(rumours, key=lambda r: order(r.window)):
-        facts = frozenset(fact for report in rumour.reports for fact in report.facts)
         pair = (rumour.kind, rumour.club)
-        since = rumour.reports[0].when.latest
-        if before := found.get(pair):
-            facts, since = facts | before.facts, min(since, before.since)
-        found[pair] = Earlier(rumour, facts, since)
+        found[pair] = Earlier(rumour, (*(found[pair].reports if pair in found else ()), *rumour.reports))
     return found

@@ -121,6 +121,11 @@ class Names:
         known = self.register.journalists.get(journalist)
         return known.outlets if known else ()
 
+    def houses_of(self, source: str) -> tuple[str, ...]:
+        """The outlets that are one origin with a source: a journalist's, and those that share a newsroom."""
+        own = self.writes_for(source) or (source,)
+        return tuple(dict.fromkeys(one for outlet in own for one in self._newsrooms.get(outlet, (outlet,))))
+
     def source_name(self, key: str, said: str) -> str:
         """The register's name of an outlet or journalist, else the name as said."""
         known = self.register.outlets.get(key) or self.register.journalists.get(key)
@@ -161,6 +166,10 @@ class Names:
             (outlet.id, [outlet.name, *(n.text for n in outlet.names)]) for outlet in self.register.outlets.values()
         )
         return {fold(name): id_ for id_, spelt in names for name in spelt}
+
+    @cached_property
+    def _newsrooms(self) -> dict[str, list[str]]:
+        return {outlet: row for row in word_rows("newsrooms.txt") for outlet in row}
 
     @cached_property
     def _journalists(self) -> dict[str, str]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import LADDER, Certainty, Claim, Money, Stage
+from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
@@ -109,7 +109,8 @@ def news_of(
     for report in reports:
         _hear(heard, report, origin_of(report, by_document), facts[report.document_id])
     first = reports[0].document_id
-    if earlier_window is not None and facts[first] <= earlier_window and _rank(reports[0].stage) < _rank(Stage.BID):
+    is_mere_talk = reports[0].stage not in ENDS and _rank(reports[0].stage) < _rank(Stage.BID)
+    if earlier_window is not None and facts[first] <= earlier_window and is_mere_talk:
         heard.new[first] = (Newness.RECYCLED, *(item for item in heard.new[first] if item is Newness.NEW_ORIGIN))
     return heard
 
@@ -130,11 +131,12 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     turns = stage is not None and (heard.stage is None or (is_word and _overturns(report, heard)))
     # That a suitor who was refused is still interested is no news.
     again = stage is Stage.INTEREST and any(stage in stages for stages in heard.said.values())
+    seconds = is_word and stage is heard.stage and stage not in (*said, None, Stage.INTEREST)
     brought = {
         Newness.NEW_FACT: adds,
         Newness.NEW_STAGE: turns and not again,
         Newness.DRIFT: drifts,
-        Newness.NEW_ORIGIN: origin not in heard.said and not report.gathered,
+        Newness.NEW_ORIGIN: (origin not in heard.said or seconds) and not report.gathered,
     }
     new = tuple(item for item, holds in brought.items() if holds)
     late = heard.last_news is not None and at - heard.last_news >= STALE_AFTER
@@ -164,7 +166,7 @@ def _drifts(report: Sourced, said: Mapping[Stage, datetime]) -> bool:
         return False
     if report.copy is not None:
         return True
-    fresh = report.when.latest - max(said.values()) < RETOLD_WITHIN
+    fresh = report.when.latest - max(said.values()) <= RETOLD_WITHIN
     return report.cites and fresh and stage is not Stage.BID and furthest < _rank(Stage.ADVANCED)
 
 
@@ -175,7 +177,7 @@ def _retells(report: Sourced, said: Mapping[Stage, datetime], *, adds: bool) -> 
         return True
     if not report.cites or stage is None or stage not in said:
         return False
-    return stage is Stage.INTEREST or (not adds and report.when.latest - said[stage] < RETOLD_WITHIN)
+    return stage is Stage.INTEREST or (not adds and report.when.latest - said[stage] <= RETOLD_WITHIN)
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

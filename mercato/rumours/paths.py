@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from mercato.model import Certainty, Claim, ClubRef, LinkKind, Stage
-from mercato.model.reports import Lead, OriginNode, TimeRange
+from mercato.model.reports import Lead, OriginNode, Report, TimeRange
 from mercato.rumours.entries import Entry, published
 from mercato.rumours.names import Names, block_of, is_own_site
 
@@ -122,12 +122,12 @@ def _chain(claim: Claim, names: Names) -> list[tuple[str, str]]:
 
 
 def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
-    """A journalist and his outlet under one key, that of the first to be heard, whichever reports name them."""
+    """A journalist and his outlet, or the papers of one newsroom, under one key: that of the first to be heard."""
     heard = dict.fromkeys(key for report in reports for key in report.keys)
     first: dict[str, str] = {}
     one: dict[str, str] = {}
     for key in heard:
-        house = next((house for house in names.writes_for(key) if house in heard), key)
+        house = next((house for house in names.houses_of(key) if house in heard), key)
         one[key] = first.setdefault(house, key)
     if len(first) == len(one):
         return list(reports)
@@ -189,7 +189,7 @@ def _retold(report: Sourced, cited: Sequence[Sourced]) -> Sourced | None:
     """Of a cited source's reports the last before this one. Another stage, told days later, is from one not seen."""
     before = (one for one in cited if one.when.latest <= report.when.latest or one.when.overlaps(report.when))
     last = next(reversed([one for one in before if one is not report and not one.denies]), None)
-    if last is None or (last.stage is not report.stage and report.when.latest - last.when.latest >= RETOLD_WITHIN):
+    if last is None or (last.stage is not report.stage and report.when.latest - last.when.latest > RETOLD_WITHIN):
         return None
     return last
 
@@ -276,8 +276,11 @@ def _publish(nodes: dict[str, OriginNode], report: Sourced, independent: bool) -
     nodes[report.own] = replace(node, independent=node.independent or independent)
 
 
-def lead_of(nodes: Sequence[OriginNode]) -> Lead:
-    """Who was first among the independent sources, and by how much at the least and at the most."""
+def lead_of(nodes: Sequence[OriginNode], earliest: Report) -> Lead:
+    """Who was first among the independent sources, and by how much at the least and at the most.
+
+    Where the `earliest` report, a denial or one at second hand, is surely older, somebody unknown was before them all.
+    """
     told = sorted((node for node in nodes if node.independent), key=lambda n: (n.when.latest, n.key))
     if not told:
         return Lead(())
@@ -285,9 +288,11 @@ def lead_of(nodes: Sequence[OriginNode]) -> Lead:
     tied = [node for node in told if node.when.overlaps(first.when)]
     rest = [node for node in told if node not in tied]
     names = tuple(node.name for node in tied)
+    is_older = earliest.when.latest < first.when.latest and not earliest.when.overlaps(first.when)
+    forerunner = earliest.outlet if is_older else None
     if not rest:
-        return Lead(names)
+        return Lead(names, forerunner=forerunner)
     after = rest[0]
     gap = (after.when.earliest - first.when.latest).total_seconds() if after.when.earliest else 0.0
     widest = (after.when.latest - first.when.earliest).total_seconds() if first.when.earliest else None
-    return Lead(names, after.name, max(0, int(gap)), None if widest is None else int(widest))
+    return Lead(names, after.name, max(0, int(gap)), None if widest is None else int(widest), forerunner)

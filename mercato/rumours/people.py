@@ -191,7 +191,8 @@ def _join_surnames(groups: _Groups, mentions: Sequence[Mention]) -> None:
             alone = not any(
                 m.is_known or _words(m) >= 2 for n in (one, other) for m in groups.members[groups.root(n.node)]
             )
-            if alone and one.names & other.names and one.clubs & other.clubs:
+            # Of a round-up's "Spurs and Betis want Mata" nothing is in common but the text.
+            if alone and one.names & other.names and (one.clubs & other.clubs or one.first == other.first):
                 groups.join(one.node, other.node)
 
 

@@ -117,7 +117,8 @@ def fuse(fees: Sequence[SaidFee], rates: Rates) -> FusedFee | None:
     ends = {fee: (fee.low * unit.amount, fee.high * unit.amount) for fee, unit in units.items()}
     lowest, highest = min(low for low, _ in ends.values()), max(high for _, high in ends.values())
     about = any(unit.about for unit in units.values())
-    return FusedFee(lowest, sum(ends[middle_one(ends)]) / 2, highest, len(ends), about)
+    middle = middle_one(ends)
+    return FusedFee(lowest, sum(ends[middle]) / 2, highest, len(ends), about, middle)
 
 
 def middle_one(ends: Mapping[SaidFee, tuple[float, float]]) -> SaidFee:

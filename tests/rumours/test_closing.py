@@ -114,7 +114,7 @@ def test_a_woman_moves_between_the_womens_sides(ledger: Ledger, register: Regist
     assert set(map(what, book(ledger, register).rumours())) == {
         "Liverpool Women → Arsenal Women",
         "Roma Women → Gotham FC",
-        "Chelsea Women → Arsenal",
+        "Chelsea Women → Arsenal (coach)",
     }
 
 

@@ -58,7 +58,14 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     left = f"{counted(standing.days_left, 'day')} left" if standing.days_left >= 0 else "closed"
     stage = found.stage.value if found.stage else "no stage"
     momentum = f" · {standing.momentum.value}" if standing.is_open else ""
-    yield f"{standing.status.value} · {stage} · window closes {closes} ({left}){momentum}"
+    deadline = (
+        f"followed until {closes}; no deadline binds a {found.post}"
+        if found.post
+        else f"window closes {closes} ({left})"
+    )
+    yield f"{standing.status.value} · {stage} · {deadline}{momentum}"
+    if found.inferred_from and not found.outcome:
+        yield f"no report has a move completed; where he went is inferred from {found.inferred_from[:SHORT_ID]}"
     if found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
         yield "that it is done rests on one origin, in words that may be misread"
     if found.renewed and not found.came_true:
@@ -75,6 +82,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     if found.continues:
         told = "it has happened" if found.was_sooner else "the same story"
         yield f"{told} in an earlier window: {found.continues[:SHORT_ID]}"
+    if found.continued_by:
+        yield f"the story goes on in the next window: {found.continued_by[:SHORT_ID]}"
 
 
 def _path(found: Rumour) -> Iterator[str]:
@@ -92,7 +101,8 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
     from mercato.interfaces.wording.rumours import fee_words, said_fee, when
 
     if found.contract:
-        yield from ("", f"contract until {found.contract} ({', '.join(found.contract_origins)})")
+        whose = f" with {found.from_names[0]}" if found.from_names else ""
+        yield from ("", f"contract{whose} until {found.contract} ({', '.join(found.contract_origins)})")
     if found.new_contract:
         origins = ", ".join(found.new_contract_origins)
         yield from ("", f"contract with {found.club_name} until {found.new_contract} ({origins})")
@@ -116,7 +126,7 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
 
 
 def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
-    """What it hangs on and what competes with it, and what has become of those."""
+    """What it hangs on, is swapped for and competes with, and what has become of those."""
     from mercato.interfaces.wording.claims import SHORT_ID
     from mercato.rumours.chain_parts import EventState
 
@@ -125,6 +135,8 @@ def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
         events = (event for chain in book.chains(found.person_name, window=found.window) for event in chain.events)
         shaken = (event for event in events if event.state in (EventState.IN_DOUBT, EventState.HANGS_ON_BROKEN))
         yield from (f"  {one.state.value}: {one.why}" for one in shaken if one.key == f"rumour {found.id}")
+    for other in book.in_exchange(found):
+        yield from ("", f"in exchange for {other.person_name}: {other.id[:SHORT_ID]}")
     if found.rivals:
         yield from ("", "rivals")
     for rival, status in book.rivals(found):

@@ -23,11 +23,16 @@ def what(rumour: Rumour) -> str:
     source = rumour.from_names[0] if rumour.from_names else ""
     match rumour.kind:
         case ClaimKind.MOVE:
-            return f"{source} → {rumour.club_name}{' (loan)' if rumour.is_loan else ''}".strip()
+            return f"{source} → {rumour.club_name}{_noted(rumour.post or ('loan' if rumour.is_loan else ''))}".strip()
         case ClaimKind.EXIT:
-            return f"leaves {rumour.club_name}"
+            return f"leaves {rumour.club_name}{_noted(rumour.post)}"
         case _:
-            return f"stays with {rumour.club_name}"
+            has_left = rumour.came_true and rumour.elsewhere is not None
+            return f"stays with {rumour.club_name}{_noted('has left since' if has_left else rumour.post)}"
+
+
+def _noted(note: str) -> str:
+    return f" ({note})" if note else ""
 
 
 def row(rumour: Rumour, standing: Standing) -> tuple[object, ...]:
@@ -110,6 +115,11 @@ def _unseen(rumour: Rumour, through: Sequence[Report], depth: int) -> str:
 
 def lead_words(lead: Lead) -> str:
     """Who was first, and by how much."""
+    known = _first_known(lead)
+    return f"unknown, as {lead.forerunner} had heard of it sooner; then {known}" if lead.forerunner else known
+
+
+def _first_known(lead: Lead) -> str:
     if not lead.first:
         return "no independent source is known"
     if lead.is_tie:
@@ -141,17 +151,22 @@ def _span(seconds: int) -> str:
 
 
 def fee_words(fee: FusedFee) -> str:
-    """A fused fee: "about EUR 50.0m (40.0m to 60.0m, 3 origins)"."""
+    """A fused fee: "EUR 50.0m (40.0m to 60.0m, 3 origins)", or "GBP 43.0m, about EUR 50.0m (1 origin)"."""
     about = "about " if fee.about else ""
     span = f"{_millions(fee.low)} to {_millions(fee.high)}, " if fee.low != fee.high else ""
-    return f"{about}EUR {_millions(fee.middle)} ({span}{counted(fee.origins, 'origin')})"
+    said = f"{_sum(fee.said)}, " if fee.said.currency != "EUR" else ""
+    return f"{said}{about}EUR {_millions(fee.middle)} ({span}{counted(fee.origins, 'origin')})"
 
 
 def said_fee(fee: SaidFee) -> str:
     """A fee in the currency in which it was said."""
-    high = f" to {_millions(fee.high)}" if fee.high != fee.low else ""
     notes = f"{fee.kind.value.replace('_', ' ')}, {fee.origin}, {fee.day}{', overtaken' if fee.overtaken else ''}"
-    return f"{fee.currency} {_millions(fee.low)}{high} ({notes})"
+    return f"{_sum(fee)} ({notes})"
+
+
+def _sum(fee: SaidFee) -> str:
+    high = f" to {_millions(fee.high)}" if fee.high != fee.low else ""
+    return f"{fee.currency} {_millions(fee.low)}{high}"
 
 
 def _millions(amount: float) -> str:

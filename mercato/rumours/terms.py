@@ -1,0 +1,54 @@
+"""The terms of a rumour's deal: its forms and conditions, as far as an agreement has not left them behind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import timedelta
+from itertools import takewhile
+
+from mercato.model import SETTLED, Deal
+from mercato.model.rumours import ConditionLink, TimelinePoint
+from mercato.rumours.conflicts import Origins
+from mercato.rumours.entries import Entry
+from mercato.rumours.names import Names
+
+_BARGAINING = timedelta(days=30)
+"""What was said longer than this before an agreement was said of another attempt."""
+
+
+def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint]) -> Sequence[Entry]:
+    """The entries whose terms hold: the swap that was talked of in spring is not the form of August's signing."""
+    settled = list(takewhile(lambda point: point.stage in SETTLED, reversed(timeline)))
+    return [e for e in entries if settled[-1].at.latest - e.when.latest <= _BARGAINING] if settled else entries
+
+
+def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:
+    """The forms of the deal, the latest said first."""
+    return tuple(dict.fromkeys(e.claim.deal for e in reversed(entries) if e.claim.deal))
+
+
+def conditions_of(entries: Iterable[Entry], origins: Origins, names: Names) -> tuple[ConditionLink, ...]:
+    """What the deal is said to hang on, each time that it is said."""
+    found = []
+    for entry in entries:
+        said = entry.claim.condition
+        if said is None:
+            continue
+        club = said.from_ or said.club
+        person = said.person
+        found.append(
+            ConditionLink(
+                text=said.text,
+                claim=entry.claim.id,
+                origin=origins[entry.source.id].name,
+                kind=said.kind,
+                person=person.id if person else None,
+                person_name=names.person_name(person.id or "", person.name) if person else None,
+                club=names.club_key(club) if club else None,
+                club_name=names.club_name(names.club_key(club), club.name) if club else None,
+                to=names.club_key(said.to) if said.to else None,
+                to_name=names.club_name(names.club_key(said.to), said.to.name) if said.to else None,
+                negated=said.negated,
+            )
+        )
+    return tuple(found)
