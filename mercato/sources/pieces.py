@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import pairwise
 
 from mercato.model import BlockKind
 from mercato.sources.cues import Cues
@@ -18,6 +19,7 @@ _MAX_BARE_CAPTION = 160
 _POINTS = re.compile(r"\w? ?[:>|]")
 _LINE = re.compile(r"\S[^\n]*")
 _SENTENCE_END = re.compile(r"[.!?…][\"”»’)]? +")
+_ITEM_CREDIT = re.compile(r"[.!?][\"”»’]? \([^\W_][^()\n.]{1,60}(?:\.\w{2,4})?\)(?:, [a-z]{3,12})?(?= [A-ZÀ-Þ]|$)")
 _SMALL_WORD = re.compile(r"(?<!\S)[a-zß-ÿ]+(?!\S)")
 
 
@@ -38,7 +40,8 @@ def cut(text: str, start: int, words: Cues) -> Iterator[Piece]:
             yield Piece(begin, dated.end(), BlockKind.DATELINE)
             begin = _skip_spaces(text, dated.end(), end)
         for piece in _captions(text, begin, end, words):
-            yield from (piece,) if piece.kind else _without_trailer(text, piece, words)
+            for item in (piece,) if piece.kind else _items(text, piece):
+                yield from (item,) if item.kind else _without_trailer(text, item, words)
 
 
 def is_credit(line: str) -> bool:
@@ -59,6 +62,13 @@ def _skip_spaces(text: str, start: int, end: int) -> int:
     while start < end and text[start].isspace():
         start += 1
     return start
+
+
+def _items(text: str, piece: Piece) -> Iterator[Piece]:
+    """ "... want X. (Marca) ... want Y. (Bild)": a line that ends in a credit is cut behind each credit before it."""
+    ends = [credit.end() for credit in _ITEM_CREDIT.finditer(text, piece.start, piece.end)]
+    for start, end in pairwise((piece.start, *(ends if ends[-1:] == [piece.end] else (piece.end,)))):
+        yield from trimmed(text, start, end)
 
 
 def _without_trailer(text: str, piece: Piece, words: Cues) -> Iterator[Piece]:

@@ -91,12 +91,18 @@ class Fitting(RegisterFacts):
         """Those of the register's people that the text doesn't speak against; the best known of several equals."""
         people = tuple(person for person in being.people if self.may_be_meant(person, being))
         if len(people) < 2:
-            return people
+            return tuple(person for person in people if not self._is_namesake(person, being))
         fitting = [p for p in people if self._agrees(p, being)]
         if not fitting:
             return people
         best = max(self._weight(p, being) for p in fitting)
         return tuple(p for p in fitting if self._weight(p, being) == best)
+
+    def _is_namesake(self, person: Person, being: Being) -> bool:
+        """Whether the text has him at a club that is none of his, and gives another age, position or country too."""
+        clubs = {person.club_id, *(spell.club_id for spell in person.spells)}
+        others = {key for key in being.current if not being.clubs[key].is_national}
+        return bool(others) and others.isdisjoint(clubs) and not self._agrees(person, being)
 
     def _weight(self, person: Person, being: Being) -> int:
         clubs = {person.club_id, *(spell.club_id for spell in person.spells)}

@@ -14,7 +14,7 @@ from mercato.errors import DataFileError
 from mercato.extraction.grammar.figures import FigureReader
 from mercato.extraction.grammar.frames import FRAMES
 from mercato.extraction.grammar.lexicon import FORMS, Lexicon, PatternError, Verbs
-from mercato.extraction.grammar.stages import GOVERNORS, QUALIFIERS
+from mercato.extraction.grammar.stages import GOVERNORS
 from mercato.extraction.grammar.times import MEANINGS
 from mercato.extraction.grammar.tokens import WordKeys, token_pattern
 from mercato.extraction.grammar.verb_forms import VerbForms, forms_of, separable
@@ -56,7 +56,7 @@ EVENT_KEYS = frozenset(
 OVERLAY = (
     "deal", "contracts", "prices", "sell_on", "costs", "lengths", "attribution", "careers", "hedges",
     "when", "seasons", "money_kinds", "wages", "other_sums", "lengths_running", "speculation", "reporting",
-    "expiries", "qualifiers",
+    "expiries",
 )  # fmt: skip
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
@@ -70,7 +70,6 @@ _NAMED_EXTRAS: dict[str, Iterable[str]] = {
     "money_kinds": MoneyKind,
     "wages": PERIODS,
     "expiries": ("old", "offered"),
-    "qualifiers": QUALIFIERS,
 }
 POSITION_GROUPS = POSITIONS | {"full-back"}
 

@@ -13,7 +13,7 @@ The longest match from a position wins.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
@@ -153,12 +153,15 @@ def _choices(pattern: str, verbs: Verbs, lists: Lists) -> Choices:
 class Lexicon:
     """All phrases of one language."""
 
-    def __init__(self, verbs: Verbs, open_gaps: bool = False, lists: Lists | None = None) -> None:
+    def __init__(
+        self, verbs: Verbs, open_gaps: bool = False, lists: Lists | None = None, barred: Iterable[str] = ()
+    ) -> None:
+        """`open_gaps` may pass over names; no gap passes over a word that is `barred`."""
         self._root = Branch([])
         self._words: set[str] = set()
         self._verbs = verbs
         self._lists = lists or {}
-        self._barred = _CLAUSE_ENDS if open_gaps else GAP_KEYS_BARRED
+        self._barred = (_CLAUSE_ENDS if open_gaps else GAP_KEYS_BARRED).union(barred)
 
     def add(self, pattern: str, category: str, name: str, attributes: dict[str, Any] | None = None) -> None:
         """Adds a pattern, before any is looked for. Raises PatternError if it can't be read."""

@@ -67,5 +67,9 @@ QUALIFIERS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...], tuple[Stag
     "refused_before": ((_MOVE,), (_S.INTEREST,), (_S.REJECTED,)),
     "given_up": ((_MOVE,), (*_OPEN, _S.DENIED), (_S.WITHDRAWN,)),
     "denied": ((_MOVE,), (_S.INTEREST,), (_S.DENIED,)),
+    "planned": ((_MOVE, _STAY), (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS)),
+    "bid_again": ((_MOVE,), (_S.REJECTED,), (_S.BID,)),
+    "accepted": ((_MOVE,), (_S.REJECTED,), (_S.ADVANCED, _S.AGREED)),
+    "signed": ((_MOVE,), (*_OPEN, _S.WITHDRAWN), (_S.DONE,)),
     "gone": ((_EXIT,), _OPEN, (_S.DONE,)),
 }

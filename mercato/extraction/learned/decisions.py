@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from itertools import groupby
 
@@ -22,11 +22,13 @@ from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
+from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.pay import Pay
 from mercato.extraction.learned.qualifiers import Qualifiers
 from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
+from mercato.extraction.learned.wordings import wordings_of
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
@@ -86,24 +88,16 @@ class Decisions:
         self._citing = Citing(found)
         self._other_expiries = expiries_of_others(found.trace)
         self._home: list[float] = scores.home.tolist()
-        self._count_for_signings()
+        wordings = wordings_of(found.trace)
+        self._parts = Parts(found, wordings, self._claimed, self._home)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
-        self._qualifiers = Qualifiers(found, likely)
+        self._qualifiers = Qualifiers(found, wordings, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
         self._sorts: list[int] = given["cue.sort"][given["tie.cue"]].tolist()
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
-
-    def _count_for_signings(self) -> None:
-        """ "ficha a X hasta 2030" looks like a renewal to the network: what speaks for one speaks for the signing."""
-        stays = {c.being: at for at, c in enumerate(self.candidates.all) if c.kind is ClaimKind.STAY}
-        for at, candidate in enumerate(self.candidates.all):
-            if candidate.being in stays and self._vetoes.is_plain_signing(candidate):
-                stay = stays[candidate.being]
-                self._claimed[at] = float(np.logaddexp(self._claimed[at], self._claimed[stay] + _VOICE))
-                self._claimed[stay] = self._home[at] = -math.inf
 
     def claims(self, least: float) -> Iterator[Claim]:
         """The claims that are told by default, then others that are worth telling and have the `least` chance."""
@@ -253,7 +247,9 @@ class Decisions:
         return replace(claim, certainty=certainty, evidence=evidence)
 
     def _is_void(self, mention: Mention) -> bool:
-        """Whether a condition is an aim or a lone word, or a year is gone by: no contract that is news ends then."""
+        """Whether a source is none, a condition an aim or a lone word, or a year gone by: no news ends then."""
+        if isinstance(mention.value, Link):
+            return self._parts.is_no_source(mention)
         if isinstance(mention.value, Clause):
             return mention.value.is_aim or " " not in self.document.text[slice(*mention.value.span)]
         day = self.candidates.trace.resolver.day
@@ -305,16 +301,22 @@ class Decisions:
 
     def _role(self, at: int, candidate: Candidate) -> Role:
         proposed = candidate.proposed is not None and candidate.proposed.role is Role.COACH
-        return Role.COACH if self.scores.coach[at] + _VOICE * proposed > 0 else Role.PLAYER
+        is_coach = self.scores.coach[at] + _VOICE * proposed > 0 and not self._parts.plays(candidate.being)
+        return Role.COACH if is_coach else Role.PLAYER
 
     def _stage(self, at: int, candidate: Candidate, ties: range) -> Stage:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
-        logits |= dict.fromkeys(self._vetoes.stages(candidate, heeded), -math.inf)
-        stage = max(logits, key=logits.__getitem__)
-        stage = max(self._qualifiers.left(candidate, stage, heeded), key=logits.__getitem__)
+        vetoed = {*self._vetoes.stages(candidate, heeded)}
+        ruled_out = self._parts.stages_ruled_out(at)
+
+        def likeliest(stages: Iterable[Stage]) -> Stage:
+            """Where the rules contradict each other, the words that say it outright hold."""
+            return max(stages, key=lambda one: (one not in ruled_out, one not in vetoed, logits[one]))
+
+        stage = likeliest(self._qualifiers.left(candidate, likeliest(logits), heeded))
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
     def _deal(self, at: int, candidate: Candidate) -> Deal | None:

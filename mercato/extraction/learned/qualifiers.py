@@ -1,6 +1,6 @@
 """Words that tell how a deal stands, whatever steps they are said of: "not yet", "unlikely", "no longer".
 
-The network hears the step in them and often misses the rest. They are `qualifiers` in a language's `extras.yaml`.
+The network hears the step in them and often misses the rest. They are `qualifiers` in a language's `wordings.yaml`.
 """
 
 from __future__ import annotations
@@ -10,40 +10,43 @@ from collections.abc import Collection, Sequence
 from mercato.extraction.grammar.stages import QUALIFIERS
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Mark, Node
+from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
 from mercato.model import ENDS, STEP_KINDS, Stage
 
 _LOOKS_BACK = 2  # sentences in which he is named of whom "the club have turned it down" is said
+_FINAL = ENDS | {Stage.DONE}
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
 
 class Qualifiers:
     """The stages that such words leave to the `likely` candidates of one document."""
 
-    def __init__(self, candidates: Candidates, likely: Sequence[Candidate]) -> None:
+    def __init__(self, candidates: Candidates, wordings: Sequence[Wording], likely: Sequence[Candidate]) -> None:
         self._candidates = candidates
         self._steps = [candidate for candidate in likely if candidate.kind in STEP_KINDS]
-        self._said: dict[Candidate, tuple[int, Mark]] = {}
-        for number, sentence in enumerate(candidates.trace.sentences):
-            marks = [mark for mark in sentence.marks if mark.entry.category == "qualifiers"]
-            if marks and not sentence.row.is_question and (candidate := self._subject(number)) is not None:
-                self._said[candidate] = number, max(marks, key=lambda mark: (mark.end, -mark.start))
+        self._said: dict[Candidate, Wording] = {}
+        for wording in sorted((w for w in wordings if w.group == "qualifiers"), key=lambda w: (w.end, -w.start)):
+            is_asked = candidates.trace.sentences[wording.sentence].row.is_question
+            if not is_asked and (candidate := self._subject(wording.sentence)) is not None:
+                self._said[candidate] = wording
 
     def left(self, candidate: Candidate, stage: Stage, heeded: int) -> Collection[Stage]:
         """The stages that a candidate may have, which the network has at `stage` by the sentence `heeded`."""
         if candidate not in self._said:
             return (stage,)
-        number, mark = self._said[candidate]
-        kinds, wrong, right = QUALIFIERS[mark.entry.name]
-        is_last_word = number == heeded or (number > heeded and ENDS.issuperset(right))
+        wording = self._said[candidate]
+        number = wording.sentence
+        kinds, wrong, right = QUALIFIERS[wording.name]
+        is_last_word = number == heeded or (number > heeded and _FINAL.issuperset(right))
         if candidate.kind not in kinds or stage not in wrong or not is_last_word:
             return (stage,)
         sentences = self._candidates.trace.sentences
         later = (draft for sentence in sentences[number + 1 :] for draft in sentence.drafts)
         if any(draft.being is candidate.being and draft.stage is not None for draft in later):
             return (stage,)
-        return right if _holds(mark, sentences[number], candidate, stage) else (stage,)
+        return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
 
     def _subject(self, sentence: int) -> Candidate | None:
         """The deal that a sentence is of, where it can be of one only: of the one player spoken of, with one club."""
@@ -63,28 +66,28 @@ class Qualifiers:
         return any(mention.sentence == sentence for mention in self._candidates.mentions[party])
 
 
-def _holds(mark: Mark, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:
+def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:
     """Whether the words are of a candidate's deal, and no other clause of their sentence bears its `stage` out."""
-    opener, start, end = _clause(mark, sentence)
-    if opener is not None and opener.has("relatives") and opener.start < mark.start:
+    opener, start, end = _clause(wording, sentence)
+    if opener is not None and opener.has("relatives") and opener.start < wording.start:
         return False
     affirmed = (event for event in sentence.events if not (event.negated or event.unreached or event.aside))
     others = [event for event in affirmed if not start <= event.span[0] < end and event.stage is not Stage.INTEREST]
-    match mark.entry.name:
+    match wording.name:
         case "refused_before":  # else the club may have turned to him after a refusal in another deal
             return not others and any(event.frame == "bid" for event in sentence.events)
-        case "given_up" | "denied" if _names_only_others(sentence, start, end, candidate):
+        case "given_up" | "denied" | "signed" if _names_only_others(sentence, start, end, candidate):
             return False
-        case "given_up" | "denied" | "refused":
-            return all(event.span[0] < mark.start for event in others)
+        case "given_up" | "denied" | "refused" | "signed" | "accepted":
+            return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
 
 
-def _clause(mark: Mark, sentence: Reading) -> tuple[Node | None, int, int]:
+def _clause(wording: Wording, sentence: Reading) -> tuple[Node | None, int, int]:
     """What opens the clause of some words, and its characters."""
     parting = [n for n in sentence.nodes if n.key in CLAUSE_MARKS or not n.categories.isdisjoint(_PARTING)]
-    opener = next((node for node in reversed(parting) if node.start <= mark.start), None)
-    end = next((node.start for node in parting if node.start >= mark.end), sentence.row.end)
+    opener = next((node for node in reversed(parting) if node.start <= wording.start), None)
+    end = next((node.start for node in parting if node.start >= wording.end), sentence.row.end)
     return opener, opener.start if opener else sentence.row.start, end
 
 

@@ -37,7 +37,6 @@ class Vetoes:
         self._persists: dict[Being, bool] = {}
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
         self.in_idioms = deals_in_idioms([sentence.marks for sentence in trace.sentences], list(_no_deals(trace)))
-        self._renews = any(event.frame == "renew" for sentence in trace.sentences for event in sentence.events)
         for sentence in trace.sentences:
             for draft in sentence.drafts:
                 club = draft.club if draft.kind is ClaimKind.MOVE else None  # as the candidates have it
@@ -82,11 +81,27 @@ class Vetoes:
 
     def deals(self, being: Being) -> Collection[Deal]:
         """The deals that are ruled out where a person is spoken of, or nobody."""
+        if self._is_behind_anothers_deal(being):
+            return tuple(Deal)
         if not self._denies_deals:
             return ()
         others = self._spoken_of - {mention.sentence for mention in self._candidates.mentions[being]}
         his = [s.marks for at, s in enumerate(self._candidates.trace.sentences) if at not in others]
         return denied_deals(his)
+
+    def _is_behind_anothers_deal(self, being: Being) -> bool:
+        """ "have signed X on loan and want Y": the form of one deal is not that of the next."""
+        first, *more = self._candidates.mentions[being]
+        sentence = self._candidates.trace.sentences[first.sentence]
+        deals = [mark.end for mark in sentence.marks if mark.entry.category == "deal"]
+        if more or not deals:
+            return False
+        his = [event for event in sentence.events if being in dict(event.people)]
+        if not his or any(event.frame != "pursue" or len(event.people) > 1 for event in his):
+            return False
+        between = [node for node in sentence.nodes if max(deals) <= node.start < his[0].span[0]]
+        has_other = any(node.end < his[0].span[0] for node in sentence.nodes.people)
+        return has_other and any(node.has("conjunctions") for node in between)
 
     @cached_property
     def _spoken_of(self) -> set[int]:
@@ -99,15 +114,6 @@ class Vetoes:
         return (
             is_clause and "paying" in self._candidates.trace.language.words and not self._has("paying", term.sentence)
         )
-
-    def is_plain_signing(self, candidate: Candidate) -> bool:
-        """Whether the rules have a signing by a verb that no renewal is told with, and the text knows of none."""
-        if candidate.kind is not ClaimKind.MOVE or self._renews:
-            return False
-        trace = self._candidates.trace
-        signing = any_of(trace.language.words.get("signing", frozenset()))
-        done = (draft.event for draft in self._of(candidate) if draft.event and draft.stage is Stage.DONE)
-        return any(signing.search(trace.text, *event.span) for event in done)
 
     def _unreached(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
         """A step that the sentence negates or leaves open and those beyond it, but for what other words affirm."""
@@ -223,7 +229,10 @@ class Vetoes:
 
     def only_values(self, source: Mention, own: Mention | None) -> bool:
         """Whether a database is cited for a sum that is not the claim's `own`: "who is worth 25m by Transfermarkt"."""
-        if not isinstance(source.value, Link) or source.value.name.lower() not in name_words()["databases"]:
+        name = source.value.name.lower() if isinstance(source.value, Link) else ""
+        if name in name_words()["statistics"]:
+            return own is None or own.sentence != source.sentence
+        if name not in name_words()["databases"]:
             return False
         beside = (m for m in self._candidates.trace.mentions if m.sentence == source.sentence)
         sums = [mention for mention in beside if isinstance(mention.value, Money)]

@@ -37,7 +37,9 @@ outlet_articles: [the, il, la, le, l, el, las, o, a, der, die, de, het]
 # Words that are put beside an outlet's name, and name no second one: "DSports Radio".
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Known for their figures on players more than for their news.
-databases: [transfermarkt, capology, whoscored, fbref, sofascore, opta, cies]
+databases: [transfermarkt]
+# They count and value, and report no move.
+statistics: [capology, whoscored, fbref, sofascore, opta, cies]
 # Where journalists post; no source.
 platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, bluesky, patreon, substack, podcast]
 # What the name of a site ends in, also with a capital: "Football.London".

@@ -6,12 +6,15 @@ import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import ANY
+from mercato.extraction.grammar.word_lists import last_names
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.prefixes import with_prefixes
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import Journalist
+from mercato.register.index import fold_name
 
 _WORD = 20  # characters that hold a word of citing
+_LIKE_SURNAMES = (ItemKind.DATE, ItemKind.DEMONYM)
 _NICKNAMED = re.compile(r"\b(?P<first>[A-ZÀ-Þ]\w{1,20}) ['\"‘“„«][A-ZÀ-Þ][\w ]{1,20}['\"’”“»] (?=[A-ZÀ-Þ])")
 # What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
 _BEHIND_GIVEN: dict[type, tuple[str, ...]] = {Journalist: (" ",), PersonName: ("' ", "’ ")}
@@ -57,6 +60,8 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
         return parts.is_given_name(text[first.start : first.end]) and not is_cited
     if not isinstance(first.value, PersonName):
         return False
+    if second.kind in _LIKE_SURNAMES:
+        return between == " " and _is_surname_of(first.value, text[second.start : second.end], parts)
     if isinstance(second.value, Journalist):  # "Phallon Tullis-Joyce" is no word of Paul Joyce
         return between == "-" and " " in first.value.name and " " not in text[second.start : second.end]
     if not isinstance(second.value, PersonName):
@@ -68,6 +73,14 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     may_join = not second.value.is_well_known or (bool(first.value.people) and not first.value.is_well_known)
     behind_first_names = between == " " and parts.is_given_name(last) and may_join
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
+
+
+def _is_surname_of(name: PersonName, word: str, parts: WordParts) -> bool:
+    """ "Solly March", "Tyler French": behind nothing but first names a month or a nationality is a surname."""
+    words = name.name.replace("-", " ").split()
+    if name.is_well_known or not (word.istitle() and word.isalpha()) or parts.is_surname(words[-1]):
+        return False
+    return all(map(parts.is_given_name, words)) or (len(words) == 1 and fold_name(word) in last_names())
 
 
 def _is_cited(text: str, journalist: Item, player: Item, parts: WordParts) -> bool:

@@ -155,8 +155,9 @@ class WordParts:
     def own_person(self, name: str, text: str, after: int) -> str | None:
         """ "Jonas Hollbecks": the name without its ending: the text or the register has it so, or a noun follows."""
         end = next((e for e in self.genitive if name.endswith(e)), None)
-        if end is None:
-            return None
+        *firsts, last = name.replace("-", " ").split() or [""]
+        if end is None or (firsts and self.is_given_name(last) and not self.is_surname(last[: -len(end)])):
+            return None  # "Jan-Niklas Beste" has no Jan-Nikla
         stem = name[: -len(end)]
         last = stem.rsplit(" ", 1)[-1]
         before_noun = (

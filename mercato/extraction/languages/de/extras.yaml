@@ -100,15 +100,7 @@ arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechsel
 expiries:
   old: ["bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier", "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden", "ursprünglich"]
   offered: ["bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt", "bietet|bot|bieten <club> .. einen vertrag"]
-# How a deal stands, whatever steps the sentence names.
-qualifiers:
-  unsettled: ["noch|bislang|bisher nicht unterschrieben|angenommen|zugesagt|perfekt|fix|verlängert|geeinigt", "noch keinen neuen vertrag", "noch immer keine einigung", "droht zu platzen|scheitern", "nicht ausgeschlossen", "nicht|keineswegs vom tisch", "nicht|keineswegs|fast|beinahe geplatzt|gescheitert|abgebrochen", "nicht aus ."]
-  unannounced: ["noch nicht offiziell|verkündet", "nichts mehr? im weg|wege", "wechselt|verlängert|unterschreibt|verpflichtet|holt wohl", "vorgestellt|präsentiert werden"]
-  far_off: ["weit entfernt", "keineswegs sicher"]
-  refused: ["wies das|die angebot|offerte zurück", "<club> lehnte ab"]
-  given_up: ["nicht mehr an <person> interessiert", "kein interesse mehr an", "medizincheck nicht bestanden", "verhandelt nicht mehr", "keine gespräche mehr", "nicht mehr auf dem|der zettel|liste"]
-  denied: ["nicht auf dem|der zettel|liste"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["der welt", "die welt des", "aller welt", "blick auf", "ersten blick", "im bild", "anderes bild", "klares bild", "ein bild", "das bild ist", "im spiegel der"]
 # Idioms with a word for a deal in them.
-no_deals: ["steht fest", "stehe fest", "stand fest", "ablösefreien abgang zu verhindern", "ablösefreien abgang verhindern", "ablösefrei zu verlieren", "ablösefrei verlieren"]
+no_deals: ["steht fest", "stehe fest", "stand fest", "ablösefreien abgang zu verhindern", "ablösefreien abgang verhindern", "ablösefrei zu verlieren", "ablösefrei verlieren", "nach seiner leihe", "nach ablauf seiner leihe", "nachdruck verleihen"]

@@ -131,17 +131,7 @@ arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "paid", "lo
 expiries:
   old: ["previous|old|original|former contract|deal|agreement|terms", "contract|deal was|had been? due|set to", "beyond"]
   offered: ["offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running", "personal terms .. on|over a contract|deal", "will sign a contract|deal"]
-# How a deal stands, whatever steps the sentence names.
-qualifiers:
-  unsettled: ["not|n't yet signed|accepted|agreed|closed|completed|finalised|done", "yet to accept|sign|agree", "still no agreement|deal", "stalled", "at a standstill", "not|n't a done deal", "no means a done deal", "danger|risk|verge|brink of collapse|collapsing|falling|missing", "close to collapse|collapsing|falling", "risk|risks|fear|fears|face|faces missing|losing out", "threaten|threatens|threatened|threatening to walk|pull", "not|n't yet? off|dead|collapsed", "not|n't broken down", "far from dead|over", "refuse|refuses|refusing|refused to give up", "nearly|almost collapsed|fell"]
-  unannounced: ["not|n't yet been? official|announced", "not|n't official|announced yet", "yet to be announced", "ahead of his|her move|transfer|switch to", "arrived|landed|flown .. to complete|finalise"]
-  unanswered: ["not|n't yet accepted the|their offer|bid", "not|n't yet accepted <club> 's offer|bid", "yet to accept the|their offer|bid", "yet to accept <club> 's offer|bid"]
-  far_off: ["far from done|complete|completed|agreed|finalised|certain", "far|way from an|any? agreement", "no closer to", "not|n't close to signing|agreeing|joining"]
-  refused: ["no interest in joining|moving"]
-  refused_before: ["after .. first|opening|initial bid|offer was|being rejected|refused"]
-  given_up: ["no longer interested|keen in|on <person>|him|her|signing", "no longer pursuing|chasing|targeting <person>|him|her", "no longer a|an target", "no longer in talks|negotiations", "failed a|his|her|the medical", "not|n't pass a|his|her|the medical"]
-  denied: ["no interest in signing", "not|n't a target", "not|n't on <club> 's radar|shortlist|list", "not|n't on their radar|shortlist|list"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["as reported", "as revealed", "as confirmed", "as detailed", "goal machine", "times are"]
 # Idioms with a word for a deal in them.
-no_deals: ["losing him for free", "lose him for free", "losing him for nothing", "lose him for nothing", "losing him on a free", "lose him on a free"]
+no_deals: ["losing him for free", "lose him for free", "losing him for nothing", "lose him for nothing", "losing him on a free", "lose him on a free", "after his loan ended", "loan was cut short", "loan was ended", "after his loan spell"]

@@ -91,8 +91,6 @@ respectively: ["respectivamente"]
 retrospects: ["llegado", "fichado", "fichada", "incorporado", "incorporada", "comprado", "comprada", "ya pretendido", "cedido", "cedida"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".
 earning: ["cobra", "cobraba", "gana", "ganaba", "percibe", "percibía"]
-# They tell of joining a club and never of renewing with it, though the contract's end follows.
-signing: ["ficha", "fichan", "fichó", "fichado", "incorpora", "incorporó", "contrata", "contrató"]
 # Without one of these, the release clause beside a signing is that of the new contract, and no fee.
 paying: ["paga", "pagó", "pagado", "pagar", "pagando", "pagará", "pago", "abona", "abonó", "abonado", "abonar", "abonando", "abono", "deposita", "depositó", "depositado", "depositar", "ejecuta", "ejecutó", "ejecutado", "ejecutar", "activa", "activó", "activado", "activar", "efectiva", "de su cláusula", "de la cláusula", "por la cláusula", "por su cláusula"]
 # With one of these a move is not done yet.
@@ -100,7 +98,7 @@ imminent: ["en las próximas horas", "será oficial", "hará oficial", "anunciar
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["se retrasa", "se demora", "se alarga", "se dilata", "se enquista", "se eterniza"]
 # Idioms with a word for a deal in them.
-no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de marca", "día libre", "días libres", "no cede ante", "no cede en", "intercambio de documentos", "intercambio de documentación", "opción a otro", "opción a otra", "opción a un año", "opción a una temporada", "opción a una tercera", "opción a una segunda", "no se vaya gratis", "no se marche gratis", "perderlo gratis"]
+no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de marca", "día libre", "días libres", "no cede ante", "no cede en", "intercambio de documentos", "intercambio de documentación", "opción a otro", "opción a otra", "opción a un año", "opción a una temporada", "opción a una tercera", "opción a una segunda", "no se vaya gratis", "no se marche gratis", "perderlo gratis", "tras su cesión", "al concluir su cesión", "tras finalizar su cesión", "no cede y", "antes de que quede libre"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre y", "de a", "desde hasta"]
 # Beside a month one of these makes it the one that has gone: "last January".
@@ -112,15 +110,5 @@ arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "compr
 expiries:
   old: ["anterior|antiguo contrato|vínculo|acuerdo|vinculación", "contrato|vínculo|acuerdo|vinculación anterior", "finalizaba|terminaba|acababa|expiraba|vencía|concluía"]
   offered: ["ofrece|ofrecido|ofreció|propone|propuesto .. un contrato", "firmará|firmaría un? contrato"]
-# How a deal stands, whatever steps the sentence names.
-qualifiers:
-  unsettled: ["aún|todavía no ha|han|está|se ha firmado|aceptado|cerrado|hecho", "aún|todavía no ha|han|está firmado|aceptado|cerrado|hecho|dado", "aún|todavía no firmó|aceptó|cerró", "aún|todavía no hay acuerdo", "se complica", "peligra", "en el aire"]
-  unannounced: ["aún|todavía no es oficial", "aún|todavía no se? ha anunciado|oficializado", "aún|todavía no se? ha hecho oficial"]
-  unanswered: ["aún|todavía no ha|han aceptado la oferta|propuesta", "aún|todavía no aceptó la oferta|propuesta"]
-  far_off: ["es|parece posible|improbable .", "lejos de cerrarse|concretarse|completarse|estar"]
-  refused: ["la ha|han rechazado", "la rechazó|rechazaron", "oferta|propuesta ha sido rechazada", "oferta|propuesta fue rechazada"]
-  refused_before: ["tras|pese|a pesar el|al|del|de|a la? primer|primera? no|rechazo|negativa del|de <club>"]
-  given_up: ["ya no le|les? interesa", "ya no está|están interesado|interesada|interesados", "ya no es un? objetivo", "ya no quiere a <person>", "no pasó|superó la|el revisión|reconocimiento", "no ha pasado|superado la|el revisión|reconocimiento"]
-  gone: ["ya no es jugador|futbolista", "deja|dejó de ser jugador|futbolista"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]

@@ -97,7 +97,7 @@ imminent: ["dans les prochaines heures", "bientôt officiel", "bientôt officiel
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["traîne", "s'éternise", "prend du retard", "tarde à"]
 # Idioms with a word for a deal in them.
-no_deals: ["champ libre", "voie libre", "électron libre", "libre de choisir", "échange de documents", "échange des documents", "on prête", "prête l'intention", "intérêt prêté", "éviter un départ libre", "voie est libre"]
+no_deals: ["champ libre", "voie libre", "électron libre", "libre de choisir", "échange de documents", "échange des documents", "on prête", "prête l'intention", "intérêt prêté", "éviter un départ libre", "voie est libre", "option de rachat", "est prête à", "se dit prête à", "on prêtait", "de retour de prêt", "après son prêt"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["de à", "entre et"]
 # Beside a month one of these makes it the one that has gone: "last January".
@@ -108,15 +108,5 @@ arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée"
 expiries:
   old: ["précédent|ancien contrat|bail", "contrat|bail précédent|initial", "initialement", "expirait|courait|s'achevait"]
   offered: ["propose|proposé|offre|offert|offrir .. un contrat|bail", "signera|signerait un contrat|bail"]
-# How a deal stands, whatever steps the sentence names.
-qualifiers:
-  unsettled: ["pas encore signé|accepté|bouclé|conclu|finalisé|fait", "pas encore donné son", "toujours pas d' accord", "au point mort", "se complique", "menace de capoter|tomber|échouer"]
-  unannounced: ["pas encore été? officiel|officielle|annoncé|annoncée|officialisé|officialisée"]
-  unanswered: ["pas encore accepté l'|la offre|proposition"]
-  far_off: ["peu probable que|qu'", "est|reste|semble possible|improbable .", "loin d' être bouclé|bouclée|conclu|conclue|fait|finalisé|acté"]
-  refused: ["l' a|ont refusée|repoussée|rejetée"]
-  refused_before: ["après|malgré le|un premier? refus de|du|d' l'? <club>"]
-  given_up: ["est|sont|serait|seraient plus intéressé|intéressée|intéressés", "n' intéresse plus", "n' est plus une cible|piste", "pas réussi|satisfait à? la|sa visite"]
-  gone: ["n' est plus un? joueur"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["du monde", "equipe de france"]

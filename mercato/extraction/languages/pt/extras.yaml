@@ -93,8 +93,6 @@ respectively: ["respetivamente", "respectivamente"]
 retrospects: ["contratado", "contratada", "chegado", "comprado", "comprada", "adquirido", "adquirida", "emprestado", "emprestada"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".
 earning: ["recebe", "recebia", "ganha", "ganhava", "aufere", "auferia"]
-# They tell of joining a club and never of renewing with it, though the contract's end follows.
-signing: ["contrata", "contratou", "reforça", "assina pelo", "assina pela", "assinou pelo", "assinou pela"]
 # Without one of these, the release clause beside a signing is that of the new contract, and no fee.
 paying: ["paga", "pagou", "pago", "pagar", "pagando", "pagamento", "bate", "bateu", "bater", "batida", "aciona", "acionou", "acionar", "acionada", "ativa", "ativou", "ativar", "ativada", "depositou", "depositar", "da cláusula", "da multa", "pela cláusula", "pela multa"]
 # With one of these a move is not done yet.
@@ -102,7 +100,7 @@ imminent: ["nas próximas horas", "será oficial", "anunciará", "oficializará"
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["arrasta-se", "se arrasta", "atrasa-se", "está atrasada"]
 # Idioms with a word for a deal in them.
-no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos", "troca de documentos", "troca de documentação", "opção por mais", "opção de renovação", "opção de recompra", "perder a custo zero", "perdê-lo a custo zero"]
+no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos", "troca de documentos", "troca de documentação", "opção por mais", "opção de renovação", "opção de recompra", "perder a custo zero", "perdê-lo a custo zero", "após empréstimo", "após o empréstimo", "fim do empréstimo"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre e", "de a"]
 # Beside a month one of these makes it the one that has gone: "last January".
@@ -113,14 +111,5 @@ arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou"
 expiries:
   old: ["anterior|antigo contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo", "terminava|expirava|acabava|findava", "ia até"]
   offered: ["oferece|ofereceu|oferecido|propõe|propôs .. contrato", "assinará|assinaria um? contrato"]
-# How a deal stands, whatever steps the sentence names.
-qualifiers:
-  unsettled: ["ainda não assinou|aceitou|fechou|acertou|deu", "ainda não está|foi fechado|fechada|concluído|concluída", "ainda não há|existe acordo", "pode cair|melar", "em risco", "complica-se", "se complica"]
-  unannounced: ["ainda não é oficial", "ainda não foi anunciado|anunciada|oficializado|oficializada", "ainda não anunciou|oficializou a contratação|chegada|transferência"]
-  unanswered: ["ainda não aceitou a proposta|oferta"]
-  far_off: ["improvável que", "pouco provável que", "é|parece possível|improvável .", "longe de estar|ser fechado|fechada|concluído|concluída"]
-  refused_before: ["após ter .. proposta|oferta recusada|rejeitada", "após|apesar a|da primeira? recusa|nega|negativa do|da <club>"]
-  given_up: ["já não interessa", "já não está|estão interessado|interessada|interessados", "não interessa mais", "não tem mais interesse", "já não é alvo", "não passou nos exames"]
-  gone: ["não é mais jogador|atleta", "já não é jogador", "deixa|deixou de ser jogador"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["do mundo"]

@@ -1,0 +1,198 @@
+"""Who buys, who sells, who stays: the network's odds, corrected where the words leave no doubt.
+
+It has seen "agreed a deal with B" thousands of times with B as the seller, and overlooks the "to sell" behind it.
+The words are `parts` in a language's `wordings.yaml`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+
+import numpy as np
+
+from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
+from mercato.model import ENDS, LADDER, ClaimKind, Stage
+
+_SURE = 2.0  # log-odds of what the words say outright
+_LIKELY = -0.5  # about where a claim is told
+_LOOKS_BACK = 2  # sentences in which he is named of whom "he chose Leeds" is said
+_STAYING = frozenset({"renew", "stay", "keep"})
+_MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
+
+
+class Parts:
+    """Corrects, in place, the log-odds that each candidate is `claimed` and that its club is the person's `home`."""
+
+    def __init__(
+        self, candidates: Candidates, wordings: Sequence[Wording], claimed: list[float], home: list[float]
+    ) -> None:
+        self._candidates, self._trace = candidates, candidates.trace
+        self._claimed, self._home = claimed, home
+        self._said: dict[str, list[Wording]] = defaultdict(list)
+        for wording in wordings:
+            self._said[wording.name].append(wording)
+        self._his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
+        for at, candidate in enumerate(candidates.all):
+            self._his[candidate.being][at] = candidate
+        self._ruled_out: dict[int, Collection[Stage]] = {}
+        corrections = {
+            "former_clubs": self._former_club, "buyers": self._buyer, "newcomers": self._newcomer,
+            "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
+            "team_mates": self._team_mate,
+        }  # fmt: skip
+        for name, correct in corrections.items():
+            for wording in self._said[name]:
+                correct(wording)
+
+    def stages_ruled_out(self, at: int) -> Collection[Stage]:
+        """The stages that a candidate can't have with the part that it is given."""
+        return self._ruled_out.get(at, ())
+
+    def is_no_source(self, source: Mention) -> bool:
+        """Whether an outlet is named for another reason: it shows the match, or is a suitor, as Sport of Recife."""
+        clubs = (one.club for at, one in enumerate(self._candidates.all) if one.club and self._claimed[at] >= _SURE)
+        is_suitor = any((m.start, m.end) == (source.start, source.end) for club in clubs for m in self._mentions(club))
+        return is_suitor or any(source in wording.named for wording in self._said["no_sources"])
+
+    def plays(self, being: Being) -> bool:
+        """Whether somebody takes a place on the pitch: who succeeds another is mostly a coach."""
+        there = {mention.sentence for mention in self._candidates.mentions[being]}
+        is_placed = any(wording.sentence in there for wording in self._said["players"])
+        return self._trace.resolver.is_player(being) and (is_placed or self._trace.resolver.is_still_playing(being))
+
+    def _former_club(self, wording: Wording) -> None:
+        """A club that is named for nothing but his youth or an old loan is not his, unless the register says so."""
+        club = wording.last(ClubName)
+        if club is None or not all(self._meets(m.start, m.end, "former_clubs") for m in self._mentions(club)):
+            return
+        being = self._subject(wording)
+        if being and not self._trace.resolver.was_at(being, club) and (at := self._find(being, _MOVE, club)) is not None:
+            self._home[at] = -math.inf
+
+    def _buyer(self, wording: Wording) -> None:
+        """Buyer and seller change places where the network has the buyer for his club."""
+        club, being = wording.last(ClubName), self._subject(wording)
+        buying = self._find(being, _MOVE, club) if club else None
+        moves = self._likely(being, _MOVE)
+        if buying is None or buying in moves or len(moves) != 1:
+            return
+        seller = self._candidates.all[moves[0]].club
+        if seller and any(m.sentence == wording.sentence and m.start < wording.start for m in self._mentions(seller)):
+            self._hand_over(moves[0], buying)
+            self._home[moves[0]] = _SURE
+
+    def _newcomer(self, wording: Wording) -> None:
+        """ "ficha a X hasta 2030" looks like a renewal: what speaks for one speaks for the signing."""
+        being = self._subject(wording)
+        stay, club = self._find(being, _STAY), self._likeliest_home(being)
+        if being is None or stay is None or club is None or self._claimed[stay] < _LIKELY or self._may_stay(being):
+            return
+        if set(self._likely(being, _MOVE)) <= {club}:
+            self._hand_over(stay, club)
+            for leaving in self._likely(being, _EXIT):
+                self._claimed[leaving] = -math.inf
+
+    def _no_stay(self, wording: Wording) -> None:
+        """Who wants to "stay in England" may well change clubs; unless the text has one that he would stay with."""
+        being = self._subject(wording)
+        moves, home = self._likely(being, _MOVE), self._likeliest_home(being)
+        if being and moves and home in (None, *moves) and not self._may_stay(being):
+            for stay in self._likely(being, _STAY):
+                self._claimed[stay] = -math.inf
+
+    def _unwanted(self, wording: Wording) -> None:
+        """ "will not be offered a new deal" has all the words of a renewal."""
+        being = self._subject(wording)
+        leaving = self._find(being, _EXIT)
+        if being is None or leaving is None or self._may_stay(being):
+            return
+        for stay in self._likely(being, _STAY):
+            if self._claimed[leaving] < _LIKELY:
+                self._ruled_out[leaving] = (*ENDS, *LADDER[1:])
+            self._hand_over(stay, leaving)
+
+    def _wanted(self, wording: Wording) -> None:
+        """In "before signing X they must sell" it is not X who is sold, nor is he given up who is turned to."""
+        being = wording.last(Being)
+        moves, club = self._likely(being, _MOVE), self._likeliest_home(being)
+        for leaving in self._likely(being, _EXIT) if not moves and club is not None else ():
+            if club is not None and self._is_named_once(being):
+                self._hand_over(leaving, club)
+                moves = [club]
+        if len(moves) == 1 and self._is_named_once(being):
+            self._ruled_out[moves[0]] = ENDS
+
+    def _chosen(self, wording: Wording) -> None:
+        """The club that he has chosen is not his own, and the suitors that were named before it have lost him."""
+        club, being = wording.last(ClubName), self._subject(wording)
+        chosen = self._find(being, _MOVE, club) if club else None
+        if being is None or club is None or chosen is None or self._mentions(club)[0].start < wording.start:
+            return
+        losers = [at for at in self._likely(being, _MOVE) if at != chosen and self._is_all_before(at, wording)]
+        if losers and not self._trace.resolver.is_settled_at(being, club):
+            self._claimed[chosen], self._home[chosen] = max(self._claimed[chosen], _SURE), -math.inf
+            self._ruled_out |= dict.fromkeys(losers, (*LADDER, Stage.DENIED)) | {chosen: ENDS}
+
+    def _team_mate(self, wording: Wording) -> None:
+        """In "will join Y at Leeds" Y is there already."""
+        club, being = wording.last(ClubName), wording.last(Being)
+        there = self._find(being, _MOVE, club) if club and self._is_named_once(being) else None
+        others = (one for one in self._candidates.people if one is not being)
+        if there is not None and any(self._find(one, _MOVE, club) in self._likely(one, _MOVE) for one in others):
+            self._claimed[there] = -math.inf
+
+    def _hand_over(self, wrong: int, right: int) -> None:
+        """What speaks for one candidate speaks for another, whose club is then not the person's own."""
+        self._claimed[right] = float(np.logaddexp(self._claimed[right], self._claimed[wrong]))
+        self._claimed[wrong] = self._home[right] = -math.inf
+
+    def _subject(self, wording: Wording) -> Being | None:
+        """Whom it is about: the one that it names, else the only one of a likely step who is spoken of there."""
+        if (named := wording.last(Being)) is not None and self._has_step(named):
+            return named
+        for number in range(wording.sentence, max(wording.sentence - _LOOKS_BACK - 1, -1), -1):
+            there = {m.value for m in self._trace.mentions if m.sentence == number and isinstance(m.value, Being)}
+            players = [one for one in there if self._has_step(one) or self._trace.resolver.is_player(one)]
+            if players:
+                return players[0] if len(players) == 1 else None
+        return None
+
+    def _may_stay(self, being: Being) -> bool:
+        """Whether the rules have words of staying that no wording explains, of him or of nobody."""
+        events = (event for sentence in self._trace.sentences for event in sentence.events)
+        his = (e for e in events if e.frame in _STAYING and (not e.people or being in dict(e.people)))
+        return not all(self._meets(*e.span, "no_stays", "newcomers", "unwanted") for e in his)
+
+    def _has_step(self, being: Being) -> bool:
+        return any(self._likely(being, kind) for kind in (_MOVE, _EXIT, _STAY))
+
+    def _likely(self, being: Being | None, kind: ClaimKind) -> list[int]:
+        return [at for at, one in self._his[being].items() if one.kind is kind and self._claimed[at] >= _LIKELY]
+
+    def _find(self, being: Being | None, kind: ClaimKind, club: ClubName | None = None) -> int | None:
+        key = club and club.key
+        fitting = (at for at, one in self._his[being].items() if one.kind is kind and (one.club and one.club.key) == key)
+        return next(fitting, None)
+
+    def _likeliest_home(self, being: Being | None) -> int | None:
+        clubs = [at for at, one in self._his[being].items() if one.club is not None and self._home[at] >= _LIKELY]
+        return max(clubs, key=self._home.__getitem__, default=None)
+
+    def _mentions(self, club: ClubName) -> list[Mention]:
+        return self._candidates.mentions[club.key]
+
+    def _is_named_once(self, being: Being | None) -> bool:
+        return being is not None and len({mention.sentence for mention in self._candidates.mentions[being]}) == 1
+
+    def _meets(self, start: int, end: int, *names: str) -> bool:
+        return any(one.start < end and start < one.end for name in names for one in self._said[name])
+
+    def _is_all_before(self, at: int, wording: Wording) -> bool:
+        club = self._candidates.all[at].club
+        return club is not None and all(mention.start < wording.end for mention in self._mentions(club))
