@@ -78,9 +78,10 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
 def _is_surname_of(name: PersonName, word: str, parts: WordParts) -> bool:
     """ "Solly March", "Tyler French": behind nothing but first names a month or a nationality is a surname."""
     words = name.name.replace("-", " ").split()
-    if name.is_well_known or not (word.istitle() and word.isalpha()) or parts.is_surname(words[-1]):
+    if name.is_well_known or not (word.istitle() and word.isalpha()):
         return False
-    return all(map(parts.is_given_name, words)) or (len(words) == 1 and fold_name(word) in last_names())
+    is_bare = all(map(parts.is_given_name, words)) and not parts.is_surname(words[-1])
+    return is_bare or (len(words) == 1 and fold_name(word) in last_names())
 
 
 def _is_cited(text: str, journalist: Item, player: Item, parts: WordParts) -> bool:

@@ -1,80 +1,218 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
+# "dem" and "des" are not dropped. A closing ".|," keeps out what German puts last: "nicht", "für die Startelf".
 lists:
   bei: ["bei", "beim", "bei den"]
   zu: ["zu", "zum", "zur", "nach"]
-  vorige: ["vergangene saison", "vergangenen saison", "letzte saison", "vorsaison"]
+  von: ["von", "vom", "des"]
+  vorige: ["vergangene saison", "vergangenen saison", "letzte saison", "letzten saison", "vorsaison", "zuletzt", "rückrunde"]
+  # What stands between a verb and its other half: a few words, and a few more around each name.
+  mitte: ["..", ".. <person> ..", ".. <club> ..", ".. <person> .. <club> ..", ".. <club> .. <person> .."]
+  klub: ["der klub", "der club", "der verein", "die <demonym>", "beide klubs", "beide vereine"]
+  deal: ["wechsel", "transfer", "deal", "verpflichtung", "leihe"]
+  angebot: ["angebot", "offerte", "gebot", "vertragsangebot"]
+  einigung: ["einigung", "durchbruch", "abschluss", "übereinkunft"]
+  noch: ["noch", "noch immer", "noch lange", "längst", "bislang", "bisher", "weiterhin"]
+  jetzt: ["jetzt", "nun", "inzwischen", "mittlerweile"]
+  aber: ["aber", "jedoch", "allerdings", "stattdessen", "letztlich", "schließlich", "am ende", "lieber"]
+  wohl: ["wohl", "offenbar", "anscheinend", "angeblich", "wahrscheinlich", "voraussichtlich", "demnächst", "in kürze"]
+  fix: ["fix", "perfekt", "in trockenen tüchern", "unter dach und fach"]
+  vorbei: ["vom tisch", "geplatzt", "erloschen", "erkaltet", "abgehakt"]
+  liste: ["dem zettel", "der liste", "der wunschliste", "dem wunschzettel", "der einkaufsliste"]
+  neues: ["neues", "neue", "zweites", "zweite", "drittes", "dritte", "verbessertes", "verbesserte", "weiteres", "weitere"]
+  spieler: ["stürmer", "angreifer", "torjäger", "verteidiger", "mittelfeldspieler", "torwart", "torhüter", "keeper", "kapitän"]
+  jugend: ["jugend", "nachwuchs", "akademie", "nachwuchsabteilung", "jugendabteilung", "jugendteams", "talentschmiede"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
-    - "noch|bislang|bisher nicht unterschrieben|angenommen|zugesagt|perfekt|fix|verlängert|geeinigt"
+    - "[noch] nicht|nichts unterschrieben|unterzeichnet|zugesagt|abgesagt|verlängert|geeinigt|[fix]"
+    - "[deal] [mitte] [noch] nicht durch .|,"
+    - "[fix]|[vorbei]|ausgeschlossen ist|sei der|die|ein|eine [deal] [mitte] nicht"
+    - "unterschrieben|unterzeichnet|[fix] ist|sei .. noch nichts"
+    - "abgehakt|abgeschrieben|aufgegeben hat <club> [mitte] noch nicht"
     - "noch keinen neuen vertrag"
     - "noch immer keine einigung"
-    - "droht zu platzen|scheitern"
-    - "nicht ausgeschlossen"
-    - "nicht|keineswegs vom tisch"
-    - "nicht|keineswegs|fast|beinahe geplatzt|gescheitert|abgebrochen"
-    - "nicht aus ."
+    - "[noch] keinen|kein vollzug"
+    - "droht|drohen zu platzen|scheitern"
+    - "nicht|keineswegs [vorbei]"
+    - "[deal]|verhandlungen|gespräche [mitte] noch nicht gescheitert|abgebrochen"
+    - "hat|haben die hoffnung [mitte] nicht aufgegeben"
+    - "[deal]|rückkehr [zu] <club> .. nicht ausgeschlossen|ausschließen"
+    - "[deal] von <person> [mitte] nicht ausgeschlossen|ausschließen"
+    - "schließt|schloss .. [deal]|rückkehr [zu]|von <club>|<person> .. nicht aus"
+    - "droht|drohen [mitte] leer auszugehen"
   unannounced:
-    - "noch nicht offiziell|verkündet"
-    - "nichts mehr? im weg|wege"
-    - "wechselt|verlängert|unterschreibt|verpflichtet|holt wohl"
-    - "vorgestellt|präsentiert werden"
+    - "[deal] [mitte] noch nicht offiziell|verkündet"
+    - "offiziell ist|sei der|die [deal] [mitte] noch nicht"
+    - "[deal]|unterschrift|verlängerung [mitte] nichts mehr? im weg|wege"
+    - "wechselt|verlängert|unterschreibt|verpflichtet|holt|leiht|verleiht <person>? [wohl] .. <club>|<person>|ablösefrei|bis"
+    - "von einer|einem [einigung] [mitte] nicht mehr? weit entfernt"
+    - "holt|verpflichtet|leiht [wohl] .. [spieler] <person>"
+    - "kommt|kehrt|geht [wohl] [zu] <club>"
+    - "schließt|schnappt|angelt|sichert sich [wohl] dem? <club>|<person>"
+    - "übernimmt [wohl] [bei]? <club>"
+    - "unterschreibt morgen|übermorgen"
+    - "unterschrieben|unterzeichnet wird erst"
+    - "tinte ist .. noch nicht trocken"
+    - "nach dem medizincheck [mitte] vorgestellt|präsentiert werden"
+    - "frage der|von zeit|stunden|tagen , bis [mitte] unterschreibt|wechselt|verlängert"
+    - "kurz|unmittelbar vor dem? vollzug :"
+    - "steht [mitte] kurz|unmittelbar vor dem? vollzug"
+    - "fast|nahezu|praktisch [fix] :"
+    - "ist .. gelandet|angereist|eingetroffen|angekommen , um .. [deal] [mitte] abzuschließen|finalisieren|machen|bringen"
+  unanswered:
+    - "[angebot] [mitte] [noch] nicht angenommen|akzeptiert|beantwortet"
+    - "[angebot] [mitte] weder angenommen|akzeptiert noch abgelehnt"
+    - "über das|die [angebot] [mitte] [noch] nicht entschieden"
+    - "[angebot] [mitte] [noch] unbeantwortet"
   far_off:
-    - "weit entfernt"
-    - "keineswegs sicher"
+    - "von einer|einem [einigung]|[deal] [mitte] ist|sind|sei|seien [mitte] weit entfernt"
+    - "von einer|einem [einigung]|[deal] [mitte] noch weit entfernt"
+    - "noch weit von einer|einem [einigung]|[deal]"
+    - "[einigung] [mitte] ist|sei .. nicht in sicht"
+    - "bis zu einer|einem [einigung] [mitte] noch ein weiter|langer weg"
+    - "[einigung] [mitte] zeichnet sich .. nicht ab"
+    - "[einigung] [mitte] keinen schritt näher"
+    - "[deal]|[einigung] [mitte] <person>|<club> steht|stehe .. nicht unmittelbar|kurz bevor"
+    - "[deal] [mitte] keineswegs|keinesfalls sicher"
+    - "[deal] [mitte] alles andere als sicher|fix|perfekt"
+    - "[deal] [mitte] noch nicht spruchreif"
+    - "<club> und <person> sind sich [noch] nicht einig"
   refused:
-    - "wies das|die angebot|offerte zurück"
+    - "<club> wies|wiesen das|die [angebot] [mitte] zurück"
+    - "<club> wies|wiesen es .. zurück"
     - "<club> lehnte ab"
+    - "bot|geboten [mitte] , doch|aber|jedoch|allerdings? ohne erfolg"
+    - "<club> stellt|stellte sich [aber]? quer .|,"
+    - "<club> stellt|stellte sich bei|beim .. [deal] [mitte] quer"
+    - "kein interesse an einem wechsel [zu] <club>"
+  refused_before:
+    - "nachdem das|die|ein|eine erste|erstes [angebot] [mitte] abgelehnt|zurückgewiesen"
+    - "trotz|nach der|einer|dem .. abfuhr|absage|nein [mitte] ein|eine [neues] [angebot] für <person>"
   given_up:
-    - "nicht mehr an <person> interessiert"
-    - "kein interesse mehr an"
-    - "medizincheck nicht bestanden"
-    - "verhandelt nicht mehr"
-    - "keine gespräche mehr"
-    - "nicht mehr auf dem|der zettel|liste"
-    - "ohne erfolg ."
+    - "nicht mehr|länger an <person> interessiert"
+    - "kein interesse mehr an <person>"
+    - "<club> hat|habe .. kein interesse mehr an ihm"
+    - "kein interesse mehr an einer verpflichtung"
+    - "an <person> kein interesse mehr"
+    - "<person> [mitte] [bei] <club> .. kein thema|kandidat mehr .|,"
+    - "kein thema|kandidat mehr [bei] <club>"
+    - "<club> will <person> nicht mehr .|!|verpflichten|holen"
+    - "mischt|mischen bei|im|um .. <person> nicht mehr mit"
+    - "hat den medizincheck nicht bestanden"
+    - "hat den medizincheck [bei]|in <club>|<city> nicht bestanden"
+    - "<club> verhandelt nicht mehr mit|über <person>|<club>"
+    - "zwischen <club> und <person> gibt es keine gespräche|verhandlungen mehr"
+    - "<club> .. nicht mehr auf [liste] .|,"
+    - "nicht mehr auf [liste] [von]? <club>"
+    - "[jetzt] ist die spur|fährte [aber]? kalt|erkaltet"
+    - "spur|fährte ist [jetzt] kalt|erkaltet"
+    - "für <club> ist der zug [mitte] abgefahren"
   denied:
-    - "nicht auf dem|der zettel|liste"
+    - "steht|stehe .. [bei] <club> .. nicht auf [liste] .|,"
+    - "<club> hat|habe <person>|ihn .. nicht auf [liste] ."
+    - "nicht auf [liste] [von]? <club>"
+    - "kein transferziel [von]|[bei]|für <club>"
+    - "[bei] <club> nicht zu den kandidaten .|,"
+    - "plant keine verpflichtung|rückholaktion von <person>"
+    - "das|gerücht|gerüchte|berichte|spekulationen ins reich der fabel|fabeln"
+    - "das|gerücht|meldung|bericht ist|sei [aber]? eine ente"
+    - "gerücht|gerüchte|meldung|bericht|berichte ist|sind|sei|seien [aber]? völlig? aus der luft gegriffen"
+    - "gerüchte|berichte|meldungen treffen .. nicht zu"
+  planned:
+    - "ein|eine [angebot] [mitte] für <person> wird|werde in kürze erwartet"
+    - "ein|eine [angebot] [mitte] für <person> steht kurz|unmittelbar bevor"
+    - "kurz|unmittelbar vor einem|einer ersten|offiziellen? [angebot]"
+    - "ein|eine [angebot] [mitte] liegt [noch] nicht vor"
+    - "<club> schnürt|schnüren ein|eine [angebot] für <person>"
+    - "[angebot] [mitte] für <person> ist .. noch nicht abgeschickt|abgegeben|eingereicht"
+    - "abgeschickt|abgegeben|eingereicht ist das|die [angebot] .. noch nicht"
+    - "stellt|stellen .. sich auf ein|eine [angebot]"
   accepted:
-    - "aber .. zweite .. angenommen|akzeptiert"
+    - "aber .. zweite|dritte .. angenommen|akzeptiert ."
+    - "akzeptierte|akzeptierten [aber] das|die zweite|dritte|verbesserte"
+    - "[jetzt] gelang .. der durchbruch"
+    - "hat [jetzt] aber? doch zugesagt"
   signed:
-    - "jetzt|nun ist es offiziell"
+    - "jetzt|nun ist es offiziell .|!"
+    - "jetzt|nun ist es offiziell : <person> wechselt|kommt|unterschreibt"
+    - "jetzt|nun ist es offiziell : <club> holt|verpflichtet|leiht"
     - "jetzt|nun ist die tinte trocken"
-    - "vermeldete|vermeldeten|meldete .. vollzug"
-    - "hat nun|jetzt|inzwischen unterschrieben"
+    - "vermeldete|vermeldeten|meldete|meldeten <club>|[klub] [jetzt]|dann|endlich|schließlich? vollzug"
+    - "[jetzt] vermeldet|meldet|vermelden|melden <club>|[klub] vollzug"
+    - "er|<person> hat [jetzt] unterschrieben ."
+    - "kam der [deal] von <person> [zu] <club> doch noch zustande"
+  gone:
+    - "ist nicht mehr|länger spieler|trainer|cheftrainer [von]|[bei] <club>"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
     - "mit dem? <club> über einen|den abgang|abschied"
+    - "mit dem? <club> über|für seinen [spieler] <person>"
+    - "mit dem? <club> .. ablöse|lösung für seinen [spieler]|reservisten <person>"
+    - "hat|habe von|vom <club> .. [angebot]|anfrage für <person> erhalten|bekommen"
+    - "hat|habe von|vom <club> .. [angebot] über <money> für .. <person> erhalten|bekommen"
   chosen:
-    - "entschied|entscheidet sich jedoch|aber|allerdings|letztlich für <club>"
+    - "entschied|entscheidet er? sich [aber] für <club>"
+    - "[aber] entschied|entscheidet er sich für <club>"
+    - "[aber] entschied|entscheidet er sich für einen wechsel [zu] <club>"
+    - "hat sich [aber] für <club> entschieden"
     - "sich gegen <club> und für <club>"
-    - "wechselte|wechselt aber|jedoch|stattdessen [zu] <club>"
-    - "rennen machte .. <club>"
+    - "wechselte|wechselt|unterschrieb|unterschreibt er? aber|jedoch|stattdessen [zu]|[bei] <club>"
+    - "stattdessen wechselte|wechselt|unterschrieb|unterschreibt er [zu]|[bei] <club>"
+    - "seine wahl fiel .. auf <club>"
+    - "rennen machte|macht [aber]|[jetzt]? [aber]? <club>"
+    - "den zuschlag erhielt|bekam [aber]|[jetzt]? [aber]? <club>"
   former_clubs:
     - "ausgebildet [bei] <club>"
+    - "ausgebildet wurde .. [bei] <club>"
     - "[bei] <club> ausgebildete|ausgebildeten"
-    - "[vorige] an <club> ausgeliehen|verliehen war"
+    - "[bei] <club> ausgebildet wurde|worden? .|,"
+    - "stammt aus der|dem [jugend] [von] <club> .|,"
+    - "durchlief .. [jugend] [von] <club>"
+    - "karriere|laufbahn begann .. [bei] <club>"
+    - "fußballspielen|profidebüt lernte|erlernte|gab|feierte .. [bei]|für <club>"
+    - "einst|früher [bei]|für <club>"
+    - "einst|früher spielte er .. [bei]|für <club>"
+    - "vor <length>|jahren spielte er .. [bei]|für <club>"
+    - "[vorige] .. an <club> ausgeliehen|verliehen"
+    - "[vorige] .. leihbasis|leihweise|leihgabe [bei]|für <club>"
   newcomers:
     - "verpflichtet|holt <person> bis|für"
     - "erneuert|erneuerte sein|ihr interesse|angebot an|für <person>"
-    - "als neuzugang"
+    - "als neuzugang vorgestellt|präsentiert|begrüßt|vor|fest"
+    - "bindet neuzugang <person>"
+    - "stattet neuzugang <person> mit einem"
   no_stays:
     - "option auf ein weiteres jahr"
-    - "option auf eine weitere saison"
+    - "option auf eine weitere saison|spielzeit"
     - "option auf verlängerung"
     - "in der? <country>|<competition> bleiben"
+    - "bleibt <competition> erhalten"
   no_sources:
-    - "live bei|auf <outlet>"
-    - "der <outlet> unterschreibt|unterschrieb|wechselt|wechselte"
+    - "uhr ,|/? live bei|auf <outlet>"
+    - "läuft|spiel|partie .. live bei|auf <outlet>"
+    - "<outlet> überträgt"
+    - "auf anfrage|nachfrage von|des? <outlet> wollte|wollten sich .. nicht äußern"
   players:
     - "<person> im tor"
     - "zwischen den pfosten"
+    - "<person> [bei]? <club>? in der innenverteidigung beerben|ersetzen"
   team_mates:
-    - "folgt <person> [zu] <club>"
+    - "<person> folgt <person> [zu] <club>"
+    - "könnte|dürfte|soll|wird <person> [zu] <club> folgen"
   unwanted:
-    - "verbleib von <person> [bei] <club> ist|gilt .. unwahrscheinlich|ausgeschlossen"
+    - "verbleib|verlängerung von <person> [bei] <club> ist|gilt .. unwahrscheinlich|ausgeschlossen"
     - "keinen neuen vertrag mehr? anbieten"
-    - "nicht mehr halten|bleiben"
+    - "wird|soll [mitte] keinen neuen vertrag mehr? erhalten|bekommen"
+    - "bietet|gibt <person> keinen neuen vertrag"
+    - "erhält|bekommt .. keinen|kein neuen|neues vertrag|vertragsangebot"
+    - "<club> verzichtet auf eine verlängerung|vertragsverlängerung"
+    - "hoffnung auf einen verbleib [mitte] aufgegeben"
+    - "nicht mehr unverkäuflich"
+    - "<person>|ihn .. nicht mehr halten"
+    - "ist für <club> .. kaum zu halten"
+    - "will|möchte .. nicht mehr bleiben"
   wanted:
-    - "um <person> zu verpflichten|holen , muss"
+    - "um <person> zu verpflichten|holen|finanzieren , muss|müsste|müssen"
+    - "um <person> verpflichten|holen|finanzieren zu können"
+    - "um sich <person> leisten zu können"

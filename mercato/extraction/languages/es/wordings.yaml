@@ -1,95 +1,226 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
+  aún: ["aún", "aun", "todavía"]
+  fin: [".", ",", ";", ":", "y"]
   pasada: ["la temporada pasada", "la pasada temporada", "la pasada campaña", "el curso pasado", "el pasado curso", "el año pasado"]
+  antaño: ["hace años", "hace <length>", "en su día", "en su momento", "en el pasado", "años atrás", "tiempo atrás"]
+  cedido: ["cedido", "cedida", "a préstamo", "prestado"]
+  cantera: ["la cantera", "las inferiores", "las categorías inferiores", "las divisiones inferiores", "las fuerzas básicas"]
+  operación: ["fichaje", "pase", "traspaso", "llegada", "cesión", "operación", "negociación", "renovación", "acuerdo", "regreso"]
+  cerrado: ["ha firmado", "han firmado", "ha cerrado", "han cerrado", "ha concretado", "firmó", "firmaron", "cerró", "concretó",
+    "firma", "cierra", "concreta", "está cerrado", "está cerrada", "está firmado", "está firmada", "está hecho", "está hecha"]
+  romperse: ["romperse", "caerse", "frustrarse", "truncarse", "naufragar", "irse al traste", "saltar por los aires"]
+  anuncio: ["anuncio oficial", "confirmación oficial", "comunicado oficial", "oficialidad", "oficialización", "que se haga oficial",
+    "hacerse oficial", "hacerlo oficial", "oficializarse"]
+  anunciado: ["es oficial", "se ha hecho oficial", "se hizo oficial", "lo ha hecho oficial", "lo hizo oficial", "lo ha anunciado",
+    "lo anunció", "lo ha oficializado", "lo oficializó", "fue oficializado", "fue anunciado", "ha sido anunciado"]
+  revisión: ["el reconocimiento", "la revisión", "los exámenes médicos", "las pruebas médicas", "los estudios médicos"]
+  aceptado: ["ha aceptado", "han aceptado", "aceptó", "aceptaron", "acepta", "dio el sí a", "ha dado el sí a"]
+  oferta: ["oferta", "propuesta"]
+  rechazado: ["ha rechazado", "han rechazado", "rechazó", "rechazaron", "rebotó", "rebotaron", "desestimó", "ha desestimado"]
+  agenda: ["la agenda", "el radar", "la órbita", "carpeta", "la mira", "la lista de objetivos", "la lista de fichajes"]
+  pronto: ["en los próximos", "en las próximas", "en breve", "pronto", "próximamente", "mañana", "esta semana", "la próxima semana"]
+  él: ["el jugador", "el futbolista", "el delantero", "el volante", "el central", "el extremo", "el <demonym>", "él", "este", "<person>"]
+  al_final: ["finalmente", "al final", "hoy", "ahora"]
+  elegido: ["eligió", "ha elegido", "prefirió", "ha preferido", "optó por", "ha optado por", "se decantó por", "se ha decantado por",
+    "se decidió por", "se ha decidido por", "se inclinó por"]
+  fichado: ["ha firmado", "ha fichado", "firmó", "fichó", "arregló"]
+  vender: ["vender", "venderle", "ceder", "cederle", "traspasarle", "prestar", "prestarle"]
+  puesto: ["delantero", "goleador", "portero", "arquero", "guardameta", "central", "defensa", "lateral", "volante", "extremo", "jugador"]
+  zona: ["la portería", "el arco", "el lateral", "la delantera", "la banda derecha", "la banda izquierda", "el centro de la defensa",
+    "el eje de la zaga", "el centro del campo", "el mediocampo", "la medular"]
+  relevo: ["relevo", "sucesor", "sustituto", "heredero", "reemplazante", "reemplazo", "recambio"]
+  renovación: ["la renovación", "un nuevo contrato", "un contrato nuevo", "renovar"]
+  fichar: ["fichar", "contratar", "incorporar", "traer"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
-    - "aún|todavía no ha|han|está|se ha firmado|aceptado|cerrado|hecho"
-    - "aún|todavía no ha|han|está firmado|aceptado|cerrado|hecho|dado"
-    - "aún|todavía no firmó|aceptó|cerró"
-    - "aún|todavía no hay acuerdo"
-    - "se complica"
-    - "peligra"
-    - "en el aire"
+    - "[aún] no se? [cerrado] .|,|;|con|por|su"
+    - "[aún] no se? [cerrado] el|la [operación]|contrato"
+    - "[aún] no se? [cerrado] a <person>"
+    - "no se? [cerrado] [aún]"
+    - "no está cerrado|cerrada|firmado|firmada|hecho [fin]"
+    - "[aún] no renueva|renovó"
+    - "[aún] no ha|han aceptado|renovado"
+    - "[aún] no aceptó"
+    - "[aún] no ha|han dado el|su sí|ok|visto"
+    - "[aún] no hay acuerdo"
+    - "no hay nada firmado|cerrado"
+    - "se complica|frena|atasca|estanca|tambalea el|la|su [operación]"
+    - "[operación] .. .. se complica [fin]"
+    - "peligra el|la|su [operación]"
+    - "[operación] .. .. peligra"
+    - "[operación] de|del <person> .. ,? en el aire"
+    - "en punto muerto"
+    - "riesgo|peligro de [romperse]"
+    - "está a punto de [romperse]"
+    - "puede|podría [romperse]"
+    - "no se ha roto|caído [fin]"
+    - "no está roto|rota|caído|caída|descartado|descartada [fin]"
   unannounced:
-    - "aún|todavía no es oficial"
-    - "aún|todavía no se? ha anunciado|oficializado"
-    - "aún|todavía no se? ha hecho oficial"
+    - "[aún] no [anunciado] [fin]"
+    - "[aún] no es oficial"
+    - "[aún] no se? ha anunciado|oficializado [fin]"
+    - "[aún] no se? ha anunciado|oficializado el|la|su [operación]"
+    - "[aún] no se? ha hecho oficial"
+    - "no [anunciado] [aún]"
+    - "aunque|pero .. no lo ha hecho oficial"
+    - "a falta de|del la? [anuncio]|anuncio|comunicado"
+    - "a la espera de|del la? [anuncio]"
+    - "solo|sólo falta|resta|queda el|la? [anuncio]|firma"
+    - "llega|aterriza|viaja|vuela .. a|en <city>|<club>|<country> para firmar .|con|por"
+    - "llegó|aterrizó a|en <city>|<club>|<country> para firmar con|por <club> ."
+    - "ya está en <city>|<club>|<country> para firmar .|con|por"
+    # A medical that is still to come has not been failed.
+    - "[aún] no pasó|superó [revisión] médica|médico? [fin]|con|del|de|en|por?"
+    - "[aún] no ha pasado|superado [revisión]"
+    - "no pasó|superó [revisión] médica|médico? [aún]"
+    - "no ha pasado|superado [revisión] médica|médico? [aún]"
   unanswered:
-    - "aún|todavía no ha|han aceptado la oferta|propuesta"
-    - "aún|todavía no aceptó la oferta|propuesta"
+    - "[aún] no [aceptado] la [oferta]"
+    - "no [aceptado] [aún] la [oferta]"
+    - "espera|aguarda una|la? respuesta a|de su [oferta]"
+    - "ni acepta ni rechaza la [oferta]"
   far_off:
-    - "es|parece posible|improbable ."
-    - "lejos de cerrarse|concretarse|completarse|estar"
+    - "es|parece improbable ."
+    - "es|parece improbable que .. cierre|fiche|firme|concrete"
+    - "es|parece poco probable que .. cierre|fiche|firme|concrete"
+    - "lejos de cerrarse|concretarse|completarse"
+    - "lejos|dista|distan mucho? de estar cerrado|cerrada|hecho|hecha|resuelto|resuelta"
+    - "vez más lejos de fichar|firmar|llegar"
+    - "no es inminente ."
   refused:
-    - "la ha|han rechazado"
-    - "la rechazó|rechazaron"
-    - "oferta|propuesta ha sido rechazada"
-    - "oferta|propuesta fue rechazada"
-    - "los ha|han rechazado"
+    - "<club> ya|se? la|los [rechazado] [fin]|de|por"
+    - "se la rebotó|rebotaron|rechazaron"
+    - "[oferta] ha sido rechazada"
+    - "[oferta] fue rechazada"
+    - "<club> ni siquiera? la ha considerado|estudiado|escuchado"
+    - "<club> ni siquiera? la consideró|estudió|escuchó"
+    - "no quiso|quiere ni escucharla|estudiarla|considerarla"
+    - "recibió|recibido|obtuvo|obtenido un no por|como respuesta"
   refused_before:
-    - "tras|pese|a pesar el|al|del|de|a la? primer|primera? no|rechazo|negativa del|de <club>"
+    - "tras|pese el|al|a la? primer|primera? no|rechazo|negativa del|de <club>"
+    - "luego|después|pesar del|de la? primer|primera? no|rechazo|negativa del|de <club>"
   given_up:
-    - "ya no le|les? interesa"
-    - "ya no está|están interesado|interesada|interesados"
-    - "ya no es un? objetivo"
-    - "ya no quiere a <person>"
-    - "no pasó|superó la|el revisión|reconocimiento"
-    - "no ha pasado|superado la|el revisión|reconocimiento"
-    - "sin éxito ."
-    - "dejó de ser una? opción|objetivo"
+    - "ya no le|les? interesa [fin]|<person>"
+    - "ya no le|les? interesa al|a <club>"
+    - "ya no está|están interesado|interesada|interesados [fin]"
+    - "ya no está|están interesado|interesada|interesados en <person>|ficharlo|ficharle|fichar"
+    - "<person> ya no es un? objetivo"
+    - "<person> dejó de ser un|una? opción|objetivo [fin]|de|del|en"
+    - "<person> ha dejado de ser un|una? opción|objetivo [fin]|de|del|en"
+    - "ya no está|figura en [agenda] de|del <club>"
+    - "ya no lo tiene en [agenda]"
+    - "<club> ya no quiere a <person>"
+    - "<club> ya no negocia|puja|insiste|insistirá por <person>"
+    - "<club> no insistirá por <person> ."
+    - "<club> ha? tacha|tachó|tachado .. <person> de su|la agenda"
+    - "<club> tacha|tachó a <person> de su lista"
+    - "no pasó|superó [revisión] médica|médico? [fin]|con|del|de|en|por"
+    - "no ha superado [revisión]"
+  denied:
+    - "<person> no está|figura en [agenda] de|del <club>"
+    - "<club> no se plantea el fichaje de <person> ."
+    - "<club> no se plantea fichar|contratar a <person> ."
+    - "es un bulo|invento ."
+    - "<club> , pero no es cierto|verdad ."
   gone:
-    - "ya no es jugador|futbolista"
-    - "deja|dejó de ser jugador|futbolista"
+    - "ya no es jugador|jugadora|futbolista de|del <club> [fin]"
+    - "ya no es jugador|jugadora|futbolista <club>|<demonym>"
+    - "<person> ha? dejó|dejado de ser jugador|jugadora|futbolista de|del <club>"
+    - "<person> deja de ser jugador|jugadora|futbolista de|del <club> [fin]"
+    - "<person>|<club> han puesto punto? fin|final a su relación|vinculación"
   planned:
-    - "oferta|propuesta del|de <club> por <person> llegará"
-    - "oferta|propuesta .. llegará"
-    - "oferta|propuesta del|de <club> por <person> será enviada|presentada"
+    - "[oferta] de|del <club> por <person> llegará .. [pronto]"
+    - "[oferta] de|del <club> por <person> llegará [fin]|el|<date>"
+    - "[oferta] formal|oficial? de|del <club> llegará [pronto]"
+    - "[oferta] de|del <club> por <person> será enviada|presentada"
+    - "[oferta] de|del <club> por <person> es inminente"
+    - "[oferta] de|del <club> por <person> está al caer"
+    - "[oferta] .. .. se presentará|enviará|formalizará [pronto]|el|al"
+    - "elevará una [oferta]"
+    - "tiene decidido|previsto|pensado ofertar"
+    - "cuenta con recibir pronto? una [oferta] de|del <club>"
   accepted:
-    - "pero .. aceptó|aceptado la segunda"
+    - "pero .. aceptó|aceptado la segunda|tercera"
+    - "pero .. dio|dado el visto bueno a la segunda|tercera"
+    - "pero .. acabó|terminó|acabado|terminado aceptando [fin]|<money>"
+    - "pero [al_final] se? llegaron|llegó a un acuerdo [fin]"
   signed:
-    - "ha firmado ya un contrato"
+    - "ha firmado ya un contrato de|por|hasta"
     - "ya ha firmado ."
-    - "ahora ya? es oficial"
+    - "ahora ya? es oficial ."
+    - "ahora ya? es oficial el|su fichaje|pase|traspaso"
+    - "está|ya cerrado y anunciado"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
-    - "con <club> para vender|venderle|ceder|cederle|traspasar|traspasarle"
-    - "con <club> para|por la salida|partida|marcha de"
+    - "con <club> para [vender]"
+    - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"
+    - "con <club> para? la venta de|del"
+    - "con <club> para|por la partida|marcha de"
+    - "con <club> para|por? la salida de su [puesto]"
   chosen:
-    - "pero .. ha firmado|fichado hoy? por <club>"
-    - "pero .. firmó|fichó por <club>"
-    - "pero .. eligió|prefirió al|a <club>"
-    - "pero .. ha elegido al|a <club>"
+    - "pero [él]? [al_final] [fichado] por|con <club>"
+    - "pero [él]? ha firmado|fichado hoy? por|con <club>"
+    - "pero [él]? [fichado] por|con <club> ."
+    - "pero [él]? [al_final]? [elegido] al|a? <club>"
+    - "pero [él]? [al_final]? [elegido] ir|irse|marcharse al|a <club>"
+    - "pero [al_final]? se lo llevó|quedó <club>"
     - "rechaza|rechazó al|a <club> por <club>"
   former_clubs:
-    - "formado en <club>"
-    - "cedido en|al <club> [pasada]"
-    - "[pasada] cedido en|al <club>"
-    - "[pasada] a préstamo en <club>"
+    - "formado|formada en <club>"
+    - "formado|formada|formó|criado|surgido|surgió en|de [cantera] de|del <club>"
+    - "excanterano|excanterana de|del <club>"
+    - "[cedido] en|al <club> [pasada]|[antaño]"
+    - "[pasada] estuvo|jugó? [cedido] en|al <club>"
+    - "jugó|militó [antaño] en <club>"
+    - "[antaño] jugó|militó en <club>"
+    - "[antaño] vistió|defendió la camiseta de|del <club>"
     - "con pasado en <club>"
+    - "que pasó por <club> [fin]"
   newcomers:
-    - "ficha|fichan|fichó|fichado|incorpora|incorporó|contrata|contrató a|al .. <person>"
-    - "ficha|fichó|fichado por <club>"
+    - "<club> ha? ficha|fichan|fichó|fichado|incorpora|incorporó|contrata|contrató a|al .. <person>"
+    - "<club> se hace|hizo con <person> hasta"
+    - "<person> ha? ficha|fichó|fichado por <club>"
     - "renueva|renovó su interés|oferta por|en <person>"
-    - "continuará|seguirá su carrera en <club>"
-    - "sus nuevos compañeros"
+    - "renueva|renovó su ataque|delantera|defensa|portería con <person>"
+    - "conoce|conoció|conocido|conocerá a sus nuevos compañeros|jugadores"
+    - "con|por <club> , su nuevo club|equipo"
   no_stays:
-    - "seguir|continuar|quedarse|permanecer en <country>|<competition>"
-    - "opción de renovación|renovar|ampliación"
+    - "seguir|continuar|quedarse|permanecer en <country>|<competition>|europa"
+    - "con opción de renovación|renovar|ampliación"
   no_sources:
-    - "directo|vivo en|por <outlet>"
+    - "sigue|siga|síguelo|seguir|ver|verse .. .. en directo|vivo en|por <outlet>"
+    - "en directo|vivo a través de <outlet>"
+    - "podrá ver|seguir en|por <outlet>"
+    - "televisado|televisada|retransmitido|retransmitida por <outlet>"
+    - "con transmisión de <outlet>"
   players:
-    - "bajo los tres? palos"
-    - "<person> en la portería"
-    - "<person> en el arco|lateral"
+    - "<person> bajo los? tres? palos"
+    - "[relevo] de <person> en [zona]"
+    - "sustituir|sustituye|sustituirá|relevar|releva|relevará|suceder|sucede|sucederá a <person> en [zona]"
+    - "reemplazar|reemplaza|reemplazará|suplir a <person> en [zona]"
   team_mates:
-    - "se suma|une|unirá|sumará a <person> en <club>"
+    - "se suma|une|unirá|sumará a <person> en <club> [fin]"
+    - "se suma|une|unirá|sumará a <person> y <person> en <club> [fin]"
   unwanted:
-    - "no le? ofrecerá .. renovación"
+    - "no le? ofrecerá [renovación] [fin]"
+    - "no le? ofrecerá [renovación] a <person> [fin]"
+    - "no le? renovará a <person> .|;|:|y"
+    - "no le renovará|renovarán el contrato a? <person>? [fin]"
+    - "no lo renovará|renovarán [fin]|en"
+    - "no tiene intención de renovar a <person> [fin]"
+    - "descarta|descartó|descartado renovar a <person> [fin]"
+    - "no se plantea la renovación de <person> [fin]"
+    - "es|parece improbable|difícil que <person> renueve|siga|continúe [fin]|con|en"
+    - "es|parece poco probable que <person> renueve|siga|continúe [fin]|con|en"
+    - "tiene muy? complicado|difícil para? seguir|continuar en <club>|<ground>"
+    - "tiene muy? complicada|difícil su continuidad"
     - "ya no quiere retener|seguir|continuar|quedarse"
     - "continuidad de <person> en <club> es|parece .. improbable|imposible"
     - "ya no entra en los planes"
   wanted:
-    - "antes de fichar|contratar a <person>"
-    - "para fichar|contratar a <person> , <club> necesita|debe"
+    - "antes de [fichar] a <person>"
+    - "para [fichar] a <person> , <club> necesita|debe"
+    - "para poder [fichar] a <person>"

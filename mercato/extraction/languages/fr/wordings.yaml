@@ -1,85 +1,217 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
   a: ["à", "au", "aux"]
+  de: ["de", "du", "d'", "des"]
   passee: ["la saison dernière", "la saison passée", "l' an dernier", "l' an passé"]
+  jour: ["lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche", "hier", "matin", "soir"]
+  direct: ["en direct", "en clair"]
+  pas_encore: ["pas encore", "toujours pas"]
+  est: ["est", "sont", "serait", "seraient", "semble", "semblent", "paraît", "reste", "restent"]
+  a_fait: ["a", "ont", "aurait", "auraient"]
+  enfin: ["finalement", "depuis", "enfin", "désormais"]
+  offre: ["offre", "proposition"]
+  son_offre: ["l' offre", "la proposition", "cette offre", "cette proposition", "son offre", "sa proposition", "leur offre"]
+  # An offer as the subject of a sentence, with who makes it and for whom.
+  de_pour: ["de <club>", "du <club>", "pour <person>", "de <club> pour <person>", "du <club> pour <person>"]
+  affaire: ["transfert", "dossier", "deal", "prêt", "opération", "arrivée", "venue", "signature", "prolongation", "piste"]
+  de_a: ["<person>", "de <person>", "d' <person>"]
+  vers: ["à <club>", "au <club>", "vers <club>", "avec <club>"]
+  capoter: ["capoter", "échouer", "avorter", "tomber à l' eau"]
+  conclu: ["bouclé", "bouclée", "conclu", "conclue", "finalisé", "finalisée", "acté", "actée", "acquis", "acquise", "fait", "faite"]
+  refusee: ["refusée", "rejetée", "repoussée", "déclinée", "retoquée"]
+  radar: ["dans le viseur", "dans les petits papiers", "sur les tablettes", "sur les radars", "dans le radar", "sur la short-list"]
+  poste: ["gardien", "portier", "défenseur", "latéral", "milieu", "meneur", "ailier", "attaquant", "buteur", "avant-centre", "joueur"]
+  proche: ["son ami", "son amie", "son frère", "sa sœur", "son compatriote", "sa compatriote", "son ancien coéquipier"]
+  bail: ["prolongation", "nouveau contrat", "nouveau bail"]
+  lui: ["il", "elle", "le joueur", "la joueuse", "ce dernier", "celui-ci", "l' intéressé"]
+  attirer: ["recruter", "attirer", "enrôler", "s' offrir", "faire venir"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
-    - "pas encore signé|accepté|bouclé|conclu|finalisé|fait"
-    - "pas encore donné son"
-    - "toujours pas d' accord"
-    - "au point mort"
-    - "se complique"
-    - "menace de capoter|tomber|échouer"
+    - "[pas_encore] signé|accepté|bouclé|conclu|finalisé|fait .|,|:|!"
+    - "[pas_encore] signé à|au|avec|pour|chez|son|de"
+    - "[pas_encore] bouclé|conclu|finalisé le|l'|la|son transfert|arrivée|venue|prêt|opération|dossier"
+    - "est|sont|serait [pas_encore] signé|signée|[conclu]"
+    - "[pas_encore] donné son accord|feu|aval"
+    - "toujours pas d' accord entre|pour|sur|avec"
+    - "[est] toujours|désormais|actuellement|totalement? au point mort"
+    - "ça|cela se complique"
+    - "[affaire] [de_a]? [vers]? se complique"
+    - "menace|menacent|risque|risquent|risquerait fort|désormais? de|d' [capoter]"
+    - "[est] en passe de|d' [capoter]"
+    - "[est] sur le point de|d' [capoter]"
+    - "tient|tiendrait plus? qu' à un fil"
+    - "pas encore|totalement|définitivement? capoté|avorté"
+    - "pas encore|totalement|définitivement? tombé|tombée à l' eau"
+    - "[affaire] [de_a]? [vers]? n' est pas encore|totalement|définitivement? enterré|enterrée"
+    - "[affaire] [de_a]? [vers]? est|serait retardé|retardée"
+    - "s' avoue|avouent pas encore? vaincu|vaincue|vaincus"
+    - "refuse|refusent de renoncer à <person>"
+    - "menace|menacent de se retirer"
     - "pas plus près de"
   unannounced:
-    - "pas encore été? officiel|officielle|annoncé|annoncée|officialisé|officialisée"
+    - "[pas_encore] officiel|officielle"
+    - "[pas_encore] officialisé|annoncé l'|la|le|son|sa arrivée|venue|signature|transfert|prolongation"
+    - "[affaire] [de_a]? [vers]? n' a|est [pas_encore] été? annoncé|annoncée|officialisé|officialisée"
+    - "arrivé|arrivée|atterri|débarqué .. pour y? signer|finaliser|parapher"
+    - "arrivé|arrivée|atterri|débarqué .. pour s' engager"
   unanswered:
-    - "pas encore accepté l'|la offre|proposition"
+    - "[pas_encore] accepté|refusé|rejeté [son_offre]"
+    - "[pas_encore] accepté|refusé|rejeté les <money>"
+    - "[pas_encore] répondu à [son_offre] .|[de_pour]"
+    - "[pas_encore] répondu à [son_offre] de prolongation|contrat [de] <club>"
+    - "[offre] [de_pour]? n' a [pas_encore] été acceptée|[refusee]"
+    - "ni acceptée|accepté ni refusée|refusé|rejetée|rejeté"
+    - "attend|attendent toujours|désormais|encore? une|la réponse à [son_offre]"
+    - "prend|prennent le temps d' étudier|examiner [son_offre]"
   far_off:
-    - "peu probable que|qu'"
-    - "est|reste|semble possible|improbable ."
-    - "loin d' être bouclé|bouclée|conclu|conclue|fait|finalisé|acté"
+    - "peu probable que|qu' .. signe|rejoigne|aboutisse|vienne"
+    - "peu de chances que|qu' .. signe|rejoigne|aboutisse|vienne|engage"
+    - "accord|[affaire] [de_a]? [vers]? [est] très|peu? improbable"
+    - "accord|transfert|prêt|arrivée|venue [de_a]? [vers]? [est] possible ."
+    - "loin d' être [conclu]"
+    - "loin d' être en bonne voie"
+    - "loin d' avoir signé|prolongé"
+    - "loin de toucher au but"
   refused:
-    - "l' a|ont refusée|repoussée|rejetée"
+    - "l' a|ont aussitôt|immédiatement? refusée|rejetée ."
+    - "exclut|exclu de rejoindre <club>"
+    - "exclut|exclu de signer [vers]"
+    - "exclut|exclu un|tout départ|transfert|retour [vers]"
   refused_before:
-    - "après|malgré le|un premier? refus de|du|d' <club>"
+    - "après|malgré le|un premier? refus|non [de] <club> ,"
+    - "après|malgré un|ce premier|deuxième refus ,"
+    - "après|malgré une première|deuxième [offre] [de]? <money>? [refusee]"
+    - "après avoir essuyé un premier? refus"
+    - "recalé|recalée|éconduit|éconduite|débouté une première fois par <club>"
+    - "recalé|recalée|éconduit|éconduite|débouté par <club> pour <person> ,"
   given_up:
-    - "est|sont|serait|seraient plus intéressé|intéressée|intéressés"
-    - "n' intéresse plus"
-    - "n' est plus une cible|piste"
-    - "pas réussi|satisfait à? la|sa visite"
-    - "ne s' intéresse plus"
-    - "ce n' est plus le cas"
-    - "sans succès ."
-  gone:
-    - "n' est plus un? joueur"
+    - "n'|ne [est] plus intéressé|intéressée|intéressés par <person>"
+    - "n'|ne [est] plus intéressé|intéressée|intéressés .|,"
+    - "<person> n' intéresse|intéresserait plus <club>"
+    - "n'|ne [est] plus une cible|piste .|,|pour|[de]|[a]"
+    - "ne s' intéresse|intéressent|intéresserait plus à <person>"
+    - "n'|ne [est]|figure|figurerait plus [radar]"
+    - "n'|ne [est] plus dans|en la? course pour <person>|[attirer]"
+    - "<club> ne suit|piste|cible|convoite|courtise plus <person>"
+    - "<club> ne pense|songe plus à <person>"
+    - "<club> ne discute|négocie plus avec <person>"
+    - "<club> ne discute|négocie plus avec <club> pour <person>"
+    - "[a_fait] disparu des tablettes|petits papiers? [de] <club>"
+    - "[a_fait] sorti|retiré <person> de sa|ses liste|short-list|tablettes ."
+    - "[a_fait] mis fin à son|leur intérêt"
+    - "pas donner? suite à son|leur intérêt"
+    - "a|aurait pas réussi|satisfait à? la|sa visite médicale"
+    - "visite médicale [de_a]? [vers]? n' a|aurait pas été concluante"
+  denied:
+    - "<person> n' a|aurait jamais été une cible|piste pour|[de] <club>"
+    - "rumeur|intérêt .. n' est que du vent"
   planned:
-    - "offre|proposition .. partira|arrivera"
-    - "offre|proposition de|du <club> pour <person> partira|arrivera"
-    - "offre|proposition de|du <club> pour <person> devrait arriver|partir"
-    - "offre|proposition sera transmise|envoyée|formulée"
+    - "[offre] [de_pour]? partira|parviendra"
+    - "[offre] [de_pour]? arrivera .|bientôt|prochainement|dans|[jour]|demain|cette"
+    - "une première? [offre] écrite|officielle|ferme? [de_pour]? va|devrait bientôt|prochainement? arriver|partir|parvenir|tomber"
+    - "[offre] [de_pour]? va|devrait partir|parvenir"
+    - "[offre] [de_pour]? va|devrait arriver .|bientôt|prochainement|dans|[jour]|demain|cette"
+    - "[offre] [de_pour]? sera bientôt|prochainement? transmise|envoyée|formulée"
+    - "[offre] [de_pour]? va|devrait être transmise|envoyée|formulée"
+    - "[offre] de prolongation|contrat sera bientôt|prochainement? transmise|envoyée|formulée|soumise|faite"
+    - "une première? [offre] [de_pour]? est|serait attendue"
+    - "[offre] [de_pour]? est|serait imminente"
+    - "[offre] [de_pour]? est|serait en préparation"
+    - "[offre] [de_pour]? est|serait dans les tuyaux"
+    - "[offre] de <money> est|serait dans les tuyaux"
+    - "[offre] [de_pour]? ne devrait|saurait pas|plus? tarder"
+    - "transmettra|formulera|dégainera|enverra|soumettra une|sa première? [offre]"
+  bid_again:
+    - "[a_fait] dégainé|transmis|formulé une nouvelle|deuxième|troisième [offre] .. ,? après un|une|deux|le"
   accepted:
-    - "mais .. accepté la deuxième|seconde"
+    - "mais .. accepté la deuxième|seconde|troisième .|[offre]"
+    - "avant d' accepter la deuxième|seconde|troisième|suivante .|[offre]"
+    - "la deuxième|seconde|troisième [offre]? a été acceptée"
+    - "mais [a_fait] fini par accepter ."
+    - "mais <club> [a_fait] fini par accepter ."
+    - "mais un accord a [enfin] été trouvé ."
+    - "après avoir recalé|refusé|éconduit <club> , <person> a finalement dit oui ."
   signed:
-    - "a signé ce? lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|hier ."
-    - "c' est désormais|maintenant officiel"
+    - "<person>|[lui] a [enfin]? signé ce? [jour] ."
+    - "c' est désormais|maintenant officiel .|!"
+    - "c' est désormais|maintenant officiel ,|: <person> rejoint|signe"
+    - "officiel :|! <person> portera le|les maillot|couleurs [de] <club>"
+  gone:
+    - "n' est officiellement|désormais? plus un? joueur [de] <club>"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
-    - "avec <club> pour vendre|céder|prêter"
-    - "avec <club> pour lui vendre|céder|prêter"
-    - "avec <club> pour|sur le|la départ|sortie de|d'"
+    - "avec <club> pour lui? vendre|céder|prêter"
+    - "avec <club> pour lui laisser <person>|son"
+    - "avec <club> pour y envoyer"
+    - "prête|prêté|cède|cédé|vend|vendu [a] <club> son [poste]"
   chosen:
-    - "mais .. a signé [a] <club>"
-    - "mais .. a choisi|préféré|rejoint <club>"
+    - "mais .. a [enfin]? signé [a] <club> .|,|pour|jusqu'"
+    - "mais .. a [enfin]? choisi|préféré|rejoint <club> .|,|pour"
+    - "a finalement choisi|préféré de? rejoindre <club>"
     - "recale|recalé|snobe|snobé <club> pour <club>"
+    - "s' est fait griller la politesse par <club> pour|dans|."
+    - "s' est fait couper l' herbe sous le pied par <club>"
+    - "s' est fait chiper|souffler|piquer <person> par <club>"
+    - "<club> a été pris de vitesse par <club> pour <person>"
+    - "<club> a été pris de vitesse par <club> dans le dossier"
   former_clubs:
     - "prêté|prêt [a] <club> [passee]"
     - "prêté [passee] [a] <club>"
+    - "sort|retour|revenu|rentré d'|de un|son? prêt .. [a] <club>"
     - "ancien pensionnaire de|du <club>"
+    - ", ancien|ancienne de|du|d' <club>"
+    - "passé|passée par <club> ,|et <club>"
+    - "passé|passée par <club> , <club> et <club>"
+    - "a|avait fait ses classes [a] <club>"
+    - "a porté le|les maillot|couleurs [de] <club> il y a"
+    - "bourreau [de] <club>"
   newcomers:
     - "recrute|recruté|engage|enrôle <person> jusqu'|pour"
-    - "renouvelle|renouvelé son intérêt|offre pour <person>"
-    - "poursuivre|poursuivra sa carrière [a] <club>"
+    - "s' offre <person> jusqu'"
+    - "s' est offert <person> jusqu'"
+    - "renouvelle|renouvelé son intérêt pour <person>"
+    - "poursuivre|poursuivra sa carrière [a] <club> ."
     - "ses nouveaux coéquipiers"
   no_stays:
-    - "option de prolongation"
-    - "rester en <country>|<competition>"
+    - "avec|assorti|assortie d'? une option de prolongation"
+    - "rester en <country>|<competition>|europe"
     - "option pour une saison|année supplémentaire"
   no_sources:
-    - "en direct sur <outlet>"
-    - "<outlet> a <age>"
+    - "match|rencontre|débuts|journée .. ,? diffusé|diffusée|diffusés [direct]? sur|par <outlet>"
+    - "retransmis|retransmise [direct]? sur|par <outlet>"
+    - "suivre|suivez|vivre|regarder .. en direct sur <outlet>"
+    - "suivez .. sur <outlet>"
+    - "abonnez-vous à <outlet>"
+    - "contacté|contactée|sollicité|sollicitée|joint par <outlet> , .. n' a pas souhaité|répondu|commenté|réagi"
+    - "photo|photos|crédit : <outlet>"
+    - "<outlet> de <age>"
+    - "<outlet> , <age> ,"
+    - "<outlet> battu"
   players:
     - "<person> dans le|les but|buts|cages"
+    - "<person> à la pointe de l' attaque"
+    - "<person> dans l' axe de la défense"
+    - "<person> dans le couloir droit|gauche"
   team_mates:
-    - "rejoint|rejoindre|rejoindra <person> [a] <club>"
+    - "rejoint|rejoindre|rejoindra [proche]? <person> [a] <club>"
+    - "retrouve|retrouver|retrouvera [proche]? <person> [a] <club>"
   unwanted:
-    - "ne souhaite|veut|compte plus garder|conserver|rester"
-    - "peu probable que|qu' .. prolonge|reste"
-    - "ne proposera pas de prolongation"
-    - "n' entre plus dans les plans"
+    - "ne souhaite|veut|compte plus garder|conserver <person>"
+    - "ne souhaite|veut|compte plus le|la garder|conserver"
+    - "ne souhaite|veut|compte plus rester .|,|[a]"
+    - "peu probable que|qu' <person>|[lui] prolonge|reste"
+    - "a|aurait très? peu de chances de rester|prolonger"
+    - "ne proposera|offrira pas de [bail]"
+    - "n' a pas l' intention de lui? proposer|offrir un|une|de [bail]"
+    - "ne recevra pas d' offre de prolongation"
+    - "perdu tout|l'? espoir de le? garder|conserver|prolonger|retenir"
+    - "aura|auront bien? du mal à garder|conserver|retenir <person>"
+    - "<person>|[lui] n' entre plus dans les plans"
   wanted:
-    - "avant de pouvoir? recruter <person>"
-    - "avant de pouvoir? s' offrir <person>"
-    - "pour recruter|attirer <person> , <club> doit|devra"
+    - "avant de pouvoir [attirer] <person>"
+    - "avant de|d' [attirer] <person> , <club>|il doit|devra|faudra"
+    - "vendre|dégraisser avant|pour de|d'? pouvoir|espérer? [attirer] <person>"
+    - "pour espérer|pouvoir? [attirer] <person> , <club> doit|devra"
+    - "exit <person> , place à <person>"

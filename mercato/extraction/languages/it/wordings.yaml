@@ -2,99 +2,218 @@
 lists:
   a: ["a", "al", "alla", "all'", "allo", "ai"]
   "in": ["nel", "nella", "nell'", "nello"]
-  di: ["di", "del", "della", "dell'", "dello"]
-  scorsa: ["la scorsa stagione", "nella scorsa stagione", "l' anno scorso", "lo scorso anno"]
+  di: ["di", "del", "della", "dell'", "dello", "dei", "degli"]
+  da: ["dal", "dalla", "dall'", "dallo", "dai", "dagli"]
+  con: ["con", "col", "coi"]
+  fine: [".", ",", ":", ";"]
+  scorsa: ["la scorsa stagione", "nella scorsa stagione", "nell' ultima stagione", "l' anno scorso", "lo scorso anno"]
+  affare: ["affare", "trattativa", "operazione", "accordo", "trasferimento", "passaggio", "arrivo", "rinnovo", "pista", "firma"]
+  offerta: ["l' offerta", "la proposta", "la prima offerta", "la prima proposta", "un' offerta", "una proposta"]
+  all_offerta: ["all' offerta", "alla proposta"]
+  per_chi: ["di <club> per <person>", "del <club> per <person>", "della <club> per <person>", "dell' <club> per <person>",
+    "dello <club> per <person>", "per <person>", "del <club>", "della <club>", "dell' <club>", "dello <club>"]
+  futura: ["partirà", "arriverà", "dovrebbe arrivare", "dovrebbe partire", "potrebbe arrivare", "potrebbe partire"]
+  nei_radar: ["nel mirino", "nei radar", "nel radar", "sul taccuino", "nei pensieri", "tra gli obiettivi", "fra gli obiettivi"]
+  difficile: ["difficile che", "improbabile che"]
+  ma: ["ma", "ma alla fine", "ma poi", "che però", "che invece", "che alla fine", "che però alla fine"]
+  lui: ["lui", "<person>", "il giocatore", "il calciatore", "il portiere", "il difensore", "il terzino", "il centrocampista",
+    "l' esterno", "l' attaccante", "il centravanti", "il tecnico", "l' allenatore", "il <demonym>", "l' <demonym>", "lo <demonym>"]
+  vivaio: ["vivaio", "settore giovanile", "giovanili", "primavera", "cantera"]
+  prendere: ["prendere", "acquistare", "comprare", "tesserare", "ingaggiare", "arrivare a", "chiudere per", "affondare per",
+    "finanziare l' acquisto di", "finanziare il colpo"]
+  deve: ["deve", "dovrà", "devono", "dovranno", "ha bisogno di"]
+  vendere: ["vendere", "cedere", "sfoltire", "liberare", "piazzare", "fare cassa", "fare spazio", "una cessione"]
+  non_vuole: ["non intende", "non vuole", "non ha intenzione di", "non ha alcuna intenzione di"]
+  a_chi: ["a <person>", "al giocatore", "al calciatore"]
+  compagno: ["il connazionale", "l' amico", "il fratello", "l' ex compagno"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
-    - "non ha|hanno|è ancora firmato|accettato|chiuso|chiusa|concluso|conclusa|fatta"
-    - "non ha ancora detto|dato sì|il"
+    - "non ha|hanno ancora firmato|accettato|chiuso|concluso [fine]"
+    - "non ha|hanno ancora firmato|chiuso [con]|per <club>|<person>"
+    - "non ha|hanno ancora accettato la|il? <club>|destinazione|trasferimento"
+    - "non è ancora fatta"
+    - "[affare] .. non è ancora chiuso|chiusa|concluso|conclusa"
+    - "non ha|hanno ancora detto|dato il? sì"
     - "ancora nessun accordo"
-    - "si complica"
-    - "è a rischio"
-    - "rischia di saltare"
-    - "può|potrebbe saltare"
+    - "si complica l'|la|il [affare]"
+    - "[affare] .. si complica"
+    - "[affare] .. è a rischio"
+    - "[affare] .. può|potrebbe|rischia di? saltare|sfumare"
+    - "può|potrebbe|rischia di? saltare tutto|[fine]"
+    - "può|potrebbe|rischia di? saltare l'|la|il [affare]"
+    - "minaccia|minacciano|minacciato di ritirarsi|abbandonare|mollare"
+    - "valuta|valutando se mollare|ritirarsi|rinunciare"
+    - "[affare] .. <club> per <person> non è ancora|affatto? saltata|saltato|tramontata|sfumata|sfumato|naufragata"
+    - "tutt' altro che tramontata|tramontato|saltata|saltato|sfumata|sfumato|fatta|conclusa|concluso"
+    - "non si arrende|arrendono|rassegna per <person>"
+    - "per|prima di? poter? [prendere] <person> ,? <club> [deve] prima? [vendere]"
   unannounced:
     - "non è ancora ufficiale"
-    - "non ha|è ancora stato? annunciato|ufficializzato"
+    - "non ha|è ancora stato? annunciato|ufficializzato <person>|[da]|[fine]"
+    - "manca|attende solo|soltanto il comunicato"
+    - "a breve l' annuncio|ufficialità"
+    - "è appena? arrivato|atterrato|sbarcato .. per firmare [con] <club>"
   unanswered:
-    - "non ha|hanno ancora accettato l'|la offerta|proposta"
+    - "non ha|hanno ancora accettato|rifiutato|respinto l'|la offerta|proposta [di] <club> per <person>"
+    - "non ha|hanno ancora accettato|rifiutato|respinto l'|la offerta|proposta [di] <club> [fine]"
+    - "non ha|hanno ancora accettato|rifiutato|respinto l'|la offerta|proposta da|[fine]"
+    - "non ha|hanno ancora accettato|rifiutato i|gli? <money> offerti|proposti"
+    - "non ha|hanno ancora detto sì|no [all_offerta] [di]|da <club>|<money>"
+    - "attende|aspetta|attendono|aspettano ancora? il sì [di] <club>|<person> [all_offerta]"
+    - "sta|stanno valutando l'|la offerta|proposta [di] <club>"
   far_off:
-    - "improbabile|difficile che"
-    - "è|resta|sembra|appare possibile|improbabile ."
-    - "lontano|lontana|lungi dall' essere"
-    - "lontano|lontana dal chiudersi|concludersi"
+    - "[difficile] .. firmi|chiuda|arrivi|vada|approdi|passi [con]|per|[a] <club>|<person>"
+    - "[difficile] .. riesca a prendere|chiudere|acquistare|ingaggiare"
+    - "è|resta|sembra|appare improbabile ."
+    - "lontano|lontana|lungi dall' essere chiuso|chiusa|concluso|conclusa|definito|definita|fatto|fatta"
+    - "è|sono|resta|restano|ancora|ben|molto lontano|lontana|lontani dal chiudere|chiudersi|concludere|concludersi"
+    - "è|resta|appare|sembra tutt' altro che scontato|scontata|vicino|vicina|imminente|definito|definita"
+    - "accordo|intesa|chiusura|rinnovo .. non è affatto? imminente"
+    - "firma di <person> [con] <club> non è affatto? imminente"
+    - "non è dietro l' angolo"
   refused:
-    - "l' ha|hanno subito|già|però? rifiutata|respinta|rispedita"
-    - "offerta|proposta è stata subito|già|però? rifiutata|respinta|rispedita"
+    - "l' ha|hanno subito|già|però? rifiutata|respinta|rispedita|cestinata"
+    - "l'|la offerta|proposta è stata subito|già|però? rifiutata|respinta|rispedita|cestinata|bocciata"
+    - "è stata subito|però? cestinata|bocciata [da] <club>"
+    - "se l' è vista bocciare|respingere|rifiutare"
+    - "ma <club> ha detto|risposto ancora|nuovamente|sempre di? no"
+    - "non ne ha|hanno voluto sapere ."
+    - "non l' ha|hanno nemmeno|neanche|neppure presa in considerazione"
+    - "<person> , ma <club> è|resta irremovibile ."
+    - "<person> , ma <club> non ci sente ."
+    - "non è interessato al trasferimento"
   refused_before:
-    - "dopo|nonostante il primo? no|rifiuto del|della|dell'|dello <club>"
+    - "dopo|nonostante|incassato il primo no|rifiuto"
+    - "nonostante il no|rifiuto [di] <club>"
+    - "dopo|incassato il no|rifiuto [di] <club> ,? <club> .. nuova|seconda|rilancio|rilanciare|rilancerà|alzerà"
+    - "dopo|nonostante la|una prima offerta|proposta respinta|rifiutata"
+    - "respinta|rifiutata la|una prima offerta|proposta"
   given_up:
-    - "non è più un obiettivo"
-    - "non interessa più"
-    - "non è|sono più interessato|interessata|interessati"
-    - "non segue|vuole|cerca più <person>"
+    - "[lui] non è più un obiettivo [fine]"
+    - "non è più un obiettivo [di]|per <club>"
+    - "<person> non interessa più"
+    - "non interessa più [a] <club>"
+    - "non è|sono più interessato|interessata|interessati a <person>"
+    - "non è|sono più interessato|interessata|interessati al|all' giocatore|calciatore|difensore|centrocampista|attaccante"
+    - "non segue|cerca|tratta|insegue più <person>"
+    - "<club> non vuole più <person>"
+    - "<club> non pensa più a <person>"
+    - "non è|figura|rientra più [nei_radar] [di]? <club>"
+    - "<club> ha|hanno smesso di seguire|inseguire|corteggiare|trattare <person>"
     - "non ha superato|passato le visite"
-    - "senza successo ."
-    - "non figura più"
-  gone:
-    - "non è più un giocatore|calciatore"
+    - "bocciato alle|dalle visite"
+  denied:
+    - "non è|figura [nei_radar] [di] <club> [fine]"
+    - "voce|voci|indiscrezione|indiscrezioni non trova|trovano riscontro|riscontri"
+    - "nome non è mai stato preso in considerazione"
   planned:
-    - "offerta|proposta .. partirà|arriverà"
-    - "offerta|proposta [di] <club> per <person> partirà|arriverà"
-    - "offerta|proposta [di] <club> per <person> dovrebbe arrivare|partire"
-    - "offerta|proposta [di] <club> per <person> verrà|sarà presentata|inviata|recapitata|formalizzata"
+    - "[offerta] ufficiale? [per_chi]? [futura]"
+    - "[offerta] da <money> [per_chi]? [futura]"
+    - "[offerta] ufficiale? [per_chi]? verrà|sarà presentata|inviata|recapitata|formalizzata"
+    - "[offerta] ufficiale? [per_chi]? non è ancora arrivata|partita"
+    - "[offerta] ufficiale? [per_chi]? è in rampa di lancio"
+    - "partirà|arriverà [offerta] ufficiale? [di] <club>"
+    - "in canna [offerta]"
+    - "sottoporrà a <person> [offerta]"
+  bid_again:
+    - "ha|hanno alzato|migliorato|ritoccato l'|la offerta|proposta .. ,? dopo"
+    - "ha|hanno presentato|inviato|formulato|fatto una seconda|terza|nuova offerta|proposta .. ,? dopo"
   accepted:
-    - "ma .. accettato la seconda"
+    - "ma|poi .. ha|hanno accettato la seconda|terza"
+    - "ma ha cambiato idea e ha accettato"
   signed:
-    - "ora|adesso è ufficiale"
-    - "ieri|oggi|stamattina|stamani .. ha firmato ."
-    - "ora|adesso è nero su bianco"
+    - "ora|adesso è anche? ufficiale ."
+    - "ora|adesso è anche? ufficiale : <person> [a]|passa|firma"
+    - "ora|adesso c' è anche? l' ufficialità ."
+    - "ieri|oggi|stamattina|stamani|ora|adesso [lui]? ha firmato ."
+    - "ora|adesso [lui]? ha firmato|sottoscritto un contratto fino"
+    - "<person> [a] <club> ora|adesso? è realtà"
+    - "ora|adesso è nero su bianco [fine]"
+  gone:
+    - "non è più un giocatore|calciatore|tesserato [di]? <club>"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
-    - "con <club> per cedere|vendere|cedergli|cederle|girare"
-    - "con <club> per mandare in prestito"
-    - "con <club> per l' addio|uscita di"
+    - "[con] <club> per cedere|vendere|cedergli|cederle|prestare|prestargli|prestarle"
+    - "[con] <club> per girare <person>"
+    - "[con] <club> per mandare|dare in prestito"
+    - "accordo|intesa|contatto .. [con] <club> per l'|la addio|uscita|partenza di"
   chosen:
-    - "ma .. ha firmato con|per <club>"
-    - "ma .. ha scelto|preferito <club>"
+    - "[ma] [lui]? gli|le? ha scelto|preferito <club> .|,|e"
+    - "[ma] [lui]? ha optato per <club>"
+    - "[ma] [lui]? ha firmato [con]|per <club> [fine]|e"
+    - "ma ieri|oggi|stamani|stamattina [lui]? ha firmato [con]|per <club>"
+    - "[ma] [lui]? si? è accasato|finito [a] <club> [fine]"
+    - "ha però|invece scelto|preferito <club>"
+    - "[ma] l' ha|hanno spuntata <club> [fine]"
     - "rifiuta|rifiutato|snobba <club> per <club>"
+    - "si è fatto|fatta|visto|vista soffiare|sfilare|scippare <person> [da] <club>"
+    - "si è fatto|fatta|visto|vista portare via <person> [da] <club>"
   former_clubs:
-    - "cresciuto|formatosi [in] <club>"
+    - "cresciuto|formatosi [in] <club> ."
+    - "cresciuto|formatosi [in] <club> , <person>|è|ha|arriva|firmerà"
+    - "cresciuto|formatosi nel|nelle|nella [vivaio] [di] <club>"
+    - "uscito dal|dalle|dalla [vivaio] [di] <club>"
+    - ", scuola <club>"
     - "in prestito [a] <club> [scorsa]"
     - "[scorsa] in prestito [a] <club>"
+    - "reduce da|dal .. prestito [a] <club>"
     - "con trascorsi [a]|[in] <club>"
-    - "uscito dal settore giovanile [di] <club>"
     - ", già [a] <club> e [a] <club>"
+    - "vecchia conoscenza [di] <club>"
+    - "in passato ha vestito|indossato la maglia [di] <club>"
+    - "transitato anche? [da] <club>"
   newcomers:
-    - "rinnova|rinnovano|rinnovato l'|il suo|loro? assalto|interesse|corteggiamento a|per <person>"
-    - "proseguirà|continuerà|prosegue la sua? carriera [in]|[a] <club>"
+    - "rinnova|rinnovano|rinnovato|prolunga l'|il suo|loro? assalto|interesse|corteggiamento a|per <person>"
+    - "rinnova|rinnovano l'|la|il attacco|difesa|centrocampo|reparto con <person>"
+    - "proseguirà|continuerà|prosegue la sua? carriera [in]|[a] <club> [fine]"
     - "sua nuova squadra"
+    - "conosciuto|conoscerà|raggiunto|raggiungerà i suoi? nuovi compagni"
+    - "nuova avventura per <person>"
     - "ingaggia|ingaggiato <person>"
+    - "si assicura|aggiudica <person>"
   no_stays:
     - "opzione di rinnovo|prolungamento"
-    - "restare|rimanere in <country>|<competition>"
+    - "con rinnovo automatico"
+    - "restare|rimanere in <country>|<competition>|europa"
   no_sources:
     - "streaming su <outlet>"
-    - "segui|guarda .. su <outlet>"
+    - "segui|guarda tutta|tutte|tutto? la|le|il? partita|partite|gara|match|diretta|<competition> .. su <outlet>"
+    - "sarà|trasmessa|trasmesso|visibile in diretta tv|esclusiva? su <outlet>"
+    - "partita|gara|match|amichevole|presentazione .. trasmessa|trasmesso|visibile su|da <outlet>"
+    - "abbonati a <outlet>"
+    - "scarica l'|la app [di] <outlet>"
+    - ", oggi|ora|attualmente opinionista|commentatore di|per|a <outlet>"
   players:
-    - "tra i pali"
-    - "al centro della difesa"
-    - "al centro dell' attacco"
+    - "<person> tra i pali"
+    - "posto|successore|erede|sostituto di <person> in porta"
+    - "<person> al centro della|dell' difesa|attacco"
+    - "<person> in cabina di regia"
+    - "<person> guiderà l' attacco"
   team_mates:
-    - "raggiunge|raggiungerà|raggiungere <person> [a] <club>"
+    - "raggiunge|raggiungerà|raggiungere [compagno]? <person> [a] <club>"
+    - "ritroverà [compagno]? <person> [a]|[in] <club>"
+    - "segue|seguirà [compagno] <person> [a] <club>"
   unwanted:
-    - "non offrirà|proporrà .. rinnovo"
-    - "non intende offrire|proporre .. rinnovo|contratto"
-    - "non ha intenzione di offrire|proporre .. rinnovo|contratto"
-    - "non vuole più rimanere|restare|trattenere"
-    - "perso la speranza di trattenere"
-    - "improbabile che .. rinnovi|resti|rimanga"
-    - "permanenza di <person> [a] <club> è .. esclusa|improbabile"
+    - "non offrirà|proporrà [a_chi]? il|alcun rinnovo"
+    - "non gli? verrà|sarà offerto|proposto il|alcun rinnovo"
+    - "[non_vuole] offrire|proporre [a_chi]? il|alcun rinnovo"
+    - "[non_vuole] offrire|proporre [a_chi]? un nuovo contratto"
+    - "[non_vuole] trattenere <person> [fine]"
+    - "non eserciterà l' opzione di|per il? rinnovo|prolungamento"
+    - "non vuole più rimanere|restare [a] <club>"
+    - "non vuole più rimanere|restare [fine]"
+    - "non vuole più trattenere"
+    - "perso la|le speranza|speranze di trattenere"
+    - "[difficile] <person>|[lui]? rinnovi|resti|rimanga [con]|[a] <club>"
+    - "[difficile] <person>|[lui]? rinnovi|resti|rimanga [fine]"
+    - "difficilmente <person>? rinnoverà [con]|[fine]"
+    - "permanenza di <person> [a] <club> è|appare|sembra ormai|praticamente|molto|sempre? più? esclusa|improbabile"
+    - "poche chance|possibilità di permanenza"
   wanted:
-    - "prima di chiudere|affondare per <person>"
-    - "prima di prendere|acquistare <person>"
-    - "per arrivare a <person>"
+    - "per|prima di? poter? [prendere] <person> ,? <club> [deve] prima? [vendere]"
+    - "[deve] prima? [vendere] .. per|prima di? poter? [prendere] <person>"
     - "dopo il no di <person> , <club> punta|vuole|segue|cerca <person>"
     - "attenzioni|attenzione|mirino da <person> a <person>"
+    - "depennato|scartato|mollato .. in|a favore di <person>"

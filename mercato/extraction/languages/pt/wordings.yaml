@@ -1,93 +1,220 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
   em: ["no", "na"]
-  passada: ["na época passada", "na temporada passada", "no ano passado", "na última época"]
+  passada: ["na época passada", "na temporada passada", "no ano passado", "na última época", "na última temporada"]
+  oferta: ["proposta", "oferta"]
+  negocio: ["negócio", "negociação", "negociações", "conversas", "conversações", "tratativas", "transferência", "contratação"]
+  # Whose deal it is, between its noun and its verb.
+  partes: [
+    "do <club>", "da <club>", "por <person>", "com <person>", "com <club>", "do <club> por <person>", "da <club> por <person>",
+    "do <club> com <person>", "com <club> por <person>", "entre <club> e <person>", "entre <person> e <club>",
+    "entre <club> e <club> por <person>", "de <person>", "de <person> para <club>", "de <person> pelo <club>",
+    "de <person> com <club>",
+  ]
+  posicao: [
+    "goleiro", "guarda-redes", "zagueiro", "defesa", "central", "lateral", "volante", "médio", "meia", "extremo", "ponta",
+    "atacante", "avançado", "centroavante",
+  ]
+  ele: ["ele", "ela", "<person>", "o jogador", "a jogadora", "o atleta", "o treinador", "o técnico", "o <demonym>", "a <demonym>"]
+  porem: [", porém ,", ", contudo ,", ", no entanto ,", ", todavia ,"]
+  escolheu: [
+    "escolheu", "optou pelo", "optou pela", "acabou por escolher", "acabou escolhendo", "acabou por optar pelo",
+    "acabou optando pelo", "acabou por assinar pelo", "acabou assinando com", "acabou acertando com", "acabou fechando com",
+  ]
+  apos: ["após", "depois de", "depois da", "apesar de", "apesar da", "mesmo com"]
+  outra: ["nova proposta", "nova oferta", "nova investida", "segunda proposta", "segunda oferta", "segunda investida"]
+  subir: ["subir a", "aumentar a", "melhorar a"]
+  breve: [
+    "amanhã", "em breve", "nos próximos dias", "nas próximas horas", "na próxima semana", "na semana que vem",
+    "no início da próxima semana",
+  ]
+  deixou: ["deixa de ser", "deixou de ser", "já não é", "não é mais"]
+  cansou: ["já não está interessado", "já não está interessada", "já não estão interessados", "não tem mais interesse"]
+  tida: ["tida como", "vista como", "dada como", "considerada"]
+  renovar: ["a renovação", "renovação", "novo contrato", "um novo contrato", "novo vínculo", "um novo vínculo"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
-    - "ainda não assinou|aceitou|fechou|acertou|deu"
-    - "ainda não está|foi fechado|fechada|concluído|concluída"
-    - "ainda não há|existe acordo"
-    - "pode cair|melar"
-    - "em risco"
-    - "complica-se"
-    - "se complica"
+    - "ainda não assinou .|,|\"|”|porque|contrato"
+    - "ainda não assinou pelo|pela|com <club>"
+    - "ainda não assinou o|a contrato|renovação|novo|vínculo"
+    - "ainda não aceitou|fechou|acertou .|,"
+    - "ainda não fechou|acertou com <club>|<person>"
+    - "ainda não fechou|acertou|concluiu o|a negócio|contratação|transferência|renovação"
+    - "ainda não deu o|a? seu|sua? sim|aval|palavra|resposta"
+    - "ainda não bateu|bateram o martelo"
+    - "ainda não é jogador|reforço do|da <club>"
+    - "[negocio]|acordo|renovação [partes]? ainda não está|foi fechado|fechada|concluído|concluída"
+    - "ainda não há|existe acordo|entendimento entre|com|por|para"
+    - "ainda não há|houve|saiu fumo branco"
+    - "não há nada fechado|assinado entre|com"
+    - "[negocio]|ida|acordo|renovação [partes]? pode cair|melar|ruir|abortar"
+    - "[negocio]|ida|acordo|renovação [partes]? está|fica? em risco"
+    - "[negocio]|ida|acordo|renovação [partes]? trava|travam|emperra|emperram|complica-se"
+    - "[negocio]|acordo [partes]? não caiu|melou|morreu|ruiu"
+    - "quase melou"
+    - "esteve quase|prestes a cair|ruir|abortar ."
+    - "esfriou|esfriam|esfriaram|esfria , mas não está|estão encerrada|encerradas|encerrado"
+    - "<club> ainda? não atira|atirou|deita|deitou a toalha ao chão por"
+    - "não|nunca deixa|deixou de interessar ao|à|aos|às <club>"
+    - "não|nunca deixa|deixou de ser um? alvo|hipótese do|da|dos|das|para reforçar? <club>"
   unannounced:
-    - "ainda não é oficial"
-    - "ainda não foi anunciado|anunciada|oficializado|oficializada"
-    - "ainda não anunciou|oficializou a contratação|chegada|transferência"
+    - "[negocio]|acordo|renovação [partes]? ainda não é oficial"
+    - "[negocio]|acordo|renovação|<person> [partes]? ainda não foi anunciado|anunciada|oficializado|oficializada"
+    - "mas ainda não é oficial"
+    - "mas ainda não foi anunciado|anunciada|oficializado|oficializada .|,|pelo|pela"
+    - "ainda não anunciou|oficializou a contratação|chegada|transferência .|,"
+    - "à falta de|da confirmação|anúncio oficial"
+    - "a uma assinatura de"
   unanswered:
-    - "ainda não aceitou a proposta|oferta"
+    - "ainda não aceitou|recusou|rejeitou a [oferta] do|da <club>"
+    - "ainda não aceitou|recusou|rejeitou a [oferta] .|,"
+    - "ainda não respondeu à [oferta] de renovação .. do|da|pelo|pela <club>"
+    - "ainda não respondeu à [oferta] do|da <club>"
+    - "ainda não disse que? sim à [oferta]"
+    - "não disse nem? sim nem não à [oferta]"
   far_off:
-    - "improvável que"
-    - "pouco provável que"
-    - "é|parece possível|improvável ."
-    - "longe de estar|ser fechado|fechada|concluído|concluída"
-  refused_before:
-    - "após ter .. proposta|oferta recusada|rejeitada"
-    - "após|apesar a|da primeira? recusa|nega|negativa do|da <club>"
-  given_up:
-    - "já não interessa"
-    - "já não está|estão interessado|interessada|interessados"
-    - "não interessa mais"
-    - "não tem mais interesse"
-    - "já não é alvo"
-    - "não passou nos exames"
-    - "sem sucesso ."
-  gone:
-    - "não é mais jogador|atleta"
-    - "já não é jogador"
-    - "deixa|deixou de ser jogador"
+    - "improvável|difícil que .. assine|feche|contrate|reforce com|pelo|pela? <club>|<person>"
+    - "pouco provável que .. assine|feche|contrate|reforce com|pelo|pela? <club>|<person>"
+    - "[negocio]|ida|acordo|acerto|renovação [partes]? é|parece improvável"
+    - "[negocio]|ida|acordo|renovação [partes]? ainda? está longe de estar|ser|ficar fechado|fechada|concluído|concluída"
+    - "[negocio]|renovação [partes]? ainda? está|estão|segue|seguem longe de um acordo|desfecho|acerto"
+    - "acordo|acerto [partes]? ainda? está|segue|continua distante"
+    - "[negocio]|acordo|acerto [partes]? não está iminente"
   refused:
-    - "rejeitou-a|recusou-a|rejeitou-os|recusou-os"
+    - "<club> rejeitou-a|recusou-a|rejeitou-os|recusou-os"
+    - "<club> leva|levou um? não do|da <club>|<person>"
+    - "<club> nem quis ouvir a [oferta]"
+    - "não passa pela cabeça de <person> jogar [em] <club>"
+  refused_before:
+    - "[apos] ter|ver? a|uma? primeira [oferta] ser? recusada|rejeitada|negada"
+    - "[apos] .. [oferta] recusada|rejeitada|negada , .. [outra]"
+    - "[apos] a|uma? primeira? recusa|nega|negativa [partes]? , .. [outra]"
+    - "[apos] a|uma? primeira? recusa|nega|negativa [partes]? , .. [subir] [oferta]"
+    - "[apos] ouvir|levar um? não [partes]? , .. [outra]"
+  given_up:
+    - "<person> já não interessa .|,|ao|à|aos|às"
+    - "<person>|, não interessa mais .|ao|à"
+    - "deixa|deixou de interessar ao|à|aos|às <club>"
+    - "[cansou] em <person>|contratar|contratá-lo"
+    - "[cansou] na contratação"
+    - "[cansou] no jogador|<demonym>|[posicao]"
+    - "[cansou] ."
+    - "[deixou] um? alvo do|da|dos|das|para <club>"
+    - "[deixou] hipótese para reforçar? <club>"
+    - "já não corre por <person>"
+    - "não negocia mais com|por <person> ."
+    - "não passou nos exames|testes médicos? .|,|e|do|da|no|na"
+    - "deu|deram em nada a|as [negocio]"
+    - "[negocio] [partes]? deu|deram em nada"
+    - "negociação|negociações|conversações|tratativas [partes]? terminou|terminaram|termina|terminam sem acordo|sucesso|êxito"
+    - "tentou|tentado contratar? <person> , mas? sem sucesso|êxito ."
+    - "tentou|tentado contratar? <person> , do|da <club> , mas? sem sucesso|êxito ."
+  denied:
+    - "<club> , mas a diretoria|direção|sad nega|desmente ."
+    - "<club> , mas o clube nega|desmente ."
+    - "não entra|está nas cogitações do|da|dos|das <club>"
+  gone:
+    - "não é mais jogador|jogadora|atleta do|da|dos|das <club>|clube"
+    - "já não é jogador|jogadora|atleta do|da|dos|das <club>|clube"
+    - "<person>|<demonym>|[posicao] deixou de ser jogador|jogadora|atleta do|da|dos|das <club>|clube"
+    - "não faz mais parte do elenco do|da <club>"
+    - "<person> não resiste|resistiu aos maus resultados"
   planned:
-    - "oferta|proposta do|da <club> por <person> será enviada|formalizada|apresentada"
-    - "oferta|proposta do|da <club> por <person> vai ser enviada|formalizada|apresentada"
-    - "oferta|proposta do|da <club> por <person> deve|vai chegar"
+    - "a|primeira [oferta] [partes]? será enviada|feita"
+    - "a|primeira [oferta] [partes]? vai|deve|deverá ser enviada|feita"
+    - "[oferta] do|da <club> por <person> vai? será|ser enviada|formalizada"
+    - "[oferta] [partes]? será apresentada [breve]"
+    - "[oferta] [partes]? deve|deverá|vai chegar|seguir .. [breve]"
+    - "[oferta] [partes]? chegará|seguirá .. [breve]"
+    - "[oferta] [partes]? está a caminho"
+    - "promete|prometem uma? [oferta] oficial? por"
+  bid_again:
+    - "fez|apresentou|enviou uma? [outra] [partes]? ,? após|depois"
+    - "subiu|aumentou|melhorou a [oferta] [partes]? ,? após|depois"
   accepted:
-    - "mas .. aceitou a segunda"
+    - "mas aceitou a segunda|terceira .|,|[oferta]"
+    - "mas acabou por aceitá-la"
+    - "mas acabou por? aceitar|aceitando a segunda|terceira|nova|última [oferta]"
+    - "mas voltou atrás e aceitou|topou .|,"
+    - "mas mudou de ideia|ideias e aceitou|topou .|,"
+    - "a segunda|terceira [oferta]? foi aceite|aceita"
   signed:
     - "assinou ontem|hoje ."
-    - "assinou entretanto um contrato"
-    - "agora é oficial"
+    - "assinou entretanto um contrato de <length> ."
+    - "[negocio] [partes]? agora|já é oficial"
+    - "acabou assinando ."
+    - "acabou por assinar ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
-    - "com <club> para vender|emprestar|ceder"
-    - "com <club> para a saída de"
-    - "com <club> pela saída de"
+    - "com <club> para vender|emprestar|ceder|repassar"
+    - "com <club> para a saída|venda de|do|da"
+    - "com <club> pela saída|venda de|do|da"
+    - "encaminha|encaminhou|acerta|acertou|fecha|fechou com <club> a? venda de|do|da"
+    - "com <club> para libertar|liberar o? seu"
   chosen:
+    - "mas [ele]? [escolheu]|preferiu <club>"
+    - "mas o [posicao] [escolheu]|preferiu <club>"
     - "mas .. assinou pelo|pela|com <club>"
-    - "mas .. escolheu|preferiu <club>"
-    - "recusa|recusou|rejeita|rejeitou <club> pelo|pela <club>"
+    - "[ele]|[posicao] [porem] [escolheu]|preferiu <club>"
+    - "que acabou por assinar|optar pelo|pela <club>"
+    - "que acabou assinando|acertando|fechando com <club>"
+    - "recusa|recusou|rejeita|rejeitou|esnoba|esnobou <club> pelo|pela <club>"
+    - "mas foi ultrapassado|ultrapassada pelo|pela <club> .|,"
+    - "foi batido|superado pelo|pela <club> na corrida|disputa por"
+    - "perde|perdeu para <club> a corrida|disputa por"
   former_clubs:
-    - "revelado pelo|pela <club>"
-    - "com passagem|passagens pelo|pela|por <club>"
-    - "emprestado ao|à <club> [passada]"
+    - "revelado|revelada|lançado|lançada pelo|pela <club> ,|e"
+    - "com|teve passagem|passagens pelo|pela|por <club>"
+    - "já passou pelo|pela|por <club>"
+    - "já jogou|atuou pelo|pela|[em] <club> .|,|e"
+    - "já representou|defendeu <club> .|,|e"
+    - "já vestiu a camisa|camisola do|da <club> .|,"
+    - "começou|iniciou a carreira [em] <club>"
+    - "emprestado|cedido|empréstimo ao|à|[em] <club> [passada]"
+    - "[passada] esteve emprestado|cedido ao|à <club>"
   newcomers:
-    - "contrata|contratou .. <person>"
-    - "assina|assinou pelo|pela <club>"
+    - "contrata .. <person>"
+    - "contratou .. <person> até|por"
+    - "anuncia|anunciou o [posicao] <person> ,|.|até"
     - "reforça <club>"
-    - "renova|renovou o? interesse|proposta em|por <person>"
-    - "continuar|continuará|prosseguir a carreira [em] <club>"
-    - "seus novos companheiros"
+    - "renova|renovou o? interesse em|por <person>"
+    - "renova|renovou a|as? esperança|esperanças de contratar <person>"
+    - "prosseguir|prosseguirá a carreira [em] <club>"
+    - "dar|dará|dá sequência|continuidade à carreira [em] <club>"
+    - "seus|os novos companheiros|colegas"
   no_stays:
-    - "opção de renovação"
+    - "com|e opção|possibilidade de renovação"
+    - "com renovação automática"
     - "ficar|continuar|permanecer [em]|em <country>|<competition>"
   no_sources:
-    - "em direto na|no <outlet>"
-    - "ao vivo na|no|pela|pelo <outlet>"
+    - "com|tem|terá transmissão .. do|da|[em]|pelo|pela <outlet>"
+    - "será transmitido|transmitida .. [em]|pelo|pela <outlet>"
+    - "jogo|partida|encontro .. em direto [em] <outlet>"
+    - "jogo|partida .. ao vivo [em]|pelo|pela <outlet>"
+    - "acompanhe|assista|siga .. [em] <outlet>"
+    - "assine|subscreva|siga <outlet>"
   players:
     - "<person> na baliza"
     - "<person> no gol"
+    - "comandar a|o zaga|defesa|ataque|meio-campo"
   team_mates:
-    - "junta-se|juntar-se a? <person> [em] <club>"
+    - "junta-se|juntar-se|reencontrar|reencontra <person> [em] <club>"
+    - "fazer|faz|fará companhia <person> [em] <club>"
   unwanted:
-    - "não pretende|tenciona|vai oferecer|propor .. renovação|contrato"
-    - "não faz mais? parte dos planos"
-    - "continuidade|permanência de <person> [em] <club> é|está .. improvável|descartada|impossível"
-    - "não quer mais continuar|ficar"
+    - "não pretende|tenciona|vai oferecer|propor [renovar]"
+    - "não terá o|seu contrato|vínculo renovado|estendido|prorrogado"
+    - "não vai acionar|exercer|ativar a opção|cláusula de renovação"
+    - "não faz mais parte dos planos"
+    - "já não faz parte dos planos"
+    - "continuidade|permanência de <person> [em] <club> é|está [tida]? praticamente|quase|muito? improvável|descartada|impossível"
+    - "não quer mais? continuar|ficar .|,"
+    - "não quer mais continuar|ficar [em] <club>"
+    - "ficar|continuar [em] <club> não está nos planos de <person>"
+    - "[deixou] inegociável|intransferível"
+    - "desiste|desistiu de segurar|manter <person>"
   wanted:
     - "antes de contratar <person>"
-    - "para contratar <person> , <club> precisa|terá|tem"
-    - "atenções de <person> para <person>"
+    - "para contratar|ter|trazer <person> , <club> precisa|precisará|terá|tem .. vender|liberar|libertar"
+    - "atenções|foco de <person> para <person>"
