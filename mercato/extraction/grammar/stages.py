@@ -63,7 +63,7 @@ QUALIFIERS: dict[str, tuple[tuple[ClaimKind, ...], tuple[Stage, ...], tuple[Stag
     "unannounced": ((_MOVE, _STAY), _OVER, (_S.ADVANCED, _S.AGREED)),
     "unanswered": ((_MOVE, _STAY), (_S.INTEREST, *_OVER), (_S.BID,)),
     "far_off": ((_MOVE, _STAY), (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID)),
-    "refused": ((_MOVE,), _OPEN, (_S.REJECTED,)),
+    "refused": ((_MOVE,), (*_OPEN, _S.DENIED), (_S.REJECTED,)),
     "refused_before": ((_MOVE,), (_S.INTEREST,), (_S.REJECTED,)),
     "given_up": ((_MOVE,), (*_OPEN, _S.DENIED), (_S.WITHDRAWN,)),
     "denied": ((_MOVE,), (_S.INTEREST,), (_S.DENIED,)),

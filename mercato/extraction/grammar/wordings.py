@@ -6,24 +6,20 @@ other tables: a word that those knew would change what the network sees of every
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from functools import lru_cache
-from itertools import pairwise
 
 from mercato.errors import DataFileError
-from mercato.extraction.grammar.items import KEYS, Item, ItemKind
-from mercato.extraction.grammar.language import Language, load_language, load_table
+from mercato.extraction.grammar.language import load_language, load_table
 from mercato.extraction.grammar.lexicon import Lexicon, PatternError
 from mercato.extraction.grammar.stages import QUALIFIERS
 
 PARTS = (
-    "buyers", "chosen", "former_clubs", "newcomers", "no_sources", "no_stays", "players", "team_mates", "unwanted",
-    "wanted",
+    "buyers", "chosen", "former_clubs", "kept", "newcomers", "no_sources", "no_stays", "players", "team_mates",
+    "unwanted", "wanted",
 )  # fmt: skip
 """What a wording may tell of those whom it names; docs/add-a-language.md has the meanings."""
 
 _GROUPS = {"qualifiers": tuple(QUALIFIERS), "parts": PARTS}
-_NAMES = frozenset(KEYS[kind] for kind in (ItemKind.CLUB, ItemKind.PERSON, ItemKind.OUTLET, ItemKind.COMPETITION))
 
 
 @lru_cache(maxsize=16)
@@ -43,21 +39,3 @@ def load_wordings(code: str) -> Lexicon:
             except PatternError as fault:
                 raise DataFileError(f"{place}, entry {name!r}: {fault}") from fault
     return lexicon
-
-
-def all_words(text: str, start: int, end: int, items: list[Item], language: Language) -> list[Item]:
-    """The items of a sentence with the words that no table knows, but without the articles of names."""
-    words = [*_with_gaps(text, start, end, items, language)]
-    kept = [word for word, after in pairwise(words) if not (after.key in _NAMES and word.key in language.articles)]
-    return kept + words[-1:]
-
-
-def _with_gaps(text: str, start: int, end: int, items: list[Item], language: Language) -> Iterator[Item]:
-    for item in (*items, None):
-        stop = item.start if item else end
-        if stop - start > 1:
-            for found in language.tokens.finditer(text, start, stop):
-                yield Item(ItemKind.WORD, *found.span(), found[0].lower().replace("’", "'"))
-        if item:
-            yield item
-            start = item.end

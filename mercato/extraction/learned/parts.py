@@ -44,7 +44,7 @@ class Parts:
         corrections = {
             "former_clubs": self._former_club, "buyers": self._buyer, "newcomers": self._newcomer,
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
-            "team_mates": self._team_mate,
+            "kept": self._kept, "team_mates": self._team_mate,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -72,7 +72,8 @@ class Parts:
         if club is None or not all(self._meets(m.start, m.end, "former_clubs") for m in self._mentions(club)):
             return
         being = self._subject(wording)
-        if being and not self._trace.resolver.was_at(being, club) and (at := self._find(being, _MOVE, club)) is not None:
+        at = self._find(being, _MOVE, club)
+        if being and at is not None and not self._trace.resolver.was_at(being, club):
             self._home[at] = -math.inf
 
     def _buyer(self, wording: Wording) -> None:
@@ -117,6 +118,15 @@ class Parts:
                 self._ruled_out[leaving] = (*ENDS, *LADDER[1:])
             self._hand_over(stay, leaving)
 
+    def _kept(self, wording: Wording) -> None:
+        """ "rule out selling X" has all the words of an exit."""
+        being = self._subject(wording)
+        staying = self._find(being, _STAY)
+        for leaving in self._likely(being, _EXIT) if self._is_named_once(being) else ():
+            if staying is not None and self._claimed[staying] < _LIKELY:
+                self._ruled_out[staying] = (*ENDS, *LADDER[1:])
+                self._hand_over(leaving, staying)
+
     def _wanted(self, wording: Wording) -> None:
         """In "before signing X they must sell" it is not X who is sold, nor is he given up who is turned to."""
         being = wording.last(Being)
@@ -137,7 +147,7 @@ class Parts:
         losers = [at for at in self._likely(being, _MOVE) if at != chosen and self._is_all_before(at, wording)]
         if losers and not self._trace.resolver.is_settled_at(being, club):
             self._claimed[chosen], self._home[chosen] = max(self._claimed[chosen], _SURE), -math.inf
-            self._ruled_out |= dict.fromkeys(losers, (*LADDER, Stage.DENIED)) | {chosen: ENDS}
+            self._ruled_out |= dict.fromkeys(losers, (*LADDER, Stage.DENIED)) | {chosen: (*ENDS, Stage.INTEREST)}
 
     def _team_mate(self, wording: Wording) -> None:
         """In "will join Y at Leeds" Y is there already."""

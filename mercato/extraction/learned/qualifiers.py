@@ -13,10 +13,11 @@ from mercato.extraction.learned.trace import Reading
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
-from mercato.model import ENDS, STEP_KINDS, Stage
+from mercato.model import STEP_KINDS, Stage
 
 _LOOKS_BACK = 2  # sentences in which he is named of whom "the club have turned it down" is said
-_FINAL = ENDS | {Stage.DONE}
+# What these tell overtakes a step of an earlier sentence.
+_OVERTAKING = frozenset({"accepted", "bid_again", "denied", "given_up", "gone", "refused", "refused_before", "signed"})
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
 
@@ -39,13 +40,17 @@ class Qualifiers:
         wording = self._said[candidate]
         number = wording.sentence
         kinds, wrong, right = QUALIFIERS[wording.name]
-        is_last_word = number == heeded or (number > heeded and _FINAL.issuperset(right))
+        is_last_word = number == heeded or (number > heeded and wording.name in _OVERTAKING)
         if candidate.kind not in kinds or stage not in wrong or not is_last_word:
             return (stage,)
         sentences = self._candidates.trace.sentences
         later = (draft for sentence in sentences[number + 1 :] for draft in sentence.drafts)
         if any(draft.being is candidate.being and draft.stage is not None for draft in later):
             return (stage,)
+        earlier = (draft for sentence in sentences[:number] for draft in sentence.drafts)
+        is_close = any(one.being is candidate.being and one.stage is stage is Stage.ADVANCED for one in earlier)
+        if wording.name == "planned" and is_close:
+            return (stage,)  # he may have agreed, and the offer be still to come
         return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
 
     def _subject(self, sentence: int) -> Candidate | None:
@@ -74,6 +79,10 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
     affirmed = (event for event in sentence.events if not (event.negated or event.unreached or event.aside))
     others = [event for event in affirmed if not start <= event.span[0] < end and event.stage is not Stage.INTEREST]
     match wording.name:
+        case "unannounced":
+            return True
+        case "bid_again":  # "a second bid after the first was refused"
+            return not any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)
         case "refused_before":  # else the club may have turned to him after a refusal in another deal
             return not others and any(event.frame == "bid" for event in sentence.events)
         case "given_up" | "denied" | "signed" if _names_only_others(sentence, start, end, candidate):

@@ -2,15 +2,25 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple, TypeVar
 
-from mercato.extraction.grammar.wordings import all_words, load_wordings
+from mercato.extraction.conditions.clauses import Clause
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.grammar.wordings import load_wordings
 from mercato.extraction.learned.trace import Mention, Trace
 
 _Value = TypeVar("_Value")
 _NEGATED = 3  # words before a wording among which a negation takes it back: "have not given up hope of keeping"
-_AFFIRMING = ("unwanted", "chosen", "signed", "accepted", "refused")  # the others hold with a negation, or need one
+# The entries that a negation takes back; the others hold with one, or need one.
+_AFFIRMING = frozenset({"accepted", "chosen", "gone", "kept", "planned", "refused", "signed", "unwanted"})
+# Those that tell what has happened.
+_EVENTS = frozenset({"accepted", "bid_again", "chosen", "denied", "given_up", "gone", "refused", "signed", "unwanted"})
+_NAMES = frozenset(KEYS[kind] for kind in (ItemKind.CLUB, ItemKind.PERSON, ItemKind.OUTLET, ItemKind.COMPETITION))
+_CLOSING = frozenset(".,:;!(")
 
 
 class Wording(NamedTuple):
@@ -29,21 +39,52 @@ class Wording(NamedTuple):
 
 
 def wordings_of(trace: Trace) -> list[Wording]:
-    """In the order of the text: the longest at each word, those inside a longer one too."""
+    """In the order of the text: the longest at each word, those inside a longer one too; none that is only supposed."""
+    if not load_wordings(trace.language.code).branches:
+        return []
+    mentions: dict[int, list[Mention]] = defaultdict(list)
+    for mention in trace.mentions:
+        mentions[mention.sentence].append(mention)
+    found = (one for number in range(len(trace.sentences)) for one in _in_sentence(trace, number, mentions[number]))
+    return [one for one in found if one.name not in _EVENTS or _is_news(one, trace, mentions[one.sentence])]
+
+
+def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iterator[Wording]:
     lexicon, negations = load_wordings(trace.language.code), trace.language.negations
-    names = [mention for mention in trace.mentions if mention.hides > mention.start]
-    ends = [mention.end for mention in names]
-    found: list[Wording] = []
-    for number, sentence in enumerate(trace.sentences if lexicon.branches else ()):
-        row = sentence.row
-        words = all_words(trace.text, row.start, row.end, row.items, trace.language)
-        keys = [word.key for word in words]
-        for at, word in enumerate(words):
-            if word.key in lexicon.branches and (match := lexicon.match(keys, at)):
-                end = words[match[0] - 1].end
-                near = names[bisect_left(ends, word.start + 1) : bisect_left(ends, row.end + 1)]
-                named = tuple(mention for mention in near if mention.start < end)
-                is_negated = negations.isdisjoint(keys[at : match[0]]) and not negations.isdisjoint(keys[:at][-_NEGATED:])
-                entries = (one for one in match[1] if not (is_negated and one.name in _AFFIRMING))
-                found += (Wording(one.category, one.name, number, word.start, end, named) for one in entries)
-    return found
+    words = _all_words(trace, number)
+    keys = [word.key for word in words]
+    for at, first in enumerate(words):
+        if first.key not in lexicon.branches or (match := lexicon.match(keys, at)) is None:
+            continue
+        after, entries = match
+        # A mark that closes a pattern only shows that the phrase is whole.
+        end = next((word.end for word in reversed(words[at:after]) if word.key not in _CLOSING), first.end)
+        named = tuple(m for m in mentions if m.hides > m.start and first.start < m.end and m.start < end)
+        is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(keys[max(at - _NEGATED, 0) : at])
+        for entry in entries:
+            if not (is_negated and entry.name in _AFFIRMING):
+                yield Wording(entry.category, entry.name, number, first.start, end, named)
+
+
+def _all_words(trace: Trace, number: int) -> list[Item]:
+    """A sentence's items with the words that no table knows, without the articles of names; a headline gets a stop."""
+    row, language = trace.sentences[number].row, trace.language
+    words, reached = [], row.start
+    for item in (*row.items, Item(ItemKind.MARK, row.end, row.end, ".")):
+        unknown = language.tokens.finditer(trace.text, reached, item.start) if item.start - reached > 1 else ()
+        words += [*(Item(ItemKind.WORD, *word.span(), word[0].lower().replace("’", "'")) for word in unknown), item]
+        reached = item.end
+    kept = [word for word, after in pairwise(words) if not (after.key in _NAMES and word.key in language.articles)]
+    return [*kept, words[-1]]
+
+
+def _is_news(wording: Wording, trace: Trace, beside: Sequence[Mention]) -> bool:
+    """Whether it stands in no condition, behind no "unclear whether", and behind no year that is gone by."""
+    row, day = trace.sentences[wording.sentence].row, trace.resolver.day
+    clauses = (m.value for m in beside if isinstance(m.value, Clause) and not (m.value.is_aim or m.value.recalled_by))
+    if any(clause.span[0] <= wording.start < clause.span[1] for clause in clauses):
+        return False
+    if any_of(trace.language.words.get("doubting", frozenset())).search(trace.text, row.start, wording.start):
+        return False
+    years = (m.value[:4] for m in beside if isinstance(m.value, str) and m.start < wording.start)
+    return day is None or all(year >= str(day.year) for year in years)

@@ -176,6 +176,9 @@ parts:
     - "vor <length>|jahren spielte er .. [bei]|für <club>"
     - "[vorige] .. an <club> ausgeliehen|verliehen"
     - "[vorige] .. leihbasis|leihweise|leihgabe [bei]|für <club>"
+  kept:
+    - "verkauf|abgang von <person> ist|sei .. kein thema"
+    - "schließt einen verkauf von <person> aus"
   newcomers:
     - "verpflichtet|holt <person> bis|für"
     - "erneuert|erneuerte sein|ihr interesse|angebot an|für <person>"

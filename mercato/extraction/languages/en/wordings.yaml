@@ -163,6 +163,9 @@ parts:
     - "previously played for <club>"
     - "once of <club>"
     - "<club> academy graduate <person>"
+  kept:
+    - "rule|rules|ruled out selling <person>"
+    - "sale of <person> is out of the question"
   newcomers:
     - "have|has signed|landed <person> until"
     - "have|has signed|landed <person> on|for a|an? <length>|<money>|loan|free"

@@ -179,6 +179,9 @@ parts:
     - "[antaño] vistió|defendió la camiseta de|del <club>"
     - "con pasado en <club>"
     - "que pasó por <club> [fin]"
+  kept:
+    - "descarta|descartó vender|traspasar a <person>"
+    - "venta|salida de <person> está descartada"
   newcomers:
     - "<club> ha? ficha|fichan|fichó|fichado|incorpora|incorporó|contrata|contrató a|al .. <person>"
     - "<club> se hace|hizo con <person> hasta"

@@ -167,6 +167,9 @@ parts:
     - "a|avait fait ses classes [a] <club>"
     - "a porté le|les maillot|couleurs [de] <club> il y a"
     - "bourreau [de] <club>"
+  kept:
+    - "exclut|exclu de vendre|céder <person>"
+    - "vente|départ de <person> est exclue|exclu"
   newcomers:
     - "recrute|recruté|engage|enrôle <person> jusqu'|pour"
     - "s' offre <person> jusqu'"

@@ -164,6 +164,9 @@ parts:
     - "vecchia conoscenza [di] <club>"
     - "in passato ha vestito|indossato la maglia [di] <club>"
     - "transitato anche? [da] <club>"
+  kept:
+    - "esclude|escluso di cedere|vendere <person>"
+    - "cessione di <person> è fuori discussione"
   newcomers:
     - "rinnova|rinnovano|rinnovato|prolunga l'|il suo|loro? assalto|interesse|corteggiamento a|per <person>"
     - "rinnova|rinnovano l'|la|il attacco|difesa|centrocampo|reparto con <person>"

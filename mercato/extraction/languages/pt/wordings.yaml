@@ -174,6 +174,9 @@ parts:
     - "começou|iniciou a carreira [em] <club>"
     - "emprestado|cedido|empréstimo ao|à|[em] <club> [passada]"
     - "[passada] esteve emprestado|cedido ao|à <club>"
+  kept:
+    - "descarta|descartou vender|negociar <person>"
+    - "venda|saída de <person> está descartada"
   newcomers:
     - "contrata .. <person>"
     - "contratou .. <person> até|por"
