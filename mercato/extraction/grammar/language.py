@@ -56,7 +56,6 @@ EVENT_KEYS = frozenset(
 OVERLAY = (
     "deal", "contracts", "prices", "sell_on", "costs", "lengths", "attribution", "careers", "hedges",
     "when", "seasons", "money_kinds", "wages", "other_sums", "lengths_running", "speculation", "reporting",
-    "expiries",
 )  # fmt: skip
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
@@ -69,7 +68,6 @@ _NAMED_EXTRAS: dict[str, Iterable[str]] = {
     "when": MEANINGS,
     "money_kinds": MoneyKind,
     "wages": PERIODS,
-    "expiries": ("old", "offered"),
 }
 POSITION_GROUPS = POSITIONS | {"full-back"}
 

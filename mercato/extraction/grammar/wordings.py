@@ -19,7 +19,10 @@ PARTS = (
 )  # fmt: skip
 """What a wording may tell of those whom it names; docs/add-a-language.md has the meanings."""
 
-_GROUPS = {"qualifiers": tuple(QUALIFIERS), "parts": PARTS}
+TERMS = ("no_deals", "no_fees", "offered_ends", "old_ends")
+"""Why a form of deal, a sum or a date in a wording is not the claim's."""
+
+_GROUPS = {"qualifiers": tuple(QUALIFIERS), "parts": PARTS, "terms": TERMS}
 
 
 @lru_cache(maxsize=16)

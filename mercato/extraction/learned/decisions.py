@@ -84,11 +84,11 @@ class Decisions:
         self.scores = scores
         self.record = record
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
-        self._vetoes = Vetoes(found)
-        self._citing = Citing(found)
-        self._other_expiries = expiries_of_others(found.trace)
-        self._home: list[float] = scores.home.tolist()
         wordings = wordings_of(found.trace)
+        self._vetoes = Vetoes(found, wordings)
+        self._citing = Citing(found)
+        self._other_expiries = expiries_of_others(found.trace, wordings)
+        self._home: list[float] = scores.home.tolist()
         self._parts = Parts(found, wordings, self._claimed, self._home)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
         self._qualifiers = Qualifiers(found, wordings, likely)
@@ -202,7 +202,7 @@ class Decisions:
             home = being.club
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
-        not_his = other_expiries.union(self._vetoes.dealt_to_others(being))
+        not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._vetoes.no_fees if leaves else ())
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None

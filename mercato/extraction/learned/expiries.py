@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from mercato.extraction.learned.candidates import Candidate
 from mercato.extraction.learned.trace import Mention, Trace
+from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS
 from mercato.model import Claim, ClaimKind, EvidenceRole
 
@@ -15,23 +16,19 @@ _REACH = 50  # characters from the words for a contract to its end
 _RUNNING = 0.6  # a contract that is less sure is mostly the new one; chosen on the texts that were learned from
 
 
-def expiries_of_others(trace: Trace) -> dict[ClaimKind, set[Mention]]:
-    """The dates that a kind of claim can't have, by the words before them or around them (`expiries` of a language).
+def expiries_of_others(trace: Trace, wordings: Sequence[Wording]) -> dict[ClaimKind, set[Mention]]:
+    """The dates that a kind of claim can't have, by the words before them or around them.
 
     No renewal or loan ends when the "previous contract" did, and no contract is running that is "on offer".
     """
-    ends: dict[str, set[Mention]] = {"old": set(), "offered": set()}
-    for number, sentence in enumerate(trace.sentences):
-        for mark in (mark for mark in sentence.marks if mark.entry.category == "expiries"):
-            dates = (m for m in trace.mentions if m.sentence == number and isinstance(m.value, str))
-            date = next((m for m in dates if mark.start <= m.start <= mark.end + _REACH), None)
-            if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[mark.end : date.start]):
-                ends[mark.entry.name].add(date)
-    return {
-        ClaimKind.STAY: ends["old"],
-        ClaimKind.CONTRACT: ends["offered"],
-        ClaimKind.MOVE: ends["old"] | ends["offered"],
-    }
+    ends: dict[str, set[Mention]] = {"old_ends": set(), "offered_ends": set()}
+    for words in (wording for wording in wordings if wording.name in ends):
+        dates = (m for m in trace.mentions if m.sentence == words.sentence and isinstance(m.value, str))
+        date = next((m for m in dates if words.start <= m.start <= words.end + _REACH), None)
+        if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[words.end : date.start]):
+            ends[words.name].add(date)
+    old, offered = ends.values()
+    return {ClaimKind.STAY: old, ClaimKind.CONTRACT: offered, ClaimKind.MOVE: old | offered}
 
 
 def each_expiry_once(told: Sequence[Told]) -> list[Told]:

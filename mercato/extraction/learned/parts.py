@@ -187,7 +187,9 @@ class Parts:
 
     def _find(self, being: Being | None, kind: ClaimKind, club: ClubName | None = None) -> int | None:
         key = club and club.key
-        fitting = (at for at, one in self._his[being].items() if one.kind is kind and (one.club and one.club.key) == key)
+        fitting = (
+            at for at, one in self._his[being].items() if one.kind is kind and (one.club and one.club.key) == key
+        )
         return next(fitting, None)
 
     def _likeliest_home(self, being: Being | None) -> int | None:

@@ -12,6 +12,7 @@ from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention, Trace
+from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import NodeKind, aside_around
@@ -26,7 +27,7 @@ _RELATIVE = 3  # the nodes of "who have sacked"
 class Vetoes:
     """Stages, clubs and claims that one document rules out."""
 
-    def __init__(self, candidates: Candidates) -> None:
+    def __init__(self, candidates: Candidates, wordings: Sequence[Wording]) -> None:
         self._candidates = candidates
         trace = candidates.trace
         clauses = [m.value for m in trace.mentions if isinstance(m.value, Clause)]
@@ -36,7 +37,11 @@ class Vetoes:
         self._of_the_others = of_the_others(trace)
         self._persists: dict[Being, bool] = {}
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
-        self.in_idioms = deals_in_idioms([sentence.marks for sentence in trace.sentences], list(_no_deals(trace)))
+        idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
+        self.in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
+        self.no_fees = {m for one in wordings if one.name == "no_fees" for m in one.named if isinstance(m.value, Money)}
+        if self.no_fees and not any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks):
+            self.in_idioms.add(Deal.PERMANENT)  # only the sum spoke for a sale
         for sentence in trace.sentences:
             for draft in sentence.drafts:
                 club = draft.club if draft.kind is ClaimKind.MOVE else None  # as the candidates have it
@@ -263,11 +268,8 @@ class Vetoes:
         return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
 
 
-def _no_deals(trace: Trace) -> Iterator[tuple[int, int]]:
-    """Where words for a deal tell of none in the news: in idioms, and of an earlier move."""
-    yield from (
-        idiom.span() for idiom in any_of(trace.language.words.get("no_deals", frozenset())).finditer(trace.text)
-    )
+def _old_deals(trace: Trace) -> Iterator[tuple[int, int]]:
+    """Where words for a deal tell of an earlier move."""
     for sentence in trace.sentences:
         for mark in (mark for mark in sentence.marks if mark.entry.category == "deal"):
             if is_bygone(mark.start, sentence.row.items, sentence.marks, trace.language, trace.resolver.day):

@@ -82,7 +82,7 @@ def _is_news(wording: Wording, trace: Trace, beside: Sequence[Mention]) -> bool:
     """Whether it stands in no condition, behind no "unclear whether", and behind no year that is gone by."""
     row, day = trace.sentences[wording.sentence].row, trace.resolver.day
     clauses = (m.value for m in beside if isinstance(m.value, Clause) and not (m.value.is_aim or m.value.recalled_by))
-    if any(clause.span[0] <= wording.start < clause.span[1] for clause in clauses):
+    if any(clause.span[0] < wording.start < clause.span[1] for clause in clauses):
         return False
     if any_of(trace.language.words.get("doubting", frozenset())).search(trace.text, row.start, wording.start):
         return False

@@ -14,7 +14,7 @@ from mercato.register import Journalist
 from mercato.register.index import fold_name
 
 _WORD = 20  # characters that hold a word of citing
-_LIKE_SURNAMES = (ItemKind.DATE, ItemKind.DEMONYM)
+_LIKE_SURNAMES = (ItemKind.DATE, ItemKind.DEMONYM, ItemKind.WORD)
 _NICKNAMED = re.compile(r"\b(?P<first>[A-ZÀ-Þ]\w{1,20}) ['\"‘“„«][A-ZÀ-Þ][\w ]{1,20}['\"’”“»] (?=[A-ZÀ-Þ])")
 # What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
 _BEHIND_GIVEN: dict[type, tuple[str, ...]] = {Journalist: (" ",), PersonName: ("' ", "’ ")}
@@ -61,7 +61,7 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     if not isinstance(first.value, PersonName):
         return False
     if second.kind in _LIKE_SURNAMES:
-        return between == " " and _is_surname_of(first.value, text[second.start : second.end], parts)
+        return between == " " and _is_surname_of(first.value, second, text, parts)
     if isinstance(second.value, Journalist):  # "Phallon Tullis-Joyce" is no word of Paul Joyce
         return between == "-" and " " in first.value.name and " " not in text[second.start : second.end]
     if not isinstance(second.value, PersonName):
@@ -75,13 +75,14 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
 
 
-def _is_surname_of(name: PersonName, word: str, parts: WordParts) -> bool:
-    """ "Solly March", "Tyler French": behind nothing but first names a month or a nationality is a surname."""
-    words = name.name.replace("-", " ").split()
+def _is_surname_of(name: PersonName, item: Item, text: str, parts: WordParts) -> bool:
+    """ "Solly March", "Tyler French", "Jan-Niklas Beste": a surname that is a month, a nationality or a plain word."""
+    word, words = text[item.start : item.end], name.name.replace("-", " ").split()
     if name.is_well_known or not (word.istitle() and word.isalpha()):
         return False
     is_bare = all(map(parts.is_given_name, words)) and not parts.is_surname(words[-1])
-    return is_bare or (len(words) == 1 and fold_name(word) in last_names())
+    is_listed = fold_name(word) in last_names()
+    return is_bare and is_listed if item.kind is ItemKind.WORD else is_bare or (is_listed and len(words) == 1)
 
 
 def _is_cited(text: str, journalist: Item, player: Item, parts: WordParts) -> bool:

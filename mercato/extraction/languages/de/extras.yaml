@@ -96,11 +96,5 @@ year_ranges: ["von bis", "zwischen und"]
 last_of_its_name: ["vergangenen", "letzten"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte", "ausgeliehen", "verliehen"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier", "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden", "ursprünglich"]
-  offered: ["bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt", "bietet|bot|bieten <club> .. einen vertrag"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["der welt", "die welt des", "aller welt", "blick auf", "ersten blick", "im bild", "anderes bild", "klares bild", "ein bild", "das bild ist", "im spiegel der"]
-# Idioms with a word for a deal in them.
-no_deals: ["steht fest", "stehe fest", "stand fest", "ablösefreien abgang zu verhindern", "ablösefreien abgang verhindern", "ablösefrei zu verlieren", "ablösefrei verlieren", "nach seiner leihe", "nach ablauf seiner leihe", "nachdruck verleihen"]

@@ -219,3 +219,25 @@ parts:
     - "um <person> zu verpflichten|holen|finanzieren , muss|müsste|müssen"
     - "um <person> verpflichten|holen|finanzieren zu können"
     - "um sich <person> leisten zu können"
+# Why a form of deal, a sum or a date is not the claim's.
+terms:
+  no_deals:
+    - "steht fest"
+    - "stehe fest"
+    - "stand fest"
+    - "ablösefreien abgang zu verhindern"
+    - "ablösefreien abgang verhindern"
+    - "ablösefrei zu verlieren"
+    - "ablösefrei verlieren"
+    - "nach seiner leihe"
+    - "nach ablauf seiner leihe"
+    - "nachdruck verleihen"
+  no_fees:
+    - "marktwert : <money>"
+  old_ends:
+    - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
+    - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"
+    - "ursprünglich"
+  offered_ends:
+    - "bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt"
+    - "bietet|bot|bieten <club> .. einen vertrag"

@@ -127,11 +127,5 @@ last_of_its_name: ["last"]
 present_perfect: ["has", "have", "they've", "we've", "who've"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "paid", "loaned"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["previous|old|original|former contract|deal|agreement|terms", "contract|deal was|had been? due|set to", "beyond"]
-  offered: ["offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running", "personal terms .. on|over a contract|deal", "will sign a contract|deal"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["as reported", "as revealed", "as confirmed", "as detailed", "goal machine", "times are"]
-# Idioms with a word for a deal in them.
-no_deals: ["losing him for free", "lose him for free", "losing him for nothing", "lose him for nothing", "losing him on a free", "lose him on a free", "after his loan ended", "loan was cut short", "loan was ended", "after his loan spell"]

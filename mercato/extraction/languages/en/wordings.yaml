@@ -221,3 +221,26 @@ parts:
     - "to make room for <person>"
     - "attention|attentions|focus from <person> to <person>"
     - "<person> in favour of <person>"
+# Why a form of deal, a sum or a date is not the claim's.
+terms:
+  no_deals:
+    - "losing him for free"
+    - "lose him for free"
+    - "losing him for nothing"
+    - "lose him for nothing"
+    - "losing him on a free"
+    - "lose him on a free"
+    - "after his loan ended"
+    - "loan was cut short"
+    - "loan was ended"
+    - "after his loan spell"
+  no_fees:
+    - "combined <money>"
+  old_ends:
+    - "previous|old|original|former contract|deal|agreement|terms"
+    - "contract|deal was|had been? due|set to"
+    - "beyond"
+  offered_ends:
+    - "offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running"
+    - "personal terms .. on|over a contract|deal"
+    - "will sign a contract|deal"

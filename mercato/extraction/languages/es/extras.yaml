@@ -97,8 +97,6 @@ paying: ["paga", "pagó", "pagado", "pagar", "pagando", "pagará", "pago", "abon
 imminent: ["en las próximas horas", "será oficial", "hará oficial", "anunciará", "oficializará", "va a anunciar", "será anunciado"]
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["se retrasa", "se demora", "se alarga", "se dilata", "se enquista", "se eterniza"]
-# Idioms with a word for a deal in them.
-no_deals: ["vía libre", "camino libre", "tiro libre", "tiros libres", "libre de marca", "día libre", "días libres", "no cede ante", "no cede en", "intercambio de documentos", "intercambio de documentación", "opción a otro", "opción a otra", "opción a un año", "opción a una temporada", "opción a una tercera", "opción a una segunda", "no se vaya gratis", "no se marche gratis", "perderlo gratis", "tras su cesión", "al concluir su cesión", "tras finalizar su cesión", "no cede y", "antes de que quede libre"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre y", "de a", "desde hasta"]
 # Beside a month one of these makes it the one that has gone: "last January".
@@ -106,9 +104,5 @@ last_of_its_name: ["pasado"]
 present_perfect: ["ha", "han"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó", "cedido"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["anterior|antiguo contrato|vínculo|acuerdo|vinculación", "contrato|vínculo|acuerdo|vinculación anterior", "finalizaba|terminaba|acababa|expiraba|vencía|concluía"]
-  offered: ["ofrece|ofrecido|ofreció|propone|propuesto .. un contrato", "firmará|firmaría un? contrato"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]

@@ -96,17 +96,11 @@ earning: ["touche", "touchait", "gagne", "gagnait", "perçoit", "percevait", "é
 imminent: ["dans les prochaines heures", "bientôt officiel", "bientôt officielle", "sera officiel", "officialisera", "va officialiser", "annoncera", "va annoncer"]
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["traîne", "s'éternise", "prend du retard", "tarde à"]
-# Idioms with a word for a deal in them.
-no_deals: ["champ libre", "voie libre", "électron libre", "libre de choisir", "échange de documents", "échange des documents", "on prête", "prête l'intention", "intérêt prêté", "éviter un départ libre", "voie est libre", "option de rachat", "est prête à", "se dit prête à", "on prêtait", "de retour de prêt", "après son prêt"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["de à", "entre et"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["dernier"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué", "prêté"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["précédent|ancien contrat|bail", "contrat|bail précédent|initial", "initialement", "expirait|courait|s'achevait"]
-  offered: ["propose|proposé|offre|offert|offrir .. un contrat|bail", "signera|signerait un contrat|bail"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["du monde", "equipe de france"]

@@ -218,3 +218,33 @@ parts:
     - "vendre|dégraisser avant|pour de|d'? pouvoir|espérer? [attirer] <person>"
     - "pour espérer|pouvoir? [attirer] <person> , <club> doit|devra"
     - "exit <person> , place à <person>"
+# Why a form of deal, a sum or a date is not the claim's.
+terms:
+  no_deals:
+    - "champ libre"
+    - "voie libre"
+    - "électron libre"
+    - "libre de choisir"
+    - "échange de documents"
+    - "échange des documents"
+    - "on prête"
+    - "prête l' intention"
+    - "intérêt prêté"
+    - "éviter un départ libre"
+    - "voie est libre"
+    - "option de rachat"
+    - "est prête à"
+    - "se dit prête à"
+    - "on prêtait"
+    - "de retour de prêt"
+    - "après son prêt"
+  no_fees:
+    - "budget transferts de <money>"
+  old_ends:
+    - "précédent|ancien contrat|bail"
+    - "contrat|bail précédent|initial"
+    - "initialement"
+    - "expirait|courait|s' achevait"
+  offered_ends:
+    - "propose|proposé|offre|offert|offrir .. un contrat|bail"
+    - "signera|signerait un contrat|bail"

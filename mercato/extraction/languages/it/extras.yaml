@@ -103,9 +103,3 @@ year_ranges: ["dal al"]
 last_of_its_name: ["scorso"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivato", "arrivata", "acquistato", "acquistata", "preso", "prelevato", "pagato", "pagata", "costato", "costata", "comprato", "approdato", "sbarcato", "arrivò", "costò", "prestato"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["precedente|vecchio contratto|accordo|intesa|scadenza", "contratto|accordo precedente", "scadeva", "sarebbe scaduto"]
-  offered: ["pronto un contratto|accordo", "offre|offerto|propone|proposto|offrire .. un contratto", "per lui un? contratto", "firmerà|firmerebbe un contratto"]
-# Idioms with a word for a deal in them.
-no_deals: ["scambio di documenti", "scambio dei documenti", "scambio documenti", "perderlo a parametro zero", "perdere a parametro zero", "perderlo a zero", "strada libera", "campo libero", "via libera", "dopo il prestito", "per fine prestito", "finito il prestito", "rientro dal prestito", "reduce dal prestito"]

@@ -220,3 +220,32 @@ parts:
     - "dopo il no di <person> , <club> punta|vuole|segue|cerca <person>"
     - "attenzioni|attenzione|mirino da <person> a <person>"
     - "depennato|scartato|mollato .. in|a favore di <person>"
+# Why a form of deal, a sum or a date is not the claim's.
+terms:
+  no_deals:
+    - "scambio di documenti"
+    - "scambio dei documenti"
+    - "scambio documenti"
+    - "perderlo a parametro zero"
+    - "perdere a parametro zero"
+    - "perderlo a zero"
+    - "strada libera"
+    - "campo libero"
+    - "via libera"
+    - "dopo il prestito"
+    - "per fine prestito"
+    - "finito il prestito"
+    - "rientro dal prestito"
+    - "reduce dal prestito"
+  no_fees:
+    - "risparmio di <money>"
+  old_ends:
+    - "precedente|vecchio contratto|accordo|intesa|scadenza"
+    - "contratto|accordo precedente"
+    - "scadeva"
+    - "sarebbe scaduto"
+  offered_ends:
+    - "pronto un contratto|accordo"
+    - "offre|offerto|propone|proposto|offrire .. un contratto"
+    - "per lui un? contratto"
+    - "firmerà|firmerebbe un contratto"

@@ -99,17 +99,11 @@ paying: ["paga", "pagou", "pago", "pagar", "pagando", "pagamento", "bate", "bate
 imminent: ["nas próximas horas", "será oficial", "anunciará", "oficializará", "vai anunciar", "vai oficializar", "será anunciado", "será oficializado"]
 # With one of these a move drags on: it is neither done nor given up.
 delayed: ["arrasta-se", "se arrasta", "atrasa-se", "está atrasada"]
-# Idioms with a word for a deal in them.
-no_deals: ["caminho livre", "via livre", "livre direto", "livres diretos", "troca de documentos", "troca de documentação", "opção por mais", "opção de renovação", "opção de recompra", "perder a custo zero", "perdê-lo a custo zero", "após empréstimo", "após o empréstimo", "fim do empréstimo"]
 # The words before the first and the last year of a spell: "from 2018 to 2022".
 year_ranges: ["entre e", "de a"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["passado", "último"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
-# The date in or behind these words ends a contract that is being replaced, or one that is not signed yet.
-expiries:
-  old: ["anterior|antigo contrato|vínculo|acordo", "contrato|vínculo|acordo anterior|antigo", "terminava|expirava|acabava|findava", "ia até"]
-  offered: ["oferece|ofereceu|oferecido|propõe|propôs .. contrato", "assinará|assinaria um? contrato"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["do mundo"]

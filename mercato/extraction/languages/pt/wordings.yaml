@@ -221,3 +221,30 @@ parts:
     - "antes de contratar <person>"
     - "para contratar|ter|trazer <person> , <club> precisa|precisará|terá|tem .. vender|liberar|libertar"
     - "atenções|foco de <person> para <person>"
+# Why a form of deal, a sum or a date is not the claim's.
+terms:
+  no_deals:
+    - "caminho livre"
+    - "via livre"
+    - "livre direto"
+    - "livres diretos"
+    - "troca de documentos"
+    - "troca de documentação"
+    - "opção por mais"
+    - "opção de renovação"
+    - "opção de recompra"
+    - "perder a custo zero"
+    - "perdê-lo a custo zero"
+    - "após empréstimo"
+    - "após o empréstimo"
+    - "fim do empréstimo"
+  no_fees:
+    - "lucro de <money>"
+  old_ends:
+    - "anterior|antigo contrato|vínculo|acordo"
+    - "contrato|vínculo|acordo anterior|antigo"
+    - "terminava|expirava|acabava|findava"
+    - "ia até"
+  offered_ends:
+    - "oferece|ofereceu|oferecido|propõe|propôs .. contrato"
+    - "assinará|assinaria um? contrato"
