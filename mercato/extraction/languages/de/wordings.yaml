@@ -21,6 +21,25 @@ lists:
   neues: ["neues", "neue", "zweites", "zweite", "drittes", "dritte", "verbessertes", "verbesserte", "weiteres", "weitere"]
   spieler: ["stürmer", "angreifer", "torjäger", "verteidiger", "mittelfeldspieler", "torwart", "torhüter", "keeper", "kapitän"]
   jugend: ["jugend", "nachwuchs", "akademie", "nachwuchsabteilung", "jugendabteilung", "jugendteams", "talentschmiede"]
+  # What may stand before a sum. A gap would also pass over another sum, the real fee.
+  etwa: ["rund", "etwa", "knapp", "gut", "fast", "circa", "über", "mehr als", "bis zu", "nur", "satte", "stolze", "angeblich"]
+  noch_so: ["noch", "immer noch", "noch immer", "weiterhin", "damit", "nun", "bereits", "schon", "derzeit", "aktuell", "insgesamt"]
+  betrag: ["von", "über", "in höhe von", ":", "beträgt", "betrug", "betrage", "liegt bei", "lag bei", "liege bei"]
+  lohn: ["gehalt", "gehalts", "jahresgehalt", "grundgehalt", "nettogehalt", "salär", "jahressalär", "gage", "jahresgage", "lohn"]
+  extra: ["handgeld", "abfindung", "provision", "beraterhonorar", "beraterhonorare", "beraterhonoraren", "gehaltswünsche"]
+  bilanz: ["transferplus", "transferminus", "transferüberschuss", "buchgewinn", "transferausgaben", "umsatz", "schulden", "etat"]
+  anteil: ["weiterverkaufsbeteiligung", "weiterverkaufsklausel", "solidaritätsbeitrag", "solidaritätszahlung"]
+  rekord: ["rekord", "vereinsrekord", "klubrekord", "transferrekord", "rekordtransfer", "rekordeinkauf", "rekordverkauf"]
+  einst: ["einst", "damals", "seinerzeit", "vor <length>", "im vorjahr", "im vergangenen sommer", "im vergangenen jahr"]
+  gezahlt: ["gezahlt", "bezahlt", "überwiesen", "ausgegeben", "gekostet", "zahlte", "zahlten", "bezahlte", "überwies", "ausgab"]
+  gekommen: ["gekommen", "kam", "geholt", "verpflichtet", "gekauft", "gewechselt", "holte", "wechselte", "gegangen"]
+  geholte: ["geholte", "geholten", "verpflichtete", "verpflichteten", "gekommene", "gekommenen", "gekaufte", "gekauften"]
+  gratis: ["ablösefrei", "zum nulltarif", "ohne ablöse", "umsonst", "kostenlos"]
+  leihe: ["leihe", "ausleihe", "leihgeschäft", "leihgeschäfts", "leihvertrag", "leihvertrags"]
+  abgelehnt: ["ausgeschlossen", "nicht infrage", "nicht in frage", "kein thema", "keine option", "vom tisch"]
+  bisher: ["zuletzt", "vergangene saison", "vergangenen saison", "letzte saison", "letzten saison", "vorsaison", "bisher", "derzeit"]
+  frei: ["gehen können", "wechseln können", "verlassen können", "zu haben gewesen"]
+  schwung: ["nachdruck", "ausdruck", "stabilität", "wucht", "tempo", "schwung", "tiefe", "glanz", "sicherheit", "struktur", "flügel"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -196,6 +215,13 @@ parts:
     - "läuft|spiel|partie .. live bei|auf <outlet>"
     - "<outlet> überträgt"
     - "auf anfrage|nachfrage von|des? <outlet> wollte|wollten sich .. nicht äußern"
+    - "uhr ,|/ <outlet> )"
+    - "live|livestream bei|auf <outlet> )|zu"
+    - "<outlet> zeigt .. spiel|partie|duell|begegnung"
+    - "von|bei|auf <outlet> live? übertragen"
+    - "hat|haben|habe|hatte|hatten [mitte] im <outlet> ."
+    - "in <outlet> gesetzt|setzte|setzt"
+    - "<outlet> des|von? <club>? richtet|richtete sich .. auf <person>"
   players:
     - "<person> im tor"
     - "zwischen den pfosten"
@@ -225,19 +251,72 @@ terms:
     - "steht fest"
     - "stehe fest"
     - "stand fest"
-    - "ablösefreien abgang zu verhindern"
-    - "ablösefreien abgang verhindern"
-    - "ablösefrei zu verlieren"
-    - "ablösefrei verlieren"
-    - "nach seiner leihe"
-    - "nach ablauf seiner leihe"
-    - "nachdruck verleihen"
+    - "[schwung] zu? verleihen|verliehen|verleiht"
+    - "verleiht|verleihen|verlieh dem|seinem|ihrem interesse|werben|wunsch|angriff|spiel"
+    - "[bisher] .. an <club> ausgeliehen|verliehen"
+    - "[bisher] .. leihbasis|leihweise|leihgabe [bei]|für <club>"
+    - "[bisher] nur? ausgeliehen|verliehen"
+    - "war .. [bisher] [mitte] ausgeliehen|verliehen"
+    - "nach seiner|ihrer einjährigen|halbjährigen|erfolgreichen|enttäuschenden? leihe|ausleihe"
+    - "nach einer einjährigen|halbjährigen|erfolgreichen|enttäuschenden leihe|ausleihe in|[bei]"
+    - "nach dem? ende|ablauf|abbruch der|des|seiner|seines [leihe]"
+    - "von|aus seiner|einer|der leihe|ausleihe [mitte] zurück|zurückgekehrt"
+    - "[leihe] [mitte] beendet|abgebrochen|abbrechen|abzubrechen"
+    - "leihe|leihgeschäft endet|endete ,|."
+    - "leihgabe|leihspieler <person> [mitte] zurück|definitiv|zurückholen|zurückgeholt"
+    - "aus der leihe .. ein kauf|fester|fixer"
+    - "leihe|leihgeschäft|tausch|tauschgeschäft kommt|komme|ist|sei .. [abgelehnt]"
+    - "verkauft|verkaufen|kauft|kaufen oder verleiht|verleihen|verliehen|leiht|leihen|ausleihen"
+    - "[einst] [gratis] [mitte] [gekommen]"
+    - "[einst]|<date> [gratis] .. [geholte]"
+    - "[gratis] gekommen ,"
+    - "[gratis] zu? verlieren"
+    - "nicht [gratis] ziehen|gehen|abgeben|hergeben"
+    - "ablösefreien|ablösefreier abgang|abschied|wechsel|verlust .. verhindern|vermeiden|verhindert|vermieden|vorbeugen|vorzubeugen"
+    - "wäre|hätte [mitte] [gratis] gewesen|gegangen|[frei]"
+    - "[gratis] ist|gibt|wird|bekommt .. nicht zu|geben"
   no_fees:
-    - "marktwert : <money>"
+    - "[lohn]|[extra]|[bilanz]|[anteil] [betrag] [noch_so]? [etwa]? <money>"
+    - "<money> -|an? [lohn]|[extra]|[bilanz]|[anteil]"
+    - "<money> seines|des gehalts|salärs|lohns"
+    - "jährlich|monatlich|wöchentlich [etwa]? <money>"
+    - "<money> dotierten|dotierter|dotiert"
+    - "<money> - vertrag|kontrakt|flop|fehleinkauf|missverständnis"
+    - "verdient|verdiene|verdienen er|<person>? dort|künftig|derzeit|aktuell|bisher|netto [etwa]? <money>"
+    - "der|er dort|künftig|derzeit|aktuell|bisher [etwa]? <money> kassiert|einstreicht|verdient"
+    - "verdient|verdienen|kassiert|kassieren mit [etwa]? <money> mit"
+    - "verzichtet|verzichte er dafür? auf [etwa]? <money>"
+    - "an beraterhonoraren|provisionen|handgeld|gehalt werden|fließen|kommen [noch_so]? [etwa]? <money>"
+    - "spart|sparen|spare <club>|[klub]? damit|so|dadurch? [etwa]? <money>"
+    - "<money> einsparen|eingespart|einzusparen"
+    - "<money> in|auf der|dem kasse|konto|festgeldkonto"
+    - "<money> für|in neue? neuzugänge|zugänge|transfers|verstärkungen|spieler .|,|ausgegeben|investiert|zur|ausgeben|investieren"
+    - "ausgaben|transferausgaben|einnahmen|transfereinnahmen [mitte] steigen|stiegen [mitte] auf [etwa]? <money>"
+    - "einnahmen von [etwa]? <money> in|aus der? <competition>"
+    - "[einst] .. <money> [mitte] [gezahlt]"
+    - "[einst] [mitte] für|um [etwa]? <money> [mitte] [gekommen]|[geholte]"
+    - "damals|einst|seinerzeit kostete|zahlte|zahlten|überwies|überwiesen .. <money>"
+    - ", für [etwa]? <money> .. gekommen|geholt ,"
+    - "einstige|einstigen|frühere|früheren|ehemalige|ehemaligen <money> - einkauf|mann|transfer|zugang"
+    - "bisherige|bisheriger|alte [rekord] war|ist|liegt|lag .. bei|mit [etwa]? <money>"
+    - "[rekord] von <money> brechen|übertreffen|knacken"
+    - "marktwert|marktwerts [betrag]|bei|auf? [noch_so]? [etwa]? <money>"
+    - "marktwert wird|werde|liegt .. auf|bei [etwa]? <money>"
+    - "für|kosten|kosteten|brachten|bringen <club>|sie? zusammen [etwa]? <money>"
+    - "für das|die duo|trio|beiden .. <money>"
+    - "und|aber kann|könnte|können ihn .. für [etwa]? <money> zurückkaufen|zurückholen"
+    - "dank|durch|wegen einer|eine|der [anteil] [noch_so]? [etwa]? <money>"
+    - "zwischen angebot und forderung liegen|klaffen [noch_so]? [etwa]? <money>"
+    - "differenz|lücke|unterschied [betrag] [noch_so]? [etwa]? <money>"
+    - "trennen|trennt|fehlen [noch_so] [etwa]? <money>"
+    - "erhöht|erhöhte|erhöhen .. [angebot] [mitte] um [etwa]? <money>"
+    - "<money> mehr|weniger als zuletzt|zuvor|bisher|beim|<club>"
   old_ends:
     - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
     - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"
     - "ursprünglich"
+    - "über <date> hinaus"
+    - "obwohl der alte|aktuelle|bisherige noch bis"
   offered_ends:
     - "bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt"
     - "bietet|bot|bieten <club> .. einen vertrag"

@@ -21,6 +21,21 @@ lists:
   # What shows that a phrase is whole: "is over" is not "is over the line", nor "a new deal" "a new deal until May".
   stop: [".", ",", "!", "(", "after", "following", "because"]
   then: [".", ",", "(", "and", "but", "when", "after", "as", "amid", "despite", "by", "at", "with", "beyond", "this summer"]
+  about: ["about", "around", "some", "roughly", "almost", "nearly", "over", "more than", "close to", "just", "only", "a reported"]
+  ago: ["<length> ago", "a year ago", "last summer", "last year", "last season", "last winter", "last <date>"]
+  fear: ["risk", "risks", "risk of", "fear", "fears", "fear of", "afraid of", "terrified of", "wary of", "avoid", "than", "not to"]
+  since: ["struggled since", "scored since", "games since", "goals since", "times since", "appearances since", "starts since",
+    "<length> after", "a year after", "<length> on from", "a year on from"]
+  bought: ["joined", "rejoined", "arrived", "moved", "came", "signed", "was signed", "was bought"]
+  wages: ["salary", "wages", "wage bill", "pay packet", "salary package", "signing-on fee", "signing bonus", "loyalty bonus"]
+  funds: ["budget", "transfer budget", "war chest", "warchest", "kitty", "transfer kitty", "spree", "spending spree", "takeover"]
+  pay_off: ["pay-off", "payoff", "severance", "pay cut", "pay rise", "penalty"]
+  buy_back: ["buy-back", "buyback", "buy back", "repurchase"]
+  set_at: ["of", "worth", "is", "at", "set at", "is set at", "stands at", "is worth"]
+  gratis: ["for free", "for nothing", "on a free", "on a free transfer", "on a bosman", "as a free agent", "without a fee"]
+  him: ["him", "her", "<person>", "the player", "the <age>", "the striker", "the midfielder", "the defender", "the winger"]
+  his: ["his", "her", "<person> 's", "<person> '"]
+  go: ["leave", "leaving", "go", "walk", "walking", "walk away", "walking away", "depart", "departing"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -182,6 +197,9 @@ parts:
   no_sources:
     - "is|be|shown|broadcast|televised|watch|game|match|clash|tie .. live on <outlet>"
     - "sign up to <outlet>"
+    - "follow|stream .. on <outlet>"
+    - "worked|working|works as a pundit|commentator for|on|with <outlet>"
+    - "won|wins|win|for <outlet> <outlet>|player|goal|footballer of the month|season|year"
     - "download|follow <outlet> app|on"
     - "as a pundit for|on|with <outlet>"
     - "<outlet> has|have approached|contacted .. for comment"
@@ -224,23 +242,89 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
-    - "losing him for free"
-    - "lose him for free"
-    - "losing him for nothing"
-    - "lose him for nothing"
-    - "losing him on a free"
-    - "lose him on a free"
-    - "after his loan ended"
-    - "loan was cut short"
-    - "loan was ended"
-    - "after his loan spell"
+    # A free exit that is feared, or that is only to come.
+    - "[fear] lose|losing [him] [gratis]"
+    - "than|avoid|risk|prevent|stop let|letting|see|seeing|watch|watching|have|allow? [him] to|from? [go] [gratis]"
+    - "[not] want|wish|prepared|willing|afford to? see|watch|lose|let? [him] to? [go]? [gratis]"
+    - "who|he|she can|could [go] [gratis] next summer|year"
+    # How he came to his club.
+    - "who only? [bought] .. [gratis] [ago]"
+    - "[since] joining|arriving|signing|moving .. [gratis]"
+    - ", a free|bosman transfer? arrival|signing .. [ago]"
+    # A loan that is over or is ended.
+    - "after|following his|her successful|impressive|fruitful|productive? loan ended|spell|stint"
+    - "loan was|been cut|ended|terminated|cancelled|scrapped"
+    - "terminate|terminated|cancel|cancelled|scrap|scrapped [his] season-long? loan"
+    - "cut|cuts|cutting short [his] season-long? loan"
+    - "cut|cuts|cutting [his] loan short"
+    - "who|previously had him|her on loan [back]|before"
+    # Other senses of the words.
+    - "count|counts|counted for nothing"
+    - "prefer|prefers a sale to a loan"
+    - "swap <city>|<country>|<ground>|<competition> for"
+    - "in exchange for a|an? undisclosed|transfer? fee|cash|<money> .|,"
+    - "option|right to buy [him] back"
+    - "can|could|may buy [him] back"
   no_fees:
-    - "combined <money>"
+    # Pay.
+    - "[wages] [set_at] [about]? <money>"
+    - "<money> in? [wages]|[pay_off]"
+    - "offered|offer|offering|promised|handed [him] a contract worth [about]? <money>"
+    - "offered|offering <person>|him|her [about]? <money> over <length>"
+    - "pay|paying him|her [about]? <money>"
+    - "<person>|he|she will|would|could earn|pocket [about]? <money>"
+    - "terms|<length> .. at <money> net"
+    - "sacking|dismissing|firing .. would|will|could cost <club>? [about]? <money>"
+    # A club's accounts.
+    - "<money> summer|winter|january? [funds]"
+    - "budget|kitty|debt|debts|loss|losses|profit|revenue of [about]? <money>"
+    - "<money> in? debt|profit|loss|losses|revenue"
+    - "have|has|with|given|handed [about]? <money> left? to spend"
+    - "armed with [about]? <money>"
+    - "take|takes|taking|took|bring|brings|bringing|pushes|pushing [whose] .. spending|outlay .. to|past|beyond [about]? <money>"
+    - "save|saves|saving <club>|them [about]? <money>"
+    - "use|using|spend|reinvest|reinvesting|with the <money> raised|received|banked? from"
+    # An earlier fee.
+    - "who|he|she cost <club>|them? [about]? <money> .. [ago]"
+    - "who cost <club> [about]? <money> [stop]|when|in"
+    - "who [bought] .. for [about]? <money> [ago]"
+    - "who sold|bought|signed him|her .. for [about]? <money> [ago]|in"
+    - "[since] [his] <money> move|arrival|transfer|switch|exit"
+    - "[since] <club>|they|we paid <club>? [about]? <money>"
+    - ", a <money> signing|buy|arrival|purchase|recruit|capture from <club> [ago]"
+    - ", a <money> signing|buy|arrival|purchase|recruit|capture from <club> in <date>"
+    - "want|for|on|in|sign|offered <club> 's|' <money> record|club-record? man|flop|misfit|signing <person>"
+    - "replace|replacing <money> <person>"
+    # A record that falls, and a database's value.
+    - "eclipse|eclipses|eclipsing|surpass|surpasses|surpassing|topping|exceed|exceeding|beating the <money> .. paid|spent"
+    - "previous|old club|transfer? record fee|signing? was|of [about]? <money>"
+    - "break|breaks|breaking|smash|smashing their club|transfer? record of <money>"
+    - "<person> , valued|rated at [about]? <money> by <outlet>"
+    # Two players, a buy-back, a third club's share.
+    - "combined|joint fee|bid|offer|sum|total|cost? of|worth? [about]? <money>"
+    - "with|including|includes|inserted|retaining|keeping|plus a|an <money> [buy_back]"
+    - "from <club> , who have|hold|retain|keep a|an <money> [buy_back]"
+    - "with|including|includes|inserted|retaining|keeping|plus a [buy_back] clause|option [set_at] [about]? <money>"
+    - "can|could|may|option|right to? buy|take|bring|sign him|her back for [about]? <money>"
+    - "<money> windfall? thanks|due|courtesy|through|via|from|under to|of? a|the|their <percent>? sell-on"
+    # A gap or a raise.
+    - "gap|difference is|of|remains still|now? [about]? <money>"
+    - "<money> apart|separates"
+    - "added|add|adding another? <money> to their|the offer|bid"
   old_ends:
     - "previous|old|original|former contract|deal|agreement|terms"
+    - "old|previous one would|was|had|ran|expired"
     - "contract|deal was|had been? due|set to"
     - "beyond"
+    - "originally|previously tied|bound|contracted"
+    - "replace|replaces|replacing a|an|the? contract|deal|agreement|one that|which ran|was|expired"
+    # The date is that of the talks.
+    - "wait|waiting|postponed|delayed|shelved until <date>|the|next"
+    - "on hold|ice until"
   offered_ends:
     - "offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running"
     - "personal terms .. on|over a contract|deal"
-    - "will sign a contract|deal"
+    - "will|would sign a contract|deal"
+    - "contract|deal until <date> is|was? already? waiting|ready|awaits|offered"
+    - "personal terms .. , contract|deal until"
+    - "personal terms agreed between <person> and <club> , contract|deal until"

@@ -32,6 +32,28 @@ lists:
   relevo: ["relevo", "sucesor", "sustituto", "heredero", "reemplazante", "reemplazo", "recambio"]
   renovación: ["la renovación", "un nuevo contrato", "un contrato nuevo", "renovar"]
   fichar: ["fichar", "contratar", "incorporar", "traer"]
+  unos: ["unos", "unas", "los", "las", "casi", "apenas", "solo", "cerca de", "cerca de los", "más de", "alrededor de", "en torno a",
+    "en torno a los", "hasta", "otros", "sus", "poco más de"]
+  es_de: ["de", "es de", "era de", "será de", "sería de", "ronda", "rondaría", "asciende a", "ascendería a", "alcanza", "supera",
+    "cercano a", "cercana a", "superior a", "está en", "se eleva a", "que ronda", "que supera", "que asciende a"]
+  sueldo: ["sueldo", "salario", "salarios", "sueldos", "emolumentos", "nómina", "masa salarial", "prima de fichaje"]
+  al_año: ["anuales", "mensuales", "semanales", "al año", "al mes", "a la semana", "por temporada", "por curso", "por campaña", "por mes"]
+  gana: ["gana", "ganaba", "ganará", "ganaría", "ganar"]
+  caja: ["presupuesto", "límite salarial", "tope salarial", "margen salarial", "déficit", "deuda", "pérdidas", "superávit", "plusvalía"]
+  gastado: ["gastado", "gastados", "invertido", "invertidos", "desembolsado", "gastó", "invirtió",
+    "tras gastar", "de gastar", "tras invertir"]
+  mercado: ["este verano", "este invierno", "en este mercado", "en el mercado de", "en fichajes", "en refuerzos", "en incorporaciones"]
+  pagó: ["pagó", "pagaron", "abonó", "desembolsó", "invirtió", "costó", "compró", "fichó", "comprado", "fichado", "adquirido"]
+  entonces: ["en su día", "en su momento", "hace <length>", "hace dos veranos", "hace tres veranos", "el verano pasado",
+    "el pasado verano", "el año pasado"]
+  sube: ["sube", "subió", "subido", "subir", "mejora", "mejoró", "mejorado", "mejorar", "eleva", "elevó", "elevado", "elevar",
+    "aumenta", "aumentó", "aumentado", "aumentar", "incrementó", "incrementado"]
+  formación: ["derechos de formación", "mecanismo de solidaridad", "derechos formativos"]
+  cede: ["cede", "ceden", "ceder", "cedió", "cedieron", "cederá", "cederán", "cediendo", "ha cedido", "han cedido"]
+  gratis: ["gratis", "libre", "a coste cero", "a costo cero", "como agente libre", "con la carta de libertad", "con el pase en su poder"]
+  se_vaya: ["se vaya", "se marche", "se escape", "se le escape", "se le vaya", "se fuera", "se marchara", "salga", "quede"]
+  emitido: ["transmitido", "transmitida", "transmitirá", "transmite", "emitido", "emitida", "emitirá", "televisará",
+    "retransmitirá", "verá", "podrá verse", "puede ver"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -194,11 +216,19 @@ parts:
     - "seguir|continuar|quedarse|permanecer en <country>|<competition>|europa"
     - "con opción de renovación|renovar|ampliación"
   no_sources:
-    - "sigue|siga|síguelo|seguir|ver|verse .. .. en directo|vivo en|por <outlet>"
+    - "sigue|siga|síguelo|seguir|ver|verse .. en directo|vivo en|por <outlet>"
     - "en directo|vivo a través de <outlet>"
     - "podrá ver|seguir en|por <outlet>"
     - "televisado|televisada|retransmitido|retransmitida por <outlet>"
     - "con transmisión de <outlet>"
+    - "se|será|serán [emitido] .. por|en <outlet>"
+    - "por|con la? pantalla|señal de <outlet>"
+    - "dónde|cómo ver .. en|por <outlet>"
+    - "suscríbete|suscribite|suscríbase|abónate|únete a|al <outlet>"
+    - "descarga|descargá|descárgate|bájate la app|aplicación de <outlet>"
+    - "derechos de? televisión|televisivos|audiovisuales|transmisión|emisión de|con <outlet>"
+    - "trofeo|premio .. de <outlet>"
+    - "<outlet> bajo|en la manga"
   players:
     - "<person> bajo los? tres? palos"
     - "[relevo] de <person> en [zona]"
@@ -255,12 +285,81 @@ terms:
     - "tras finalizar su cesión"
     - "no cede y"
     - "antes de que quede libre"
+    # Words that only look like a deal.
+    - "[cede] ante|terreno|protagonismo"
+    - "[cede] a la|las|sus presión|presiones|exigencias|pretensiones|demandas"
+    - "[cede] ni? un ápice|euro|milímetro|centímetro|peso|dólar"
+    - "[cede] en la|las|su|sus negociación|negociaciones|pretensiones|exigencias|postura"
+    - "ninguno|ninguna de los|las .. cede|ceden [fin]"
+    - "intercambio de papeles|contratos|borradores|llamadas|mensajes|correos|impresiones|opiniones|propuestas|ofertas|camisetas"
+    - "préstamo bancario|participativo"
+    - "libre directo|indirecto"
+    - "libre de elegir|decidir|escoger|impuestos"
+    - "ficha|fichas|plaza|plazas|cupo|cupos|dorsal|hueco libre|libres"
+    - "plaza|cupo|ficha de extranjero|extracomunitario libre"
+    - "dorsal|plaza|cupo|hueco|puesto|ficha que ha? queda|quedó|quedado|deja|dejó|dejado libre"
+    - "deja|dejó|dejado|dejará|dejaría|dejar libre un|una|el|la|su plaza|cupo|ficha|dorsal|hueco|puesto"
+    # An option to extend.
+    - "con opción a|de un|una|dos tercer|tercero|cuarto|cuarta|quinto|quinta|segundo|más"
+    - "con opción a|de uno|<length> más|adicional|adicionales|extra"
+    - "con opción a|de prórroga|prorrogar|renovar|renovación|ampliar|ampliación|extender|extensión|extenderlo|ampliarlo"
+    # An earlier arrival, and a free exit that is to be avoided.
+    - "había llegado|arribado|aterrizado|fichado [gratis]|[cedido]"
+    - "llegó|arribó|aterrizó|fichado .. [gratis] [entonces]"
+    - "teme|temen|temía|evitar|evita|impedir|temor|miedo|riesgo a|de? que <person>? [se_vaya] [gratis]"
+    - "no quiere|quieren|desea|permitirá que <person>? [se_vaya] [gratis]"
+    - "evitar|evita|evitaría una|su|la salida|marcha|fuga [gratis]"
+    - "no lo|le? dejará|dejarán|saldrá salir|ir|irse|marchar? gratis"
+    # A loan that ends.
+    - "corta|cortó|cortado|cortar|interrumpe|interrumpió|interrumpir|cancela|canceló la|el|su cesión|préstamo de|a <person> en <club> ."
+    - "hace|hizo|hecho|hacer|hará|en definitiva|definitivo la|el|su cesión|préstamo"
   no_fees:
     - "ahorro de <money>"
+    # Wages.
+    - "[sueldo] anual|neto|bruto? ,? [es_de] [unos]? <money>"
+    - "su ficha anual? , [es_de] [unos]? <money>"
+    - "<money> netos|brutos|limpios? de|en su? [sueldo]"
+    - "<money> en|por <length> de [sueldo]"
+    - "<money> netos|brutos|limpios? [al_año]"
+    - "jugador|futbolista|<person>|<demonym>|donde [gana] [unos]? <money> [fin]|en|netos|brutos|limpios"
+    - "pasará|pasaría|pasa a ganar|cobrar|percibir [unos]? <money>"
+    - "<money> netos|brutos|limpios? que gana|ganaba|percibe|percibía|cobraba"
+    - "renunciar|renunciaría|perdona|perdonó|perdonar|adeuda|adeudan a? [unos]? <money>"
+    # A club's books.
+    - "[caja] del|de? club|<club>? ,? [es_de] [unos]? <money>"
+    - "<money> de [caja]"
+    - "[gastado] ya? [unos]? <money> [mercado]"
+    - "lleva|llevan ya? gastados|invertidos [unos]? <money>"
+    - "gasto|inversión del|de|en|este este? verano|mercado|invierno|fichajes|refuerzos [es_de] [unos]? <money>"
+    - "con los <money> que? ingresó|ingresados|recaudó|recaudados|obtuvo|obtenidos por|de|con"
+    # Old fees and records.
+    - "[pagó] [entonces] .. <money>"
+    - "[pagó] al|a|del? <club>? por? [unos]? <money> al|a? <club>? [entonces]"
+    - "recuperar|amortizar .. los <money> que le? [pagó]"
+    - "fiasco|fracaso de [unos]? <money>"
+    - "supera|superará|superaría|superar|superando|batir|batiría el récord de los? <money>"
+    # Two players together, a buy-back, a third club's share.
+    - "<money> por ambos|ambas [fin]|jugadores|futbolistas|pases|fichajes"
+    - "<money> por los dos|<money> [fin]|jugadores|futbolistas|pases|fichajes"
+    - "<person> y a|de? <person> por [unos]? <money> en total|conjunto"
+    - "operación|oferta|propuesta conjunta de|por [unos]? <money>"
+    - "al|a <club> ,? y|pero|aunque podrá recuperarlo|recuperarle|recomprarlo|recomprarle|repescarlo por [unos]? <money>"
+    - "<money> por|en el|los|concepto? de? [formación]"
+    # Gaps and raises.
+    - "separa|separan|separaban [unos]? <money>"
+    - "<money> separa|separan|separaban"
+    - "diferencia|distancia|brecha entre|con? .. [es_de] [unos]? <money>"
+    - "<money> de diferencia|distancia"
+    - "[sube] su|la [oferta] en [unos]? <money>"
+    - "<money> más|menos que|de lo|la|el|en"
+    - "de los <money> iniciales a|hasta|pasa|pasó"
   old_ends:
     - "anterior|antiguo contrato|vínculo|acuerdo|vinculación"
     - "contrato|vínculo|acuerdo|vinculación anterior"
     - "finalizaba|terminaba|acababa|expiraba|vencía|concluía"
+    - "el anterior llegaba|iba|duraba|era|regía"
+    - "tenía contrato|vínculo|firmado hasta"
+    - "estaba ligado|vinculado|atado al|a? club|<club>? hasta"
   offered_ends:
     - "ofrece|ofrecido|ofreció|propone|propuesto .. un contrato"
     - "firmará|firmaría un? contrato"

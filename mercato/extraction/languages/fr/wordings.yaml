@@ -25,6 +25,27 @@ lists:
   bail: ["prolongation", "nouveau contrat", "nouveau bail"]
   lui: ["il", "elle", "le joueur", "la joueuse", "ce dernier", "celui-ci", "l' intéressé"]
   attirer: ["recruter", "attirer", "enrôler", "s' offrir", "faire venir"]
+  environ: ["environ", "quelque", "près de", "plus de", "au moins", "jusqu' à", "seulement", "autour de", "pas moins de"]
+  # From the name of a sum to its figure: "un salaire estimé à".
+  monte: ["de", "d'", "à", "estimé à", "estimée à", "estimés à", "fixé à", "fixée à", "est de", "sera de", "serait de", "était de",
+    "à hauteur de", "s' élève à", "passera de", "passera à", "atteint", "atteindrait", "atteignent", "avoisinant", "avoisinant les"]
+  pont: ["pont d' or de", "contrat de", "contrat en or de"]
+  gagne: ["gagne", "gagnera", "gagnerait", "gagnait", "émarge à", "émargera à", "émargerait à"]
+  touche: ["touche", "touchera", "toucherait", "perçoit", "percevra", "percevrait", "empochera", "récupère", "récupérera"]
+  paye: ["acheté", "achetée", "payé", "payée", "recruté", "recrutée", "acquis", "arrivé", "arrivée", "venu", "venue"]
+  verse: ["déboursé", "dépensé", "investi", "versé", "misé"]
+  chez: ["à <club>", "au <club>", "de <club>", "du <club>", "d' <club>", "par <club>", "en provenance de <club>"]
+  jadis: ["il y a <length>", "voici <length>", "<length> plus tôt", "<length> auparavant", "l' été dernier", "l' hiver dernier",
+    "l' été passé", "l' an dernier", "l' an passé", "la saison dernière", "la saison passée", "à l' époque"]
+  gratis: ["libre", "gratuitement", "gratuit", "sans indemnité", "pour zéro euro", "à zéro euro"]
+  perdre: ["perdre", "voir partir", "voir filer", "laisser partir", "laisser filer"]
+  eviter: ["éviter de", "plutôt que de", "ne pas", "refuse de", "refusent de", "pas question de", "ne veut pas", "ne veulent pas",
+    "ne compte pas", "ne souhaite pas", "sous peine de", "au risque de"]
+  dispose: ["est", "sont", "serait", "seraient", "semble", "semblent", "était", "étaient", "dit", "disent", "tient", "tiennent"]
+  vues: ["des vues", "un intérêt", "de l' intérêt", "l' intention", "des envies", "l' envie", "des contacts", "la volonté"]
+  duree: ["de <length>", "d' <length>", "de <length> ,", "de <length> , soit", "longue durée"]
+  jusque: ["jusqu'", "courant jusqu'", "allant jusqu'", "valable jusqu'", "portant jusqu'"]
+  finissait: ["expirait", "courait", "s' achevait", "se terminait", "prenait fin", "arrivait à échéance", "arrivait à son terme"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -192,6 +213,11 @@ parts:
     - "<outlet> de <age>"
     - "<outlet> , <age> ,"
     - "<outlet> battu"
+    - "suivre|vivre|revivre sur <outlet>"
+    - "h sur <outlet> .|)"
+    - "retrouvez|téléchargez .. actualité|application|appli du? mercato? sur|de? <outlet>"
+    - "( <person> / <outlet> )"
+    - "élu|élue|désigné|désignée .. de? l'? année|mois|match|saison par <outlet>"
   players:
     - "<person> dans le|les but|buts|cages"
     - "<person> à la pointe de l' attaque"
@@ -231,20 +257,94 @@ terms:
     - "prête l' intention"
     - "intérêt prêté"
     - "éviter un départ libre"
-    - "voie est libre"
+    - "voie|champ est|semble|serait désormais|donc|maintenant? libre"
     - "option de rachat"
-    - "est prête à"
-    - "se dit prête à"
+    - "[dispose] aussi|désormais|toujours|même|déjà? prête|prêts|prêtes à|pour|au"
+    - ", prête|prêts|prêtes à tout|bouger|payer|offrir|mettre|faire|investir"
     - "on prêtait"
     - "de retour de prêt"
     - "après son prêt"
+    # Idioms.
+    - "esprit|chute|roue|rôle|place libre"
+    - "libre de discuter|négocier|chercher"
+    - "libre de partir si|s'|contre|moyennant"
+    - "prête|prêtent|prêtait|prêtaient [a]? <club>|<person>? [vues]"
+    - "prête|prêtent|prêter|prêté attention|main-forte|allégeance"
+    - "prête|prêtent|prêter|prêté une|l' oreille"
+    - "piste <person>? prêtée [a] <club>"
+    - "définitivement choisi|tranché|convaincu|renoncé|tourné|écarté|abandonné"
+    # An earlier arrival or loan.
+    - "était|avait arrivé|arrivée|venu|venue|rejoint|recruté|récupéré <club>? [gratis]"
+    - "rentré|rentrée|rentre|rentrent|revenu|revenue|revient|reviennent de|d' un|son? prêt"
+    - "sort|retour|revenu|rentré d'|de un|son? prêt .. [a] <club>"
+    - "après un prêt réussi|concluant|convaincant|mitigé|décevant|raté|fructueux"
+    - "terme|issue de son prêt"
+    - "casser|écourter|rompre|interrompre|cassé|écourté|rompu|interrompu le|son prêt"
+    # A form that is to be avoided, or left open.
+    - "[eviter] le|la? [perdre] <person>? [gratis]"
+    - "[eviter] voir|laisser <person> partir|filer [gratis]"
+    - "éviter|risquer|risque d'|de? un|son|tout? départ [gratis]"
+    - "pas entendre parler d' un prêt"
+    - "prêt ou un|une achat|vente"
+    - "vendu|vendue|transféré|transférée ou .. prêté|prêtée"
+    # An option to extend.
+    - "avec|assorti|assortie d'? une? option pour|sur|d' <length>|une|un deuxième|troisième|quatrième? supplémentaire|année|saison"
+    - "avec|assorti|assortie d'? une? option pour|d' <length>|une|un|deux de|en? plus|supplémentaire|supplémentaires"
   no_fees:
-    - "budget transferts de <money>"
+    # What the player or his agent gets.
+    - "salaire|émoluments|rémunération|salariale annuel|annuels|annuelle|net|brut? [monte] [environ]? <money>"
+    - "[lui]|<person>|[poste]|y|lui [gagne] [environ]? <money>"
+    - "où il|elle [touche] [environ]? <money>"
+    - "[lui]|<person> [touche] [environ]? <money> à la signature"
+    - "miroiter|[pont] [environ]? <money> à <person>"
+    - "à <person> [environ]? <money> sur <length>"
+    - "<length> à <money> chacune|net|nets|brut|bruts"
+    - "<money> d' indemnité|indemnités de licenciement|rupture"
+    # A club's accounts.
+    - "budget|déficit|dette|dettes|amende|dépenses|économie|bénéfice transferts|mercato? [monte] [environ]? <money>"
+    - "enveloppe [monte] [environ]? <money> pour son|ce|le mercato"
+    - "enveloppe|dispose|disposera [monte] [environ]? <money> pour recruter cet|cette|.|,"
+    - "endetté|endettée|endettés [monte] [environ]? <money>"
+    - "dépenses estivales|hivernales .. atteignent|dépassent ainsi|déjà|désormais? <money>"
+    - "[verse] [environ]? <money> sur le marché"
+    - "au total , <club> a|ont déjà? encaissé|dépensé|vendu pour? [environ]? <money> cet|depuis"
+    - "doit|devra|doivent vendre pour [environ]? <money> ,|.|avant|d'|cet"
+    - "<money> de ventes|joueurs|recettes|déficit|dettes"
+    # An old fee, a record, a value.
+    - "[paye] [chez]? pour|contre? [environ]? <money> [chez]? [jadis]"
+    - "[paye] [chez]? pour|contre? [environ]? <money> [chez]? en <date> ,"
+    - "avait|avaient été? acheté|payé|recruté|coûté pour|contre? [environ]? <money>"
+    - "avait|avaient [verse] [environ]? <money> [jadis]"
+    - "avait|avaient [verse] [environ]? <money> en|sur <date>|lui|elle|<person>"
+    - "<length> après son arrivée [chez]? pour|contre <money>"
+    - "flop à <money>"
+    - "précédent|ancien record [monte] <money>"
+    - "valeur marchande [monte] [environ]? <money>"
+    - "coté|cotée à? <money>"
+    - "estimé|estimée|évalué|évaluée|valorisé|valorisée à <money> par <outlet> , <person>"
+    # Two players together, a buy-back, a third club's share.
+    - "<money> pour? les deux .|,"
+    - "offre|transfert groupée|groupé [monte] <money>"
+    - "<person> et <person> pour un total de <money>"
+    - "option|clause de rachat [monte] <money>"
+    - "pourra|pourront le|la racheter pour|contre <money>"
+    - "<money> au titre du|de|des la|l'? mécanisme|solidarité|formation|pourcentage|intéressement"
+    - "<money> grâce à un|son|sa|une pourcentage|intéressement|clause à|sur la revente|plus-value"
+    # A gap, a raise.
+    - "séparés|rallonge|rabais|ristourne|écart par|[monte] [environ]? <money>"
+    - "il manque|manquait|manquerait encore|toujours? [environ]? <money>"
+    - "à <money> près"
+    - "offert|offre|offrir|proposé|propose|proposer|soit <money> de plus|moins"
+    - "[offre] de <money> pour la porter à"
   old_ends:
     - "précédent|ancien contrat|bail"
     - "contrat|bail précédent|initial"
     - "initialement"
-    - "expirait|courait|s' achevait"
+    - "[finissait] jusqu'|en|le|fin|à"
+    - "était|arrivait sous|en fin? de? contrat jusqu'|en"
+    - "lié|liée|contrat jusqu' ici|alors"
   offered_ends:
-    - "propose|proposé|offre|offert|offrir .. un contrat|bail"
+    - "propose|proposé|offre|offert|offrir .. un nouveau? contrat|bail [duree]? [jusque]"
     - "signera|signerait un contrat|bail"
+    - "contrat|bail [jusque] en <date> l'? attend"
+    - "accord|entendu|entendus .. sur un contrat|bail [jusque]"

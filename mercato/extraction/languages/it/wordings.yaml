@@ -26,6 +26,23 @@ lists:
   non_vuole: ["non intende", "non vuole", "non ha intenzione di", "non ha alcuna intenzione di"]
   a_chi: ["a <person>", "al giocatore", "al calciatore"]
   compagno: ["il connazionale", "l' amico", "il fratello", "l' ex compagno"]
+  circa: ["circa", "quasi", "oltre", "ben", "appena", "solo", "soltanto", "soli", "più di", "meno di", "almeno", "sui", "un"]
+  gratis: ["a zero", "a parametro zero", "a costo zero", "da svincolato", "da svincolata"]
+  tempo_fa: ["<length> fa", "un anno fa", "due anni fa", "tre anni fa", "un' estate fa", "due estati fa", "tre estati fa",
+    "la scorsa estate", "l' estate scorsa", "l' anno scorso", "lo scorso anno", "a suo tempo", "all' epoca"]
+  preso: ["preso", "acquistato", "comprato", "prelevato", "ingaggiato", "tesserato", "riscattato", "pagato"]
+  prese: ["prese", "acquistò", "comprò", "prelevò", "ingaggiò", "tesserò", "riscattò", "pagò", "presero", "acquistarono",
+    "comprarono", "prelevarono", "ingaggiarono", "tesserarono", "riscattarono", "pagarono"]
+  da_club: ["dal <club>", "dalla <club>", "dall' <club>", "dallo <club>", "al <club>", "alla <club>", "all' <club>", "allo <club>"]
+  ad_anni: ["biennale", "triennale", "quadriennale", "quinquennale", "contratto", "accordo"]
+  divario: ["distanza", "forbice", "differenza", "divario", "gap"]
+  ritocco: ["alzato", "aumentato", "ritoccato", "migliorato", "alza", "aumenta", "ritocca", "alzare", "aumentare", "ritoccare"]
+  recompra: ["recompra", "riacquisto", "controriscatto", "contro-riscatto"]
+  di_soldi: ["di <money>", "da <money>", "di circa <money>", "da circa <money>", "di oltre <money>", "da oltre <money>"]
+  garantisce: ["garantisce", "garantirà", "garantirebbe", "garantiva", "garantiscono", "garantiranno", "garantirebbero", "garantivano"]
+  guadagna: ["guadagna", "guadagnerà", "guadagnerebbe", "guadagnava", "percepisce", "percepirà", "percepiva"]
+  rientro: ["rientro", "rientra", "rientrato", "rientrata", "rientrerà", "ritorno", "torna", "tornato", "tornata", "tornerà",
+    "richiama", "richiamato", "richiamare"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -188,6 +205,14 @@ parts:
     - "abbonati a <outlet>"
     - "scarica l'|la app [di] <outlet>"
     - ", oggi|ora|attualmente opinionista|commentatore di|per|a <outlet>"
+    - "debutterà|esordirà|giocherà|esordio|debutto .. in diretta su <outlet>"
+    - "segui|seguite <outlet> anche? su"
+    - "nostra|nostre diretta|dirette su <outlet>"
+    - "diritti tv|televisivi [di] <outlet>"
+    - "foto :? <outlet>"
+    - "( <outlet> / <person> )"
+    - "<outlet> di abbonati|abbonamenti|incassi|spettatori|presenze|gol"
+    - "<outlet> è|era|sono parlato|informato|informati|informate|vociferato"
   players:
     - "<person> tra i pali"
     - "posto|successore|erede|sostituto di <person> in porta"
@@ -237,15 +262,76 @@ terms:
     - "finito il prestito"
     - "rientro dal prestito"
     - "reduce dal prestito"
+    - "scambio di|dei|delle carte|contratti|bozze|firme|messaggi|battute|opinioni|vedute|idee|telefonate|informazioni|mail|accuse"
+    - "non vuole|vogliono|intende|può|rischiare? di? perdere|perderlo|perderla <person>? [gratis]"
+    - "evitare|scongiurare|rischio|rischiare|rischia di? un|l'|una|la addio|partenza|uscita [gratis]"
+    - "non vuole|vogliono|intende? vederlo|lasciarlo|farlo partire|andare|andarsene via? [gratis]"
+    - "a zero presenze|minuti"
+    - "lo|l'|la aveva|avevano [preso] [da_club]? [gratis]"
+    - "[prese] [da_club]? [gratis]"
+    - "era|fu arrivato|approdato|sbarcato|preso|ingaggiato .. [gratis]"
+    - "preso|arrivato|approdato|ingaggiato [gratis] [da_club]? [tempo_fa]"
+    - "[rientro] <person>|anticipato|anzitempo? [da_club]? dal prestito"
+    - "[rientro] in anticipo [da_club]? dal prestito"
+    - "terminato|concluso|scaduto|esaurito il prestito [a] <club> , <person> torna|rientra|piace|tornerà|rientrerà"
+    - "interrotto|interrompe|interrompere|interrotti il|i prestito|prestiti"
+    - "prestito è? stato? interrotto"
+    - "risoluzione|interruzione|fine anticipata del prestito"
+    - "dopo <length> in prestito"
+    - "con diritto .. di prolungare|prolungarlo|allungarlo|estenderlo"
   no_fees:
     - "risparmio di <money>"
+    - "[lui]|dove|ma [guadagna] [circa]? <money>"
+    - "e guadagnerà|percepirà [circa]? <money>"
+    - "che [a] <club> [guadagna] [circa]? <money> [fine]|e|ed"
+    - "<club> ,? che? pure? gli [garantisce] [circa]? <money> [fine]|e|ed|in"
+    - "offre|offerto|offrirà|propone|proposto|garantito a <person> [circa]? <money> in <length>"
+    - "di contratto a [circa]? <money>"
+    - "avrà|percepirà|lui un fisso [di_soldi]"
+    - "incentivo|buonuscita all'? esodo? [di_soldi]"
+    - "<money> di|dello|del incentivo|buonuscita|stipendio|plusvalenza|minusvalenza|follower|tifosi"
+    - "<money> a disposizione per il mercato"
+    - "<money> dalle cessioni"
+    - "i|dei|coi <money> incassati|ricavati|ottenuti dalla|dalle cessione|cessioni|vendita"
+    - "con i <money> incassati|ricavati"
+    - "spesa estiva|invernale [di] <club> .. <money>"
+    - "spesa [di] <club> .. sale|salita a <money>"
+    - "dopo aver già? speso|investito|sborsato [circa]? <money> ,|sul"
+    - "[prese] [da_club]? per? [circa]? <money>"
+    - "lo|l'|la aveva|avevano [preso] [da_club]? per? [circa]? <money>"
+    - "<club> aveva pagato [circa]? <money>"
+    - "era|fu stato? arrivato|acquistato|prelevato|pagato|costato|comprato [da_club]? per? [circa]? <money>"
+    - "flop [di_soldi]"
+    - "valore di mercato è? [di_soldi]"
+    - "valore <outlet> :|di? <money>"
+    - "doppio|doppia|triplo|tripla colpo|cessione|operazione|acquisto|affare [di_soldi]"
+    - "<money> in due [fine]"
+    - "con|e|tenendosi|mantiene|conserva|mantenendo .. [recompra] fissata|fissato? a|da|di <money>"
+    - "ma|riservandosi .. ricomprarlo|riacquistarlo per|a <money>"
+    - "<money> per|di|come il|la? percentuale|premio|contributo sulla|di rivendita|formazione|solidarietà"
+    - "[divario] si? è|resta? ridotta|ridotto|scesa|sceso? di|a [circa]? <money>"
+    - "balla|ballano ancora|ormai? [circa]? <money>"
+    - "mancano|manca solo|soltanto|appena|ancora <money> [fine]|per"
+    - "tra|fra domanda|richiesta e offerta ci? sono|passano|restano ancora? <money>"
+    - "[ritocco] di <money>"
+    - "[ritocco] l'|la offerta|proposta [per_chi]? di <money> ."
+    - "<money> in più|meno [fine]|per|della|del|rispetto"
+    - "aggiunto|aggiunge|aggiungere altri? <money> [all_offerta]"
   old_ends:
     - "precedente|vecchio contratto|accordo|intesa|scadenza"
     - "contratto|accordo precedente"
     - "scadeva"
     - "sarebbe scaduto"
+    - "intesa|scadenza|vincolo precedente era|arrivava|durava|valeva"
+    - "era|andava in scadenza a|al|nel|il <date>"
+    - "rinnovato|prolungato|rinnova|prolunga|esteso [con]? <club>? il contratto in scadenza a|al|nel|il <date>"
+    - "era legato|vincolato fino|sino a|al <date>"
+    - "anche|resterà|restare|rimanere|rimarrà [da_club]? oltre il? <date>"
   offered_ends:
     - "pronto un contratto|accordo"
     - "offre|offerto|propone|proposto|offrire .. un contratto"
     - "per lui un? contratto"
     - "firmerà|firmerebbe un contratto"
+    - "lo|l' aspetta|attende un [ad_anni]"
+    - "per lui un [ad_anni]"
+    - ": contratto|accordo fino a|al <date> a <money>"

@@ -32,6 +32,27 @@ lists:
   cansou: ["já não está interessado", "já não está interessada", "já não estão interessados", "não tem mais interesse"]
   tida: ["tida como", "vista como", "dada como", "considerada"]
   renovar: ["a renovação", "renovação", "novo contrato", "um novo contrato", "novo vínculo", "um novo vínculo"]
+  # Words before a sum that only round it.
+  uns: [
+    "os", "uns", "quase", "apenas", "só", "até", "mais", "cerca de", "perto de", "mais de", "pouco mais de", "menos de", "em torno de",
+    "por volta de", "acima de", "algo como", "aproximadamente", "pelo menos", "ao menos",
+  ]
+  soldo: ["salário", "salários", "ordenado", "ordenados", "vencimentos", "remuneração", "luvas", "direitos de imagem"]
+  ganhos: ["proposta salarial", "oferta salarial", "pedida salarial", "folha salarial", "massa salarial", "prémio de assinatura"]
+  soma: ["de", "é de", "era de", "será de", "seria de", "foi de", ", de", "ronda", "superior a", "chega a", "passa de", "gira"]
+  poupar: [
+    "poupa", "poupam", "poupar", "poupou", "poupará", "poupando", "economiza", "economizar", "economizou", "economizará", "economizando",
+  ]
+  subiu: ["subiu", "sobe", "subir", "aumentou", "aumenta", "aumentar", "melhorou", "melhora", "melhorar", "elevou", "reforçou"]
+  baixou: ["baixou", "baixa", "baixar", "reduziu", "reduz", "reduzir", "diminuiu"]
+  gratis: ["de graça", "a custo zero", "sem custos", "a zero", "livre", "como jogador livre"]
+  perder: ["perder", "perdê-lo", "perdê-la", "sair", "saída", "saia", "vá embora", "ir embora", "deixe <club>", "deixe o clube"]
+  cessao: ["empréstimo", "cedência"]
+  cortar: [
+    "encurtou", "encurta", "encurtar", "abreviar", "abreviou", "interrompe", "interrompeu", "interromper", "rescinde", "rescindiu",
+    "rescindir", "encerra", "encerrou", "encerrar",
+  ]
+  guardou: ["fica com", "ficam com", "ficou com", "ficando com", "mantém", "manteve", "garantiu", "guardou", "salvaguardou", "incluiu"]
 # How a deal stands, whatever steps the sentence names.
 qualifiers:
   unsettled:
@@ -198,6 +219,15 @@ parts:
     - "jogo|partida .. ao vivo [em]|pelo|pela <outlet>"
     - "acompanhe|assista|siga .. [em] <outlet>"
     - "assine|subscreva|siga <outlet>"
+    - "exibido|exibida|transmitido|transmitida ao vivo [em]|pelo|pela <outlet>"
+    - "jogo|partida|clássico|estreia|apresentação .. exibido|exibida|transmitido|transmitida [em]|pelo|pela <outlet>"
+    - "<outlet> vai? transmite|transmitirá|transmitir|exibe|exibirá|exibir o|a jogo|partida|clássico|estreia|apresentação"
+    - "baixe|descarregue|instale o|a app|aplicativo|aplicação do|da|de <outlet>"
+    - "inscreva-se|entre|participe no|do canal|grupo do|da|de <outlet>"
+    - "ouça|escute o podcast do|da|de <outlet>"
+    - "<outlet> decisivo|ousado|polêmico|polémico|milionário|certeiro no|na|do|da|por|pelo"
+    - "<outlet> de <money> do|da|por|pelo|pela"
+    - "<outlet> penáltis|pênaltis|golos|gols|cantos"
   players:
     - "<person> na baliza"
     - "<person> no gol"
@@ -224,22 +254,74 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
-    - "caminho livre"
-    - "via livre"
+    - "caminho|via|terreno|pista livre"
     - "livre direto"
     - "livres diretos"
-    - "troca de documentos"
-    - "troca de documentação"
+    - "livre de|do|da|das lesão|lesões|dores|castigo|suspensão|punição|rebaixamento|despromoção|transfer"
+    - "troca de documentos|documentação|minutas|mensagens|telefonemas|acusações|farpas|palavras|ideias|treinador|técnico|comando"
     - "opção por mais"
-    - "opção de renovação"
-    - "opção de recompra"
-    - "perder a custo zero"
-    - "perdê-lo a custo zero"
-    - "após empréstimo"
-    - "após o empréstimo"
-    - "fim do empréstimo"
+    - "opção de|para renovação|recompra|extensão|prorrogação|renovar|prolongar|estender|prorrogar|ampliação|mais"
+    - "[guardou] o|um? direito de preferência"
+    - "para|quer|querem|tenta|tentam|pretende evitar|impedir .. [perder] .. [gratis]"
+    - "para não .. [perder] .. [gratis]"
+    - "antes que .. [perder] [gratis]"
+    - "risco|medo|receio de .. [perder] .. [gratis]"
+    - "não quer|querem|admite|aceita .. [perder] .. [gratis]"
+    - "teme|temem|receia|receiam|temendo .. [perder] .. [gratis]"
+    - "não o? libera|liberará|liberta|cede|sai|sairá [gratis]"
+    - "não vai|quer|aceita|admite o? liberar|liberá-lo|libertar|libertá-lo|deixar|deixá-lo|perder|perdê-lo .. [gratis]"
+    - "que chegou|veio|chegara ao|à|para <club> [gratis] em|há"
+    - "que chegou|veio|chegara [gratis] ao|à|para <club> em|há|no"
+    - "após o? empréstimo"
+    - "após a? cedência"
+    - "fim|término do|da|de [cessao]"
+    - "findo|finda|terminado|terminada|encerrado o|a [cessao]"
+    - "volta|voltou|voltar|retorna|retornou|retorno|regressa|regressou|regressado|regresso de|do|da [cessao]"
+    - "[cortar] o|a? [cessao]"
+    - "o|a [cessao] terminou|acabou"
+    - "depois|após de? <length> cedido|cedida|emprestado|emprestada"
+    - "descarta|descartou|descartam|veta|vetou|vetaram um|o? empréstimo"
+    - "descarta|descartou|descartam|veta|vetou|vetaram uma troca"
+    - "empréstimo bancário|obrigacionista"
   no_fees:
-    - "lucro de <money>"
+    - "lucro|mais-valia|prejuízo|défice|déficit|passivo|economia|poupança|desconto|orçamento|premiação de [uns]? <money>"
+    - "lucra|lucrou|lucrar|lucrará|lucrando|[poupar] [uns]? <money>"
+    - "[soldo]|[ganhos] anual|mensal|líquido|inteiro|integral? [soma] [uns]? <money>"
+    - "<money> de|em [soldo]|comissão|comissões|premiação|premiações|dívidas"
+    - "<length> de? contrato? , a <money> cada"
+    - "<money> em <length> de contrato"
+    - "oferece|ofereceu|propõe|propôs <person> um contrato de [uns]? <money>"
+    - "oferece|ofereceu|propõe|propôs <person> [uns]? <money> líquidos|limpos"
+    - "<person>|que abdica|abdicou de [uns]? <money> para|em|."
+    - "<person>|que abre|abriu mão de [uns]? <money> para|em|."
+    - "demitiu|despediu .. , que vai? recebe|receberá|receber uma? indemnização|indenização? de? [uns]? <money>"
+    - "<money> em reforços|contratações|vendas"
+    - "com|tem|têm [uns]? <money> em caixa"
+    - "gastos|investimentos .. [em]|nesta|neste janela|mercado .. <money>"
+    - "folha salarial .. para [uns]? <money>"
+    - "<money> ainda? separam|separa"
+    - "separados|separadas por [uns]? <money>"
+    - "faltam [uns]? <money> para"
+    - "[subiu]|[baixou] em [uns]? <money> a|o sua|seu? [oferta]|pedida|preço|valor"
+    - "[subiu]|[baixou] a|o sua|seu? [oferta]|pedida|preço [partes]? em [uns]? <money>"
+    - "mais|menos <money> do que"
+    - "<money> a mais|menos do? que"
+    - "a dupla custou|custa|custará|custaria [uns]? <money>"
+    - "juntos|juntas|somados ,? custam|custaram|custarão|renderam|rendem [uns]? <money>"
+    - "<money> pelos|pelas dois|duas|<money> .|,|jogadores|atletas|reforços"
+    - "pelos|pelas dois|duas|<money> ,? .. um total de <money>"
+    - "com|[guardou] uma|o|a? opção|cláusula|direito de recompra .. de|por|em [uns]? <money>"
+    - "<money> pelo|do|via|com o? mecanismo de solidariedade"
+    - "como clube formador , <club> .. recebe|receber|receberá|direito a? [uns]? <money>"
+    - "<money> graças à|ao|aos percentagem|porcentagem|percentual|mecanismo|<percent>"
+    - "por quem <club> dera|pagara [uns]? <money>"
+    - "que havia|tinha custado [uns]? <money>"
+    - "de onde saiu .. por [uns]? <money>"
+    - "contratado|contratada|comprado|comprada por [uns]? <money> , <person> deixa|deixou|sai|interessa|negocia"
+    - "usar|usará|usa|reinvestir|aplicar|com|parte os|dos <money> da venda de|do|da"
+    - "recorde anterior .. de|a <money>"
+    - "anterior|antigo recorde .. de|a <money>"
+    - "supera|superou|superando|ultrapassa|ultrapassando|batendo o recorde de <money> de <person>"
   old_ends:
     - "anterior|antigo contrato|vínculo|acordo"
     - "contrato|vínculo|acordo anterior|antigo"
@@ -248,3 +330,5 @@ terms:
   offered_ends:
     - "oferece|ofereceu|oferecido|propõe|propôs .. contrato"
     - "assinará|assinaria um? contrato"
+    - "desenhar|preparar|prepara|preparou|preparado|separado|acena|acenou com? um novo? contrato|vínculo até"
+    - "[oferta] de um? novo? contrato|vínculo|renovação válido? até"
