@@ -165,7 +165,7 @@ class Rumour:
     first rumour of the same pair in a run of consecutive windows. `known_at` of its reports is what `as_of` goes by.
     `elsewhere` is the id of a completed move to another club, or for a stay of a completed exit; `renewed` that of a
     new contract signed after its last report. It `was_sooner` where it has happened in the rumour that it `continues`:
-    it had been told ahead for this window, or is told again late. `contract` ends with the person's club,
+    it had been told ahead for this window, or is told again late. `contract` ends with `contract_club`,
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
     `doubtful`: that it is done rests on one unsure reading, or is outvoted.
     `post` is "coach" or "director", empty for a player;
@@ -215,6 +215,7 @@ class Rumour:
     taken: str | None = None
     aliases: tuple[str, ...] = ()
     position: str = ""
+    contract_club: str = ""
     continued_by: str | None = None
     inferred_from: str | None = None
 

@@ -152,7 +152,9 @@ class RumourBook:
             return []
         documents = {report.document_id for report in rumour.reports}
         back = self.iterate(RumourFilter(to=rumour.from_names[0], from_=rumour.club_name, window=rumour.window))
-        return [one for one in back if one.id != rumour.id and any(r.document_id in documents for r in one.reports)]
+        return [
+            one for one in back if one.person != rumour.person and any(r.document_id in documents for r in one.reports)
+        ]
 
     def changes(self, since: datetime, asked: RumourFilter | None = None) -> list[Change]:
         """The reports with news that became known since, latest first; of the rumours that a filter lets through."""

@@ -238,10 +238,11 @@ def _rumour(
         conflicts=(*person_facts.conflicts, *filter(None, [conflicts.fee_conflict(fees)])),
         contract=person_facts.contract.value if person_facts.contract else None,
         contract_origins=person_facts.contract.origins if person_facts.contract else (),
+        contract_club=_contract_club(person_facts.contract, everything, names),
         new_contract=new_contract.value if new_contract else None,
         new_contract_origins=new_contract.origins if new_contract else (),
         fees=fees,
-        purchase=conflicts.purchase_price(entries, told),
+        purchase=conflicts.purchase_price(current, told),
         conditions=conditions_of(current, person_facts.origins, names),
         continues=earlier.last.id if earlier else None,
         doubtful=heard.doubtful,
@@ -251,7 +252,7 @@ def _rumour(
 
 
 def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """With the ids that its entries would give it by themselves, also before a split, and without an imported register."""
+    """With the ids that its entries would give it alone, before a split, or without an imported register."""
     ids: set[str] = set()
     for entry in entries:
         person, goal = entry.claim.person, goal_of(entry.claim)
@@ -261,6 +262,11 @@ def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rum
         people = {rumour.person, entry.node, person.id or entry.node, *plain}
         ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
+
+
+def _contract_club(contract: ConflictValue | None, entries: Sequence[Entry], names: Names) -> str:
+    told = [entry for entry in entries if contract and entry.claim.id in contract.claims and entry.club]
+    return _club_name(told[-1].club, told, names) if told else ""
 
 
 def _post(person: str, entries: Sequence[Entry], names: Names) -> str:

@@ -9,9 +9,11 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from mercato.model import AT_HAND, ClaimKind
+from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.closing import closes
+from mercato.rumours.news import from_fact
 
 _WITNESSES = 2  # documents that have him at a mere suitor: a single one may have mixed up buyer and seller
 
@@ -24,7 +26,8 @@ def with_hindsight(theirs: Sequence[Rumour]) -> list[Rumour]:
     windows: dict[int, list[Rumour]] = {}
     for rumour in theirs:
         windows.setdefault(order(rumour.window), []).append(_without(rumour))
-    found = {one.id: one for at, some in windows.items() for one in _seen_from(some, windows.get(at + 1, []))}
+    seen = (_seen_from(windows.get(at - 1, []), some, windows.get(at + 1, [])) for at, some in windows.items())
+    found = {rumour.id: rumour for window in seen for rumour in window}
     return [found[rumour.id] for rumour in theirs]
 
 
@@ -36,10 +39,10 @@ def _without(rumour: Rumour) -> Rumour:
     )
 
 
-def _seen_from(window: list[Rumour], after: Sequence[Rumour]) -> list[Rumour]:
+def _seen_from(before: Sequence[Rumour], window: list[Rumour], after: Sequence[Rumour]) -> list[Rumour]:
     sequels = {later.continues: later.id for later in sorted(after, key=lambda later: later.id)}
     window = [replace(one, continued_by=sequels[one.id]) if one.id in sequels else one for one in window]
-    arrival = _arrival(window, after)
+    arrival = _arrival(before, window, after)
     if arrival is None:
         return window
     move, witness = arrival
@@ -47,13 +50,15 @@ def _seen_from(window: list[Rumour], after: Sequence[Rumour]) -> list[Rumour]:
     def settled(rumour: Rumour) -> Rumour:
         if rumour is move:
             return replace(rumour, inferred_from=witness)
-        is_ended = closes(move, rumour) and not (rumour.came_true or rumour.elsewhere)
+        is_ended = (
+            closes(move, rumour) and not rumour.elsewhere and (rumour.kind is ClaimKind.STAY or not rumour.came_true)
+        )
         return replace(rumour, inferred_from=witness, elsewhere=move.id) if is_ended else rumour
 
     return [settled(rumour) for rumour in window]
 
 
-def _arrival(window: Sequence[Rumour], after: Sequence[Rumour]) -> tuple[Rumour, str] | None:
+def _arrival(before: Sequence[Rumour], window: Sequence[Rumour], after: Sequence[Rumour]) -> tuple[Rumour, str] | None:
     """The move that has happened untold, and the id of the first later rumour that has him at that club.
 
     Only what is told after the deadline counts, and all of it must agree.
@@ -65,15 +70,23 @@ def _arrival(window: Sequence[Rumour], after: Sequence[Rumour]) -> tuple[Rumour,
     since = [later for later in after if later.home and later.reports[-1].when.latest.date() > deadline]
     homes = {later.home for later in since}
     move = next((move for move in moves if {move.club} == homes and move.elsewhere is None), None)
-    if move is None or not _has_left_for(move, window):
+    if move is None or _is_there_anyway(move.club, before, window, after):
         return None
-    documents = {r.document_id for later in since for r in later.reports if r.when.latest.date() > deadline}
-    if move.stage not in AT_HAND and len(documents) < _WITNESSES:
+    documents = {r.document_id for later in since for r in _telling(later) if r.when.latest.date() > deadline}
+    if len(documents) < (1 if move.stage in AT_HAND else _WITNESSES):
         return None
     return move, min(since, key=lambda later: (later.reports[0].when.latest, later.id)).id
 
 
-def _has_left_for(move: Rumour, window: Sequence[Rumour]) -> bool:
-    """Whether he was more often another club's. Else he has been there all along, or was only lent and is back."""
+def _telling(rumour: Rumour) -> list[Report]:
+    """The reports that name his club themselves."""
+    return [r for r in rumour.reports if rumour.kind is not ClaimKind.MOVE or from_fact(rumour.home) in r.facts]
+
+
+def _is_there_anyway(club: str, before: Sequence[Rumour], window: Sequence[Rumour], after: Sequence[Rumour]) -> bool:
+    """Whether he is at a club without a move in this window: all along, on loan or back from one, or since later."""
     homes = [rumour.home for rumour in window if rumour.home]
-    return 2 * homes.count(move.club) < len(homes)
+    loans = (rumour for rumour in before if rumour.is_loan and rumour.stage in AT_HAND)
+    if 2 * homes.count(club) >= len(homes) or any(club in (loan.club, loan.home) for loan in loans):
+        return True
+    return any(later.kind is ClaimKind.MOVE and later.club == club for later in after)

@@ -64,7 +64,7 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
     if claim.deal:
         yield f"deal {claim.deal.value}"
     if claim.from_:
-        yield f"from {names.club_key(claim.from_)}"
+        yield from_fact(names.club_key(claim.from_))
     if claim.until:
         yield f"until {claim.until}"
     if claim.condition:
@@ -82,6 +82,11 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
         yield f"sell-on {terms.sell_on_percent:g} %"
     if terms.cost:
         yield f"cost {terms.cost.casefold()}"
+
+
+def from_fact(club: str) -> str:
+    """The fact that the person would leave the club of this key."""
+    return f"from {club}"
 
 
 def _sums(claim: Claim) -> set[Money]:

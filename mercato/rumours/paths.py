@@ -289,7 +289,7 @@ def lead_of(nodes: Sequence[OriginNode], earliest: Report) -> Lead:
     rest = [node for node in told if node not in tied]
     names = tuple(node.name for node in tied)
     is_older = earliest.when.latest < first.when.latest and not earliest.when.overlaps(first.when)
-    forerunner = earliest.outlet if is_older else None
+    forerunner = earliest.outlet if is_older and earliest.outlet not in names else None
     if not rest:
         return Lead(names, forerunner=forerunner)
     after = rest[0]

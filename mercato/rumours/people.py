@@ -192,7 +192,8 @@ def _join_surnames(groups: _Groups, mentions: Sequence[Mention]) -> None:
                 m.is_known or _words(m) >= 2 for n in (one, other) for m in groups.members[groups.root(n.node)]
             )
             # Of a round-up's "Spurs and Betis want Mata" nothing is in common but the text.
-            if alone and one.names & other.names and (one.clubs & other.clubs or one.first == other.first):
+            of_one_text = one.first == other.first and not (one.homes and other.homes)
+            if alone and one.names & other.names and (one.clubs & other.clubs or of_one_text):
                 groups.join(one.node, other.node)
 
 

@@ -6,20 +6,22 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from itertools import takewhile
 
-from mercato.model import SETTLED, Deal
+from mercato.model import AT_HAND, SETTLED, Deal
 from mercato.model.rumours import ConditionLink, TimelinePoint
 from mercato.rumours.conflicts import Origins
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 
 _BARGAINING = timedelta(days=30)
-"""What was said longer than this before an agreement was said of another attempt."""
+"""What was said longer than this before a deal came close was said of another attempt."""
 
 
 def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint]) -> Sequence[Entry]:
     """The entries whose terms hold: the swap that was talked of in spring is not the form of August's signing."""
-    settled = list(takewhile(lambda point: point.stage in SETTLED, reversed(timeline)))
-    return [e for e in entries if settled[-1].at.latest - e.when.latest <= _BARGAINING] if settled else entries
+    if not timeline or timeline[-1].stage not in SETTLED:
+        return entries
+    *_, close = takewhile(lambda point: point.stage in AT_HAND, reversed(timeline))
+    return [entry for entry in entries if close.at.latest - entry.when.latest <= _BARGAINING]
 
 
 def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:

@@ -1,92 +1,140 @@
-"""Sums, dates, deals and credits as each language writes them."""
+"""Wordings that hold against the network: who buys, who stays, which sum is no fee. The cases are in `wordings.csv`."""
 
 from __future__ import annotations
 
+import csv
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
 import pytest
 
-from mercato.extraction.grammar.language import load_language
-from mercato.model import ClaimKind
-from tests.extraction.reading import read
+from mercato.errors import DataFileError
+from mercato.extraction.grammar import wordings
+from mercato.extraction.grammar.language import languages
+from mercato.extraction.learned.wordings import wordings_of
+from mercato.model import Claim, Deal, Role
+from tests.extraction.reading import candidates, document, steps
+
+DAY = "2025-07-10"
+with (Path(__file__).parent / "wordings.csv").open(encoding="utf-8") as file:
+    CASES = list(csv.DictReader(file))
+
+
+def in_short(claim: Claim) -> str:
+    clubs = (f"{word} {club.name}" for word, club in (("from", claim.from_), ("to", claim.to)) if club)
+    notes = {"with a fee": claim.fee, "with a source": claim.attribution.sources}
+    words = (claim.kind, claim.role is Role.COACH and "coach", *clubs, claim.stage, claim.deal)
+    return " ".join(str(word) for word in (*words, *(note for note, holds in notes.items() if holds)) if word)
+
+
+def entries(text: str, language: str = "en") -> set[str]:
+    return {wording.name for wording in wordings_of(candidates(text, language).trace)}
+
+
+@pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case['language']}-{case['entry']}")
+def test_a_wording_is_found_and_heeded(case: dict[str, str]) -> None:
+    assert case["entry"] in entries(case["text"], case["language"])
+    assert "; ".join(map(in_short, steps(case["text"], DAY, case["language"]))) == case["claims"]
 
 
 @pytest.mark.parametrize(
-    ("language", "text", "millions"),
+    ("plain", "otherwise"),
     [
-        ("it", "30+5 milioni", (30, 35)),
-        ("en", "€55+5m", (55, 60)),
-        ("en", "£40m + 20% of a later sale", (40, 40)),
-        ("en", "fifty-five million euros", (55, 55)),
-        ("es", "treinta y cinco millones", (35, 35)),
-        ("pt", "vinte e cinco milhões", (25, 25)),
-        ("de", "fünfundzwanzig Millionen", (25, 25)),
-        ("it", "quarantadue milioni", (42, 42)),
-        ("es", "12'5 millones", (12.5, 12.5)),
-        ("de", "anderthalb Millionen", (1.5, 1.5)),
-        ("en", "half a million pounds", (0.5, 0.5)),
-        ("it", "40 milioni, di cui 5 di bonus", (35, 40)),
-        ("fr", "35 M€ (dont 5 M€ de bonus)", (30, 35)),
-        ("es", "40 millones, de los cuales cinco en variables", (35, 40)),
-        ("it", "40 milioni più 5 di bonus", (40, 45)),
+        ("Hull have given up hope of keeping Tom Harkin.", "Hull never have given up hope of keeping Tom Harkin."),
+        ("Leeds bid for Tom Harkin. Hull turned it down.", "It is unclear whether Hull turned it down."),
+        ("Tom Harkin has failed a medical at Leeds.", "Leeds will pull out if Tom Harkin has failed a medical."),
+        ("Tom Harkin did not pass a medical at Leeds.", "In 2019 Tom Harkin did not pass a medical at Leeds."),
     ],
+    ids=["negated", "in doubt", "supposed", "of old"],
 )
-def test_a_sum(language: str, text: str, millions: tuple[float, float]) -> None:
-    sums = [figure.money for figure in load_language(language).figures.read(text) if figure.money]
-    assert [(money.low / 1e6, money.high / 1e6) for money in sums] == [millions]
+def test_what_is_not_said_to_be_so_now_tells_nothing(plain: str, otherwise: str) -> None:
+    assert entries(plain)
+    assert not entries(otherwise)
+
+
+def test_a_headline_ends_as_a_sentence_does() -> None:
+    assert entries("Leeds' pursuit of Tom Harkin is over") == {"given_up"}
+
+
+def test_a_loan_with_an_option_to_extend_is_a_loan() -> None:
+    (claim,) = steps("O Braga contratou Rui Teles por empréstimo, com opção de renovação.", DAY, "pt")
+    assert claim.deal is Deal.LOAN
+
+
+def test_the_form_of_one_deal_is_not_the_next_players() -> None:
+    claims = steps("Roma weigh up a loan for Tom Harkin and also want Joe Marsh.", DAY)
+    assert [claim.deal for claim in claims] == [Deal.LOAN, None]
+
+
+def test_each_item_of_a_line_has_its_own_credit() -> None:
+    text = "Leeds want Tom Harkin. (Marca) Hull want Joe Marsh. (Bild)"
+    assert [list(one.attribution.sources) for one in steps(text, DAY)] == [["Marca"], ["Bild"]]
+    assert len(document("Leeds want Tom Harkin. (So they say) He is 24.").blocks) == 1
 
 
 @pytest.mark.parametrize(
-    ("language", "text", "until"),
-    [
-        ("en", "Arsenal's Ben White is under contract until the end of the 2026-27 season.", "2027"),
-        ("en", "Ben White's contract with Arsenal expires next year.", "2026"),
-        ("it", "Il contratto di Mike Maignan con il Milan scade il prossimo anno.", "2026"),
-        ("de", "Der Vertrag von Joshua Kimmich beim FC Bayern läuft bis zum 30.06.2029.", "2029-06"),
-    ],
+    ("language", "text"),
+    [("en", "Leeds want Tom Harkin. He made 58 tackles, per FBref."), ("pt", "Rui Teles interessa ao Sport.")],
 )
-def test_the_end_of_a_contract(language: str, text: str, until: str) -> None:
-    claims = read(text, "2025-10-10", language)
-    assert [claim.until for claim in claims if claim.kind is ClaimKind.CONTRACT] == [until]
+def test_who_only_counts_or_is_the_suitor_is_no_source(language: str, text: str) -> None:
+    (claim,) = steps(text, DAY, language)
+    assert not claim.attribution.sources
 
 
 @pytest.mark.parametrize(
-    ("language", "text", "net"),
+    ("language", "text", "name"),
     [
-        ("it", "La Juventus vuole Victor Osimhen: pronto un ingaggio da 6 milioni.", None),
-        ("it", "La Juventus offre a Victor Osimhen 6 milioni netti a stagione.", True),
-        ("es", "El Atlético ha ofrecido a Victor Osimhen una ficha de 6 millones netos.", True),
+        ("en", "Solly March has joined Leeds.", "Solly March"),
+        ("en", "Leeds have signed Tyler French from Dundee.", "Tyler French"),
+        ("de", "Werder holt Lars Lukas Mai vom FC Lugano.", "Lars Lukas Mai"),
     ],
 )
-def test_a_wage_is_no_fee(language: str, text: str, net: bool | None) -> None:
-    (claim,) = read(text, language=language)
-    assert claim.terms.wage is not None
-    assert (claim.fee, claim.terms.wage.low, claim.terms.wage.net) == (None, 6e6, net)
+def test_a_surname_may_be_a_month_or_a_nationality(language: str, text: str, name: str) -> None:
+    assert [claim.person.name for claim in steps(text, DAY, language)] == [name]
 
 
-def test_a_year_before_a_sum_makes_no_range() -> None:
-    figures = load_language("it").figures.read("fino al 2030 a 6 milioni, per quattro anni e mezzo")
-    assert [f.date or f.number or (f.money and f.money.low) for f in figures] == ["2030", 6e6, 4.5]
-
-
-@pytest.mark.parametrize(
-    ("language", "text", "deal"),
-    [
-        ("it", "La Juventus vuole Victor Osimhen in prestito senza diritto di riscatto.", "loan"),
-        ("pt", "João Mário foi emprestado ao Besiktas sem opção de compra.", "loan"),
-        ("en", "Rashford has joined Barcelona on loan with an option but no obligation to buy.", "loan+option"),
-        ("es", "El Real Madrid traspasa a Nico Paz al Como por 6 millones con opción de recompra.", "permanent"),
-    ],
-)
-def test_an_option_that_is_ruled_out_or_the_sellers_is_none(language: str, text: str, deal: str) -> None:
-    assert [claim.deal for claim in read(text, language=language) if claim.to] == [deal]
+@pytest.mark.parametrize(("who", "is_known"), [("Luton's Nigerian striker", False), ("Luton's goalkeeper", True)])
+def test_a_namesake_at_another_club_is_not_the_registers(who: str, is_known: bool) -> None:
+    (claim,) = steps(f"Leeds want {who} Mattia Perin.", DAY)
+    assert (claim.person.id is not None) is is_known
 
 
 @pytest.mark.parametrize(
     ("language", "text"),
     [
-        ("en", "Juventus want Victor Osimhen, TuttoMercatoWeb reports, citing Marca."),
-        ("it", "Secondo TMW, che cita Marca, la Juventus vuole Victor Osimhen."),
+        ("en", "Tom Harkin's Fulham contract expires in a year."),
+        ("it", "Il contratto di Tom Harkin con il Torino scade tra un anno."),
+        ("fr", "Le contrat de Tom Harkin à Lens expire dans un an."),
     ],
 )
-def test_who_is_cited_was_first(language: str, text: str) -> None:
-    (claim,) = read(text, language=language)
-    assert [link.name for link in claim.attribution.chain] == ["Marca", "TuttoMercatoWeb"]
+def test_a_contract_that_ends_in_a_year_has_that_year(language: str, text: str) -> None:
+    assert [claim.until for claim in steps(text, DAY, language)] == ["2026"]
+
+
+@pytest.mark.parametrize("language", languages())
+def test_the_shipped_tables_load(language: str) -> None:
+    assert bool(wordings.load_wordings(language).branches) is (language != "nl")
+
+
+@pytest.fixture
+def table(monkeypatch: pytest.MonkeyPatch) -> Iterator[dict[str, Any]]:
+    written: dict[str, Any] = {}
+    monkeypatch.setattr(wordings, "load_table", lambda *_, **__: written)
+    wordings.load_wordings.cache_clear()
+    yield written
+    wordings.load_wordings.cache_clear()
+
+
+@pytest.mark.parametrize(
+    ("parts", "told"),
+    [
+        ({"sellers": []}, "parts.sellers: unknown"),
+        ({"buyers": ["[deal]"]}, "list"),
+        ({"buyers": ["a .. .. b"]}, "gaps"),
+    ],
+)
+def test_a_wrong_entry_is_named_with_its_file(table: dict[str, Any], parts: dict[str, Any], told: str) -> None:
+    table["parts"] = parts
+    with pytest.raises(DataFileError, match=rf"en/wordings\.yaml.*{told}"):
+        wordings.load_wordings("en")

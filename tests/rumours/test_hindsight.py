@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import pytest
 
 from mercato.interfaces.wording.rumours import fee_words, what
@@ -126,7 +128,7 @@ def test_a_move_has_the_seller_that_others_name_unless_he_may_have_left(
 
 def test_who_has_renewed_and_is_sold_does_not_just_stay(ledger: Ledger, register: Register) -> None:
     tell(ledger, ("01", "Bild", bound(ClaimKind.STAY, "Roma", "2029", "done")), ("20", "Marca", step("done")))
-    assert what(book(ledger, register).rumours()[-1]) == "stays with Roma (has left since)"
+    assert what(book(ledger, register).rumours()[-1]) == "stays with Roma (has moved since)"
 
 
 def test_the_halves_of_a_swap_know_each_other(ledger: Ledger, register: Register) -> None:
@@ -160,3 +162,36 @@ def test_an_id_leads_to_its_rumour_after_a_split(ledger: Ledger, register: Regis
     record(ledger, VerdictKind.APART, one, other, "editor")
     after = book(ledger, register).rumour(before)
     assert (after.club_name, after.id == before) == ("Leeds United", False)
+
+
+@pytest.mark.parametrize(
+    ("day", "told"),
+    [("2024-01-20", step("done", deal=Deal.LOAN)), ("2024-11-01", move(ADA, "Arsenal", stage="done"))],
+    ids=["lent before", "signed later"],
+)
+def test_who_is_at_a_club_for_another_reason_was_not_bought_in_that_window(
+    ledger: Ledger, register: Register, day: str, told: dict[str, Any]
+) -> None:
+    say(ledger, day, "Kicker", told)
+    tell(ledger, ("01", "Marca", step("advanced")))
+    say(ledger, "2024-11-05", "AS", move(ADA, "Lazio", "Arsenal"))
+    assert of_the_summer(ledger, register) == {"Arsenal": "window closed"}
+
+
+def test_a_report_that_names_no_seller_is_no_witness(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("interest")))
+    say(ledger, "2024-11-05", "AS", move(ADA, "Lazio", "Arsenal"))
+    say(ledger, "2024-11-06", "Bild", move(ADA, "Napoli"))
+    assert of_the_summer(ledger, register) == {"Arsenal": "window closed"}
+
+
+def test_a_loan_that_was_close_is_still_one_when_it_is_signed_weeks_later(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("advanced", deal=Deal.LOAN)))
+    say(ledger, "2024-08-25", "AS", step("done"))
+    assert only(ledger, register).is_loan
+
+
+def test_a_contract_keeps_its_club_when_he_has_moved_on(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Bild", bound(ClaimKind.CONTRACT, "Roma", "2025")), ("02", "Marca", step("done")))
+    tell(ledger, ("20", "AS", move(ADA, "Lazio", "Arsenal", deal=Deal.LOAN)))
+    assert book(ledger, register).rumours()[0].contract_club == "Roma"

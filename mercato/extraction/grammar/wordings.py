@@ -38,6 +38,8 @@ def load_wordings(code: str) -> Lexicon:
                 raise DataFileError(f"{place}, entry {group}.{name}: unknown; known are {known}")
             try:
                 for pattern in patterns:
+                    if ".. .." in pattern:
+                        raise PatternError(f"pattern {pattern!r}: two gaps in a row never match; put a name between")
                     lexicon.add(pattern, group, name)
             except PatternError as fault:
                 raise DataFileError(f"{place}, entry {name!r}: {fault}") from fault

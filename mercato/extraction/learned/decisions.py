@@ -325,8 +325,7 @@ class Decisions:
         logits |= dict.fromkeys(self._vetoes.deals(candidate.being), -math.inf)
         if candidate.proposed and candidate.proposed.deal:
             logits[candidate.proposed.deal] += _VOICE * _sure(candidate)
-        deal = max(logits, key=logits.__getitem__)
-        return None if deal in self._vetoes.in_idioms else deal  # the network's second best would be a mere guess
+        return self._vetoes.without_idioms(max(logits, key=logits.__getitem__))
 
     def _term(self, terms: dict[int, Mention], sort: type, least: float) -> Mention | None:
         """The sum, the date or the condition that belongs to a claim most likely, with these log-odds at `least`."""

@@ -23,6 +23,7 @@ _SURE = 2.0  # log-odds of what the words say outright
 _LIKELY = -0.5  # about where a claim is told
 _LOOKS_BACK = 2  # sentences in which he is named of whom "he chose Leeds" is said
 _STAYING = frozenset({"renew", "stay", "keep"})
+_NO_STAYING = ("newcomers", "no_stays", "signed", "unwanted")  # the entries in which such words tell of no stay
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 
 
@@ -44,7 +45,7 @@ class Parts:
         corrections = {
             "former_clubs": self._former_club, "buyers": self._buyer, "newcomers": self._newcomer,
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
-            "kept": self._kept, "team_mates": self._team_mate,
+            "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -177,7 +178,7 @@ class Parts:
         """Whether the rules have words of staying that no wording explains, of him or of nobody."""
         events = (event for sentence in self._trace.sentences for event in sentence.events)
         his = (e for e in events if e.frame in _STAYING and (not e.people or being in dict(e.people)))
-        return not all(self._meets(*e.span, "no_stays", "newcomers", "unwanted") for e in his)
+        return not all(self._meets(*e.span, *_NO_STAYING) for e in his)
 
     def _has_step(self, being: Being) -> bool:
         return any(self._likely(being, kind) for kind in (_MOVE, _EXIT, _STAY))

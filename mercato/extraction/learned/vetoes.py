@@ -18,7 +18,7 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import NodeKind, aside_around
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.deals import deals_in_idioms, denied_deals
-from mercato.model import ENDS, LADDER, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
+from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
 
 _BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
 _RELATIVE = 3  # the nodes of "who have sacked"
@@ -38,10 +38,10 @@ class Vetoes:
         self._persists: dict[Being, bool] = {}
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
         idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
-        self.in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
+        self._in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
         self.no_fees = {m for one in wordings if one.name == "no_fees" for m in one.named if isinstance(m.value, Money)}
         if self.no_fees and not any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks):
-            self.in_idioms.add(Deal.PERMANENT)  # only the sum spoke for a sale
+            self._in_idioms.add(Deal.PERMANENT)  # only the sum spoke for a sale
         for sentence in trace.sentences:
             for draft in sentence.drafts:
                 club = draft.club if draft.kind is ClaimKind.MOVE else None  # as the candidates have it
@@ -93,6 +93,14 @@ class Vetoes:
         others = self._spoken_of - {mention.sentence for mention in self._candidates.mentions[being]}
         his = [s.marks for at, s in enumerate(self._candidates.trace.sentences) if at not in others]
         return denied_deals(his)
+
+    def without_idioms(self, deal: Deal | None) -> Deal | None:
+        """No deal where its words stand in idioms alone; a loan with an "option to extend" is still a loan."""
+        if deal not in self._in_idioms:
+            return deal
+        marks = (mark for sentence in self._candidates.trace.sentences for mark in sentence.marks)
+        is_lent = Deal.LOAN not in self._in_idioms and any(mark.entry.name == Deal.LOAN for mark in marks)
+        return Deal.LOAN if deal in LOANS and is_lent else None  # the network's second best would be a mere guess
 
     def _is_behind_anothers_deal(self, being: Being) -> bool:
         """ "have signed X on loan and want Y": the form of one deal is not that of the next."""

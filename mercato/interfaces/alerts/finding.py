@@ -73,7 +73,7 @@ def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
     """The first of a rule's events that a report is. An end is no step, so no least stage holds it back."""
     fits = rule.stage is None or _reaches(rumour, report, rule)
     for event in rule.events:
-        if _happened(event, report) and (fits or (event is Event.DENIAL and rule.stage not in ENDS)):
+        if _happened(event, rumour, report) and (fits or (event is Event.DENIAL and rule.stage not in ENDS)):
             return event
     return None
 
@@ -107,12 +107,14 @@ def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, w
     return Alert(key, rule.name, event, news_line(rumour, report), body)
 
 
-def _happened(event: Event, report: Report) -> bool:
+def _happened(event: Event, rumour: Rumour, report: Report) -> bool:
     match event:
         case Event.NEWS:
             return any(item.is_news for item in report.new)
         case Event.ORIGIN:
-            return Newness.NEW_ORIGIN in report.new
+            # A source that has only come round to the standing step is no further origin.
+            heard = (one for one in rumour.reports if one.origin == report.origin and Newness.NEW_ORIGIN in one.new)
+            return report == next(heard, None)
         case Event.DENIAL:
             return report.role is ReportRole.DENIAL or (report.stage in ENDS and Newness.NEW_STAGE in report.new)
         case _:

@@ -101,7 +101,7 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
     from mercato.interfaces.wording.rumours import fee_words, said_fee, when
 
     if found.contract:
-        whose = f" with {found.from_names[0]}" if found.from_names else ""
+        whose = f" with {found.contract_club}" if found.contract_club else ""
         yield from ("", f"contract{whose} until {found.contract} ({', '.join(found.contract_origins)})")
     if found.new_contract:
         origins = ", ".join(found.new_contract_origins)

@@ -27,8 +27,8 @@ def what(rumour: Rumour) -> str:
         case ClaimKind.EXIT:
             return f"leaves {rumour.club_name}{_noted(rumour.post)}"
         case _:
-            has_left = rumour.came_true and rumour.elsewhere is not None
-            return f"stays with {rumour.club_name}{_noted('has left since' if has_left else rumour.post)}"
+            has_moved = rumour.came_true and rumour.elsewhere is not None
+            return f"stays with {rumour.club_name}{_noted('has moved since' if has_moved else rumour.post)}"
 
 
 def _noted(note: str) -> str:
