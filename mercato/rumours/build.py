@@ -209,8 +209,7 @@ def _rumour(
     is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
     nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts, names)
-    id_ = rumour_id(person, kind, club, window)
-    timeline = _timeline(report for report in told if report.document_id in heard.turns)
+    id_, timeline = rumour_id(person, kind, club, window), _timeline(told, heard.turns)
     current = of_this_attempt(entries, timeline)
     fees = conflicts.fees_said(entries, told, timeline, nodes, since=current[0].when.latest.date())
     new_contract = conflicts.new_contract(entries, person_facts.origins)
@@ -274,8 +273,9 @@ def _post(person: str, entries: Sequence[Entry], names: Names) -> str:
     return names.post(person) if is_staff else ""
 
 
-def _timeline(turns: Iterable[Report]) -> tuple[TimelinePoint, ...]:
-    return tuple(TimelinePoint(r.when, r.stage, r.outlet, r.path[0], r.document_id) for r in turns if r.stage)
+def _timeline(reports: Iterable[Report], turns: set[str]) -> tuple[TimelinePoint, ...]:
+    turning = (report for report in reports if report.document_id in turns)
+    return tuple(TimelinePoint(r.when, r.stage, r.outlet, r.path[0], r.document_id) for r in turning if r.stage)
 
 
 def _is_retold(earlier: Rumour, entries: Sequence[Entry]) -> bool:
