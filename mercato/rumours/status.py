@@ -50,11 +50,13 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
         return RumourStatus.DONE
     if rumour.outcome is not None or rumour.elsewhere is not None:
         return RumourStatus.ELSEWHERE
+    if rumour.renewed or rumour.taken:
+        return RumourStatus.OFF  # for good: it is not time that ran out
     if day > rumour.closes:
         # The deadline ends a move, but bears a stay out. It is not done: talk of a stay may be of a contract, and
         # a move may have gone unreported.
         return RumourStatus.NO_MOVE_KNOWN if rumour.kind is ClaimKind.STAY else RumourStatus.WINDOW_CLOSED
-    return RumourStatus.OFF if rumour.stage in ENDS or rumour.renewed or rumour.taken else RumourStatus.OPEN
+    return RumourStatus.OFF if rumour.stage in ENDS else RumourStatus.OPEN
 
 
 def _news_between(rumour: Rumour, start: datetime, end: datetime) -> int:

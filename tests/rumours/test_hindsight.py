@@ -195,3 +195,8 @@ def test_a_contract_keeps_its_club_when_he_has_moved_on(ledger: Ledger, register
     tell(ledger, ("01", "Bild", bound(ClaimKind.CONTRACT, "Roma", "2025")), ("02", "Marca", step("done")))
     tell(ledger, ("20", "AS", move(ADA, "Lazio", "Arsenal", deal=Deal.LOAN)))
     assert book(ledger, register).rumours()[0].contract_club == "Roma"
+
+
+def test_talk_that_a_renewal_has_ended_stays_off_after_the_deadline(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("advanced")), ("09", "Bild", bound(ClaimKind.STAY, "Roma", "2029", "done")))
+    assert of_the_summer(ledger, register) == {"Arsenal": "off", "Roma": "done"}

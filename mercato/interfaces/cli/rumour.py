@@ -65,7 +65,7 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     )
     yield f"{standing.status.value} · {stage} · {deadline}{momentum}"
     if found.inferred_from and not found.outcome:
-        yield f"no report has a move completed; where he went is inferred from {found.inferred_from[:SHORT_ID]}"
+        yield f"no report has a move completed; the new club is inferred from {found.inferred_from[:SHORT_ID]}"
     if found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
         yield "that it is done rests on one origin, in words that may be misread"
     if found.renewed and not found.came_true:
