@@ -67,6 +67,11 @@ def test_the_form_of_one_deal_is_not_the_next_players() -> None:
     assert [claim.deal for claim in claims] == [Deal.LOAN, None]
 
 
+def test_a_young_player_of_the_register_who_replaces_another_is_no_coach() -> None:
+    (claim,) = steps("Milos Kerkez replaces Andy Robertson at Liverpool.", DAY)
+    assert claim.role is Role.PLAYER
+
+
 def test_each_item_of_a_line_has_its_own_credit() -> None:
     text = "Leeds want Tom Harkin. (Marca) Hull want Joe Marsh. (Bild)"
     assert [list(one.attribution.sources) for one in steps(text, DAY)] == [["Marca"], ["Bild"]]

@@ -12,6 +12,7 @@ from mercato.model import ClaimKind, Condition, Deal, Money, Timing
 from mercato.model.reports import Newness
 from mercato.register import Register
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.names import word_rows
 from mercato.rumours.store import RumourStore
 from mercato.rumours.verdicts import VerdictKind, record
 from tests.rumours.made import book, move, say, tables
@@ -116,6 +117,10 @@ def test_who_is_denied_before_he_speaks_was_not_first(
 def test_papers_of_one_newsroom_are_one_origin(ledger: Ledger, register: Register) -> None:
     tell(ledger, *((f"0{at}", name, step("talks")) for at, name in enumerate(("Sport Bild", "Bild", "Kicker"), 1)))
     assert [node.name for node in only(ledger, register).independent_origins] == ["Sport Bild", "Kicker"]
+
+
+def test_the_outlets_of_newsrooms_are_the_registers(register: Register) -> None:
+    assert {outlet for row in word_rows("newsrooms.txt") for outlet in row} <= register.outlets.keys()
 
 
 @pytest.mark.parametrize(("stage", "told"), [("talks", "Roma → Fulham"), ("agreed", "→ Fulham")])

@@ -13,8 +13,8 @@ from mercato.register.index import fold_name
 
 _STAFF = frozenset({"coach", "director"})
 _YOUNGEST = 14  # years of age at which transfer news begins to speak of somebody
-_STILL_PLAYING = 33
 _GROWN = 19  # and at which a surname alone may do, with no club of his in the text
+_STILL_PLAYING = 33  # up to which hardly a player is made a coach
 
 
 def _is_staff(person: Person, spell: CareerSpell) -> bool:
@@ -84,8 +84,11 @@ class RegisterFacts:
 
     def is_still_playing(self, being: Being) -> bool:
         """Whether the register has somebody of this full name as a player, and too young to have taken up coaching."""
-        ages = being.person.age_on(self.day) if being.person and self.day and " " in being.name else None
-        return ages is not None and ages[1] <= _STILL_PLAYING and being.person is not None and being.person.shipped
+        person = being.person
+        if person is None or not person.shipped or self.day is None or " " not in being.name:
+            return False
+        ages = person.age_on(self.day)
+        return ages is not None and ages[1] <= _STILL_PLAYING
 
     def known_club(self, being: Being) -> ClubName | None:
         """The club that the register has the player at on the day, where the text names that club too."""

@@ -309,8 +309,7 @@ class Decisions:
         if candidate.proposed and candidate.proposed.stage:
             logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
-        vetoed = {*self._vetoes.stages(candidate, heeded)}
-        ruled_out = self._parts.stages_ruled_out(at)
+        vetoed, ruled_out = self._vetoes.stages(candidate, heeded), self._parts.stages_ruled_out(at)
 
         def likeliest(stages: Iterable[Stage]) -> Stage:
             """Where the rules contradict each other, the words that say it outright hold."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import NamedTuple, TypeVar
 
 from mercato.extraction.conditions.clauses import Clause
@@ -14,6 +14,7 @@ from mercato.extraction.grammar.wordings import load_wordings
 from mercato.extraction.learned.trace import Mention, Trace
 
 _Value = TypeVar("_Value")
+_MOST = 200  # of a document: bounds the time on hostile input; a long article has a dozen
 _NEGATED = 3  # words before a wording among which a negation takes it back: "have not given up hope of keeping"
 # The entries that a negation takes back; the others hold with one, or need one.
 _AFFIRMING = frozenset({"accepted", "chosen", "gone", "kept", "planned", "refused", "signed", "unwanted"})
@@ -46,7 +47,8 @@ def wordings_of(trace: Trace) -> list[Wording]:
     for mention in trace.mentions:
         mentions[mention.sentence].append(mention)
     found = (one for number in range(len(trace.sentences)) for one in _in_sentence(trace, number, mentions[number]))
-    return [one for one in found if one.name not in _EVENTS or _is_news(one, trace, mentions[one.sentence])]
+    told = (one for one in found if one.name not in _EVENTS or _is_news(one, trace, mentions[one.sentence]))
+    return list(islice(told, _MOST))
 
 
 def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iterator[Wording]:
