@@ -58,6 +58,18 @@ class Cluster:
         self._run("initdb", "-D", "data", "-U", "mercato", "-A", "trust", "-E", "UTF8", "--locale=C.UTF-8", "-N")
 
     def start(self) -> None:
+        """Start it, and again while it refuses because processes of a killed one still hold their shared memory."""
+        deadline = time.monotonic() + 60
+        server = self._launch()
+        while not self._answers():
+            has_ended, log = server.poll() is not None, (self.folder / "log").read_text()[-2000:]
+            is_early = has_ended and "is still in use" in "".join(log.splitlines()[-2:])
+            if time.monotonic() > deadline or (has_ended and not is_early):
+                pytest.fail(f"the server does not start: {log}")
+            time.sleep(0.05)
+            server = self._launch() if is_early else server
+
+    def _launch(self) -> subprocess.Popen[bytes]:
         """Start it as a child of ours, so that a killed one does not stay as a dead entry in the process table."""
         options = {"port": self.port, "listen_addresses": "127.0.0.1", "unix_socket_directories": ""}
         settings = [word for name, value in options.items() for word in ("-c", f"{name}={value}")]
@@ -70,11 +82,7 @@ class Cluster:
                 stderr=log,
                 env=_ENVIRONMENT,
             )
-        deadline = time.monotonic() + 60
-        while not self._answers():
-            if time.monotonic() > deadline or self._server.poll() is not None:
-                pytest.fail(f"the server does not start: {(self.folder / 'log').read_text()[-2000:]}")
-            time.sleep(0.05)
+        return self._server
 
     def _answers(self) -> bool:
         import psycopg
