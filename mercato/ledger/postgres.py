@@ -136,9 +136,12 @@ class Postgres(Database):
         connection = self._usable()
         try:
             return connection.execute(sql.encode(), parameters)
-        except self._psycopg.Error:
-            if self._in_transaction or not connection.closed:
+        except self._psycopg.Error as error:
+            # psycopg may see the socket closed before libpq does; then the error is none of the server's.
+            is_cut = isinstance(error, self._psycopg.OperationalError) and error.sqlstate is None
+            if self._in_transaction or not (connection.closed or is_cut):
                 raise
+        connection.close()
         return self._usable().execute(sql.encode(), parameters)
 
     def execute_many(self, sql: str, rows: Sequence[Sequence[object]]) -> None:

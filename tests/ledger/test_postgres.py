@@ -149,6 +149,18 @@ def test_a_connection_that_is_cut_is_made_anew(cluster: Cluster) -> None:
         assert [d.document.key for d in ledger.documents()] == ["1", "2"]
 
 
+def test_a_connection_is_made_anew_that_does_not_know_yet_that_it_is_cut(
+    cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def cut(*_: object) -> None:
+        monkeypatch.undo()
+        raise psycopg.OperationalError("connection socket closed")
+
+    with Ledger.open(cluster.new_address()) as ledger:
+        monkeypatch.setattr(psycopg.Connection, "execute", cut)
+        assert ledger.counts().documents == 0
+
+
 def test_a_connection_that_was_cut_while_it_rested_costs_nothing(cluster: Cluster) -> None:
     def cut() -> None:
         pid = ledger.database.value("SELECT pg_backend_pid()")
