@@ -29,7 +29,7 @@ def with_one_signing(window: Sequence[Rumour]) -> list[Rumour]:
 
 def _excludes(one: Rumour, other: Rumour) -> bool:
     is_final = not (one.is_loan or other.is_loan)
-    return is_final and abs(_since(one) - _since(other)) <= _AT_ONCE and closes(one, other) and closes(other, one)
+    return is_final and abs(_since(one) - _since(other)) <= _AT_ONCE and settles(one, other) and settles(other, one)
 
 
 def _clash(sides: Sequence[Rumour]) -> Conflict:
@@ -56,9 +56,9 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Iterable[Rumo
     done = [other for other in others if other.is_reported_done and not other.was_sooner]
     sooner = [other for other in earlier if other.is_reported_done and _is_all_before(rumour, other)]
     sooner.sort(key=lambda other: (_since(other), other.id))  # kept rumours come in any order
-    closing = [other for other in done if closes(other, rumour) and not _is_over_again(other, rumour, done)]
+    closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
     forestalling = [other for other in sooner if _forestalls(other, rumour)]
-    closing += (other for other in forestalling if closes(other, rumour))
+    closing += (other for other in forestalling if settles(other, rumour))
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
@@ -80,7 +80,7 @@ def with_appointments(candidate: Rumour, appointments: Iterable[Rumour]) -> Rumo
     return replace(candidate, taken=first.id) if first else candidate
 
 
-def closes(done: Rumour, rumour: Rumour) -> bool:
+def settles(done: Rumour, rumour: Rumour) -> bool:
     """Whether what is done ends a rumour. An arrival doesn't settle whether he stays there, or is lent from there."""
     if done.kind is ClaimKind.EXIT and rumour.kind is ClaimKind.STAY:
         return done.club == rumour.club and rumour.last_news.when.latest <= _since(done)

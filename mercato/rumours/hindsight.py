@@ -12,7 +12,7 @@ from mercato.model import AT_HAND, ClaimKind
 from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
-from mercato.rumours.closing import closes
+from mercato.rumours.closing import settles
 from mercato.rumours.news import from_fact
 
 _WITNESSES = 2  # documents that have him at a mere suitor: a single one may have mixed up buyer and seller
@@ -51,7 +51,7 @@ def _seen_from(before: Sequence[Rumour], window: list[Rumour], after: Sequence[R
         if rumour is move:
             return replace(rumour, inferred_from=witness)
         is_ended = (
-            closes(move, rumour) and not rumour.elsewhere and (rumour.kind is ClaimKind.STAY or not rumour.came_true)
+            settles(move, rumour) and not rumour.elsewhere and (rumour.kind is ClaimKind.STAY or not rumour.came_true)
         )
         return replace(rumour, inferred_from=witness, elsewhere=move.id) if is_ended else rumour
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage
+from mercato.model import LADDER, Certainty, Claim, Money, Stage
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
@@ -114,7 +114,7 @@ def news_of(
     for report in reports:
         _hear(heard, report, origin_of(report, by_document), facts[report.document_id])
     first = reports[0].document_id
-    is_mere_talk = reports[0].stage not in ENDS and _rank(reports[0].stage) < _rank(Stage.BID)
+    is_mere_talk = reports[0].stage in (None, Stage.INTEREST, Stage.TALKS)
     if earlier_window is not None and facts[first] <= earlier_window and is_mere_talk:
         heard.new[first] = (Newness.RECYCLED, *(item for item in heard.new[first] if item is Newness.NEW_ORIGIN))
     return heard

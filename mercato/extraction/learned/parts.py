@@ -22,6 +22,7 @@ from mercato.model import ENDS, LADDER, ClaimKind, Stage
 _SURE = 2.0  # log-odds of what the words say outright
 _LIKELY = -0.5  # about where a claim is told
 _LOOKS_BACK = 2  # sentences in which he is named of whom "he chose Leeds" is said
+_BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 _STAYING = frozenset({"renew", "stay", "keep"})
 _NO_STAYING = ("newcomers", "no_stays", "signed", "unwanted")  # the entries in which such words tell of no stay
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
@@ -116,27 +117,27 @@ class Parts:
             return
         for stay in self._likely(being, _STAY):
             if self._claimed[leaving] < _LIKELY:
-                self._ruled_out[leaving] = (*ENDS, *LADDER[1:])
+                self._ruled_out[leaving] = _BEYOND_INTEREST
             self._hand_over(stay, leaving)
 
     def _kept(self, wording: Wording) -> None:
         """ "rule out selling X" has all the words of an exit."""
         being = self._subject(wording)
-        staying = self._find(being, _STAY)
-        for leaving in self._likely(being, _EXIT) if self._is_named_once(being) else ():
-            if staying is not None and self._claimed[staying] < _LIKELY:
-                self._ruled_out[staying] = (*ENDS, *LADDER[1:])
-                self._hand_over(leaving, staying)
+        staying, exits = self._find(being, _STAY), self._likely(being, _EXIT)
+        if exits and staying is not None and self._claimed[staying] < _LIKELY and self._is_named_once(being):
+            self._ruled_out[staying] = _BEYOND_INTEREST
+            self._hand_over(exits[0], staying)
 
     def _wanted(self, wording: Wording) -> None:
         """In "before signing X they must sell" it is not X who is sold, nor is he given up who is turned to."""
         being = wording.last(Being)
-        moves, club = self._likely(being, _MOVE), self._likeliest_home(being)
-        for leaving in self._likely(being, _EXIT) if not moves and club is not None else ():
-            if club is not None and self._is_named_once(being):
-                self._hand_over(leaving, club)
-                moves = [club]
-        if len(moves) == 1 and self._is_named_once(being):
+        if not self._is_named_once(being):
+            return
+        moves, exits, club = self._likely(being, _MOVE), self._likely(being, _EXIT), self._likeliest_home(being)
+        if exits and not moves and club is not None:
+            self._hand_over(exits[0], club)
+            moves = [club]
+        if len(moves) == 1:
             self._ruled_out[moves[0]] = ENDS
 
     def _chosen(self, wording: Wording) -> None:

@@ -76,7 +76,7 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
 
 
 def _is_surname_of(name: PersonName, item: Item, text: str, parts: WordParts) -> bool:
-    """ "Solly March", "Tyler French", "Jan-Niklas Beste": a surname that is a month, a nationality or a plain word."""
+    """ "Solly March", "Tyler French": a surname that is a month, a nationality or a plain word."""
     word, words = text[item.start : item.end], name.name.replace("-", " ").split()
     if name.is_well_known or not (word.istitle() and word.isalpha()):
         return False
