@@ -17,6 +17,7 @@ from mercato import settings
 from mercato.errors import DataFileError, Misused
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import ItemKind
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.terms.term_tools import gap
 from mercato.model import ClaimKind, EvidenceRole
@@ -120,7 +121,7 @@ def traits(draft: Draft, setting: Setting) -> dict[str, float]:
 _CLUB_ROLES = (EvidenceRole.TO, EvidenceRole.FROM, EvidenceRole.CLUB)
 
 
-def _gap(one: tuple[int, int], other: tuple[int, int]) -> float:
+def _gap(one: Offsets, other: Offsets) -> float:
     return min(gap(one, other), _FAR) / _FAR
 
 

@@ -17,6 +17,7 @@ from mercato.extraction.drafts.opinions import without_opinions
 from mercato.extraction.finishing import finished
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
 from mercato.extraction.learned.trace import Reading, Trace
 from mercato.extraction.mentions.beings import Being
@@ -243,7 +244,7 @@ def _opening_club(nodes: list[Node]) -> ClubName | None:
 _OPENING_MARKS = frozenset({"-", "–", "—", ":", ".", "|", "•", "*", "(", ")"})
 
 
-def _continued(nodes: Row) -> list[tuple[Being, tuple[int, int]]]:
+def _continued(nodes: Row) -> list[tuple[Being, Offsets]]:
     """The people of a sentence that goes on with a list: "The list includes A and B"."""
     if not nodes.has("list_continues"):
         return []

@@ -22,13 +22,12 @@ from mercato.evaluation.matching import ClaimRow, fold, same_club, same_outlet
 from mercato.evaluation.network.asides import Way, asides_of, set_in
 from mercato.evaluation.network.examples import CLUBS, as_read
 from mercato.extraction.grammar.language import load_language
-from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.grammar.tokens import Offsets, one_of
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.trace import Mention
 from mercato.model import ClaimKind, Document, Link, LinkKind, Role
 from mercato.sources import document_from_text
 
-Place = tuple[int, int]
 _SHORT = 400  # characters of an item or a brief
 _ITEMS = (2, 2, 3, 3, 4, 6)  # of a round-up
 _RUN_ON = 0.25  # share of the round-ups that are one paragraph
@@ -46,10 +45,10 @@ class Text(NamedTuple):
 
     document: Document
     gold: Sequence[ClaimRow]
-    people: dict[str, list[Place]]
-    clubs: dict[str, list[Place]]
-    outlets: dict[str, list[Place]]
-    sentences: Sequence[Place]
+    people: dict[str, list[Offsets]]
+    clubs: dict[str, list[Offsets]]
+    outlets: dict[str, list[Offsets]]
+    sentences: Sequence[Offsets]
 
     @property
     def is_short(self) -> bool:
@@ -71,7 +70,7 @@ class Variant(NamedTuple):
 def text_of(document: Document, gold: Sequence[ClaimRow], found: Candidates) -> Text:
     """What variants are made of."""
 
-    def named(mentions: Iterable[Mention]) -> list[Place]:
+    def named(mentions: Iterable[Mention]) -> list[Offsets]:
         return sorted({(mention.start, mention.end) for mention in mentions if mention.hides > mention.start})
 
     people = {being.name: named(found.mentions[being]) for being in found.people}
@@ -179,7 +178,7 @@ VARIANTS: dict[str, Callable[[Sequence[Text], Random], Iterator[Variant]]] = {
 }  # fmt: skip
 
 
-def _homeless(text: Text) -> tuple[dict[Place, str], Sequence[ClaimRow]]:
+def _homeless(text: Text) -> tuple[dict[Offsets, str], Sequence[ClaimRow]]:
     """The cuts that take a player's own club out of a short text, if it can do without; and its claims then."""
     home = next((claim["from"] for claim in text.gold if claim.get("from") and claim.get("to")), None)
     if home is None or not text.is_short or any(same_club(claim.get("to"), home) for claim in text.gold):
@@ -213,10 +212,10 @@ def _names_others(aside: str, text: Text) -> bool:
     return not any(word[0].isupper() and fold(word) in own for word in re.findall(r"\w{4,}", aside))
 
 
-def _excerpt(text: Text, sentence: Place) -> Variant | None:
+def _excerpt(text: Text, sentence: Offsets) -> Variant | None:
     """A sentence with the claims whose rationales it has; None without a person and a club, or where more may hold."""
 
-    def has(places: Iterable[Place]) -> bool:
+    def has(places: Iterable[Offsets]) -> bool:
         return any(sentence[0] <= start < sentence[1] for start, _ in places)
 
     if not (any(map(has, text.people.values())) and any(map(has, text.clubs.values()))):
@@ -261,11 +260,11 @@ def _together(texts: Sequence[Text], joint: str) -> Variant:
     return Variant(_with_text(texts[0].document, whole), [claim for text in texts for claim in text.gold])
 
 
-def _places(text: Text, club: str) -> list[Place]:
+def _places(text: Text, club: str) -> list[Offsets]:
     return [place for name, places in text.clubs.items() if same_club(club, name) for place in places]
 
 
-def _dispensable(text: Text, place: Place) -> Place | None:
+def _dispensable(text: Text, place: Offsets) -> Offsets | None:
     """A club's name with the small words that go with it; None where it may be the subject of its clause."""
     written, (start, end) = text.document.text, place
     preposition, article, attribute = _small_words(text.document.language or "en")
@@ -292,7 +291,7 @@ def _renamed(gold: Sequence[ClaimRow], club: str, name: str | None) -> list[Clai
     return [{**claim, **{field: name for field in CLUBS if same_club(claim.get(field), club)}} for claim in gold]
 
 
-def _rewritten(document: Document, changes: dict[Place, str]) -> Document:
+def _rewritten(document: Document, changes: dict[Offsets, str]) -> Document:
     text = document.text
     for (start, end), new in sorted(changes.items(), reverse=True):
         text = text[:start] + new + text[end:]

@@ -9,6 +9,7 @@ from functools import cache
 from importlib.resources import files
 from typing import Any
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.model import ClaimKind, Deal, Document, Role, Stage
 
 ASKED_KINDS = tuple(kind for kind in ClaimKind if kind is not ClaimKind.SPELL)
@@ -80,7 +81,7 @@ def prompt_version() -> str:
     return hashlib.sha256(asked.encode()).hexdigest()[:8]
 
 
-def parts(document: Document, limit: int) -> Iterable[tuple[int, int]]:
+def parts(document: Document, limit: int) -> Iterable[Offsets]:
     """The document in runs of whole blocks of at most `limit` characters each; a longer block stands alone."""
     start = end = None
     for block in document.blocks:

@@ -14,6 +14,7 @@ from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import dated, figure_in
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import Mark, NodeKind, PersonMention, Row
@@ -22,7 +23,6 @@ from mercato.extraction.terms.scene import INSIDE, NEAR, REACH, TIME_REACH, Scen
 from mercato.model import Claim, Document, EvidenceRole, PersonFacts, ReaderVersion
 from mercato.register.tables import POSITIONS
 
-Span = tuple[int, int]
 NUMBER_REACH = 24  # between a number and what it counts
 
 _CUES = frozenset({"careers", "when", "seasons"})
@@ -300,5 +300,5 @@ class CareerReader:
             yield draft
 
 
-def _told_by(words: Span, person: Span, club: Club) -> list[tuple[EvidenceRole, Span]]:
+def _told_by(words: Offsets, person: Offsets, club: Club) -> list[tuple[EvidenceRole, Offsets]]:
     return [(EvidenceRole.TRIGGER, words), (EvidenceRole.PERSON, person), (EvidenceRole.CLUB, club.span)]

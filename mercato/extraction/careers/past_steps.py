@@ -13,6 +13,7 @@ from mercato.extraction.careers.spells import SpellDraft
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import Time, figure_in
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, NodeKind
 from mercato.extraction.steps.event import Club, Event
@@ -20,7 +21,6 @@ from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.scene import REACH, TIME_REACH, Absence, Scene, absence, length_of_stay
 from mercato.model import EvidenceRole
 
-Span = tuple[int, int]
 _ENTER = frozenset({"join", "acquire"})
 _LEAVE = frozenset({"leave", "sell"})
 
@@ -94,7 +94,7 @@ class PastSteps:
             return False
         return at >= 0 and scene.nodes[at].key in self.openers and event.span[0] - scene.nodes[at].end <= REACH
 
-    def _who(self, scene: Scene, event: Event) -> tuple[Being, Span] | None:
+    def _who(self, scene: Scene, event: Event) -> tuple[Being, Offsets] | None:
         people = [(b, s) for b, s in event.people if b.role != "official"]
         if people:
             return people[0]
@@ -107,7 +107,7 @@ class PastSteps:
             return mention.being, (mention.start, mention.end)
         return scene.person(event.span[0])
 
-    def _draft(self, who: tuple[Being, Span], club: Club | None, event: Event) -> SpellDraft:
+    def _draft(self, who: tuple[Being, Offsets], club: Club | None, event: Event) -> SpellDraft:
         draft = SpellDraft(who[0], club.name if club else None, event.entry.get("role"))
         draft.spans = [(EvidenceRole.TRIGGER, event.span), (EvidenceRole.PERSON, who[1])]
         if club is not None:
@@ -118,7 +118,7 @@ class PastSteps:
         self,
         scene: Scene,
         event: Event,
-        who: tuple[Being, Span],
+        who: tuple[Being, Offsets],
         time: Time | None,
         again: bool,
         away: Absence | None,

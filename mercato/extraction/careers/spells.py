@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from mercato.extraction.drafts.draft import claim_id
 from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.model import (
@@ -21,7 +22,6 @@ from mercato.model import (
     Spell,
 )
 
-Span = tuple[int, int]
 _FIELDS = ("start", "end", "months", "parent", "gap", "appearances")
 
 
@@ -47,7 +47,7 @@ class SpellDraft:
     appearances: int | None = None
     weak: bool = False
     other_than: str | None = None
-    spans: list[tuple[EvidenceRole, Span]] = field(default_factory=list)
+    spans: list[tuple[EvidenceRole, Offsets]] = field(default_factory=list)
 
     def begin(self, time: Time | None) -> None:
         """Sets the start, with its words."""
@@ -167,7 +167,7 @@ class FactsDraft:
     born: str | None = None
     born_place: str | None = None
     position: str | None = None
-    spans: list[tuple[EvidenceRole, Span]] = field(default_factory=list)
+    spans: list[tuple[EvidenceRole, Offsets]] = field(default_factory=list)
 
     def told(self, document: Document) -> PersonFacts:
         """The facts with their words."""

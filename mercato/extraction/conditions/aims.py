@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from mercato.extraction.conditions.clauses import Clause, Range, clause_of
+from mercato.extraction.conditions.clauses import Clause, clause_of
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Row
@@ -20,7 +21,7 @@ _GETTING = frozenset({"acquire", "pursue", "bid", "agree"})
 
 
 class _Aim(NamedTuple):
-    span: Range
+    span: Offsets
     names: frozenset[str]
     means: Clause
 
@@ -43,7 +44,7 @@ class Aims:
         first = next((being for being in clause.people if being not in others), None)
         return any(event.frame in _GETTING and first in dict(event.people) for event in clause.events)
 
-    def note(self, row: Sentence, nodes: Row, events: list[Event], sentence: int, wanted: list[Range]) -> None:
+    def note(self, row: Sentence, nodes: Row, events: list[Event], sentence: int, wanted: list[Offsets]) -> None:
         """Notes the aims of a sentence: the `wanted` ones, and what is told to be made possible."""
         enabled = self._enabling.search(self._text, row.start, row.end) if len(nodes.people) > 1 else None
         for start, end in [*wanted, *([(enabled.start(), row.end)] if enabled else ())]:
@@ -57,7 +58,7 @@ class Aims:
                     self._aims.append(_Aim(aim.span, names, means))
                     break
 
-    def _beside(self, row: Sentence, start: int, end: int) -> Iterator[Range]:
+    def _beside(self, row: Sentence, start: int, end: int) -> Iterator[Offsets]:
         """The words of a sentence before some of its characters, then those behind."""
         for low, high in ((row.start, start), (end, row.end)):
             words = self._text[low:high]

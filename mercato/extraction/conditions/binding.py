@@ -8,13 +8,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from mercato.extraction.conditions.aims import Aims
-from mercato.extraction.conditions.clauses import Clause, Range, clause_end, clause_of, conditional_spans
+from mercato.extraction.conditions.clauses import Clause, clause_end, clause_of, conditional_spans
 from mercato.extraction.conditions.happenings import Happenings
 from mercato.extraction.conditions.hints import Hints, Parsed
 from mercato.extraction.conditions.verb_first import VerbFirst
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being, is_alike
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
@@ -76,7 +77,7 @@ class ConditionReader:
         return [*(clause for clause in clauses if clause.people or clause.span[0] not in recalling), *cases]
 
     def _clauses(
-        self, opened: Iterable[Range], row: Sentence, nodes: Row, events: list[Event], sentence: int
+        self, opened: Iterable[Offsets], row: Sentence, nodes: Row, events: list[Event], sentence: int
     ) -> list[Clause]:
         """The clauses that a word has `opened`, and the one that begins with its verb."""
         opened = (span for span in opened if not self._hints.is_reflexive(row, span[0]))
@@ -98,7 +99,7 @@ class ConditionReader:
                 Clause((doubt.start, doubt.end), [], needs, being.club, sentence, used=True, being=being)
             )
 
-    def _needs(self, nodes: list[Node], span: Range) -> tuple[tuple[str, ...], ClubName | None]:
+    def _needs(self, nodes: list[Node], span: Offsets) -> tuple[tuple[str, ...], ClubName | None]:
         """ "the Diavolo would need a new goalkeeper if ...": what the main clause says the club is looking for."""
         outside = [n for n in nodes if not span[0] <= n.start < span[1]]
         positions = tuple(p for n in outside for m in n.people if m.name is None and m.indefinite for p in m.positions)
@@ -214,13 +215,13 @@ class ConditionReader:
                 return with_condition(claim, self.happenings.told(clause))
         return with_condition(claim, None)
 
-    def _whole(self, span: Range) -> Range:
+    def _whole(self, span: Offsets) -> Offsets:
         """A clause with its last words, and without the mark that closes it."""
         start, end = span
         rest = _REST.match(self.text, end)
         return start, rest.end() if rest else start + len(self.text[start:end].rstrip(".,"))
 
-    def condition(self, span: Range | None) -> Condition | None:
+    def condition(self, span: Offsets | None) -> Condition | None:
         """The condition in the clause of these characters."""
         if span is None:
             return None

@@ -8,12 +8,12 @@ from itertools import pairwise, takewhile
 import msgspec
 
 from mercato.extraction.grammar.items import ItemKind
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import PARTIES, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
 
-Range = tuple[int, int]
 _DASHES = frozenset("-–—")
 _MAIN_VERBS = frozenset({"third", "future", "cond"})
 
@@ -21,7 +21,7 @@ _MAIN_VERBS = frozenset({"third", "future", "cond"})
 class Clause(msgspec.Struct, eq=False):
     """A conditional clause: its characters, the events in it, and the positions and clubs that it speaks of."""
 
-    span: Range
+    span: Offsets
     events: list[Event]
     needs: tuple[str, ...] = ()
     club: ClubName | None = None
@@ -33,14 +33,14 @@ class Clause(msgspec.Struct, eq=False):
     # The people and the keys of the clubs that it calls by name.
     named: list[Being | str] = []
     # What it tells in passing, which holds in any case.
-    asides: list[Range] = []
+    asides: list[Offsets] = []
     # Whether it only looks like a condition: "if they are to sign him".
     is_aim: bool = False
     # The words by which a step that is news of its own becomes a condition: "in that case".
-    recalled_by: Range | None = None
+    recalled_by: Offsets | None = None
 
 
-def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Range]:
+def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Offsets]:
     """The characters of every conditional clause of a sentence: from its opener to the end of the clause."""
     for at, node in enumerate(nodes):
         entry = node.entry("conditions")
@@ -96,7 +96,7 @@ def _is_set_off(nodes: list[Node], at: int) -> bool:
     return nodes[at].key in _DASHES and any(node.has("amid") or node.has("conjunctions") for node in behind)
 
 
-def _asides(nodes: list[Node]) -> Iterator[Range]:
+def _asides(nodes: list[Node]) -> Iterator[Offsets]:
     """ "if Harkin, who is wanted by Leeds, leaves": what is told of somebody between commas or dashes."""
     for at, who in enumerate(nodes[:-2]):
         if who.kind is not NodeKind.PERSON:
@@ -165,7 +165,7 @@ def _is_citation(nodes: list[Node], at: int) -> bool:
     return NodeKind.OUTLET in kinds and kinds.isdisjoint(PARTIES)
 
 
-def clause_of(span: Range, nodes: Row, events: list[Event], sentence: int) -> Clause:
+def clause_of(span: Offsets, nodes: Row, events: list[Event], sentence: int) -> Clause:
     """The clause of some characters of a sentence."""
     start, end = span
     persons = [m for node in nodes.people for m in node.people if start <= m.start < end]

@@ -6,8 +6,9 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from mercato.extraction.conditions.clauses import Clause, Range, clause_of
+from mercato.extraction.conditions.clauses import Clause, clause_of
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Row
@@ -40,7 +41,7 @@ class Hints:
         """What must come first or is supposed: "but must first sell Harkin", "Partendo Sensi, ..."."""
         return [clause_of(span, nodes, events, sentence) for span in self._parts(row, events)]
 
-    def _parts(self, row: Sentence, events: list[Event]) -> Iterator[Range]:
+    def _parts(self, row: Sentence, events: list[Event]) -> Iterator[Offsets]:
         """Each from comma to comma; a step before its words is what waits: "can join only after"."""
         for part in _PART.finditer(self._text, row.start, row.end):
             if words := self._prerequisite.search(self._text, *part.span()):

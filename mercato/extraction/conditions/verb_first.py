@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from mercato.extraction.conditions.clauses import Range
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.sentences import Sentence
 
 _FIRST = re.compile(r"(?:[^:,]{1,60}: )?[\"„“]?(\w+) (\w+)")  # a headline's "BVB: " may stand before it
@@ -22,7 +22,7 @@ class VerbFirst:
         self._no_verbs = language.words.get("no_verbs", frozenset())
         self._finite = language.verbs.finite
 
-    def spans(self, row: Sentence) -> list[Range]:
+    def spans(self, row: Sentence) -> list[Offsets]:
         """The condition that opens a sentence, if one does; a question has its verb first for another reason."""
         first = _FIRST.match(self._text, row.start, row.end) if self._consequents and not row.is_question else None
         if first is None or not self._is_finite(verb := first[1].lower()):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import namesakes
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
@@ -28,7 +29,7 @@ class RegisterFacts:
         self.register = register
         self.day = day
         # Where the text first names each club.
-        self.first_spans: dict[str, tuple[int, int]] = {}
+        self.first_spans: dict[str, Offsets] = {}
         # The clubs that the text names anywhere.
         self.named: frozenset[str] = frozenset()
 

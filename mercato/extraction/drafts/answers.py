@@ -6,15 +6,16 @@ from collections.abc import Iterator
 
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.drafts.drafting import Drafting
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 from mercato.model import ClaimKind, EvidenceRole, Stage
 
 
 class Answers(Drafting):
     """One rule for each frame of such steps."""
 
-    def _withdraw(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _withdraw(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """Who gives up; where the nearest club is the player's own, the one that the sentence began with."""
         first = self.resolver.club_first
         if not event.buyers and self._moves_himself(event, people):
@@ -33,7 +34,7 @@ class Answers(Drafting):
             speaker = self._club_of_speaker(being) if not event.buyers and event.sellers else None
             yield from self._moves(event, [(being, span)], clubs or ([speaker] if speaker else []))
 
-    def _collapse(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _collapse(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """ "and the deal is off": what was said of a move before holds no longer."""
         deal = self.deal
         if people and deal is not None and all(being is not deal.being for being, _ in people):
@@ -43,14 +44,14 @@ class Answers(Drafting):
             person = next((s for role, s in deal.spans if role is EvidenceRole.PERSON), event.span)
             yield self._draft(event, ClaimKind.MOVE, deal.being, person, Club(deal.club, span))
 
-    def _reject(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _reject(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """ "Fernandes has said no to Al-Hilal": the player turns a club down."""
         if event.people and event.subject is not None and event.subject.people and not event.passive:
             yield from self._moves(event, people, event.partner_clubs)
         elif suitors := self._refused_suitors(event):
             yield from self._moves(event, people, suitors)
 
-    def _deny(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _deny(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """ "despite reports of a done deal with Lens": the clubs named after the denial."""
         players = [pair for pair in people if pair[0].role == "player"]
         yield from self._moves(event, players, [c for c in event.partner_clubs if c.span[0] >= event.span[1]])

@@ -6,9 +6,10 @@ import hashlib
 
 import msgspec
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.extraction.steps.event import Event, Span
+from mercato.extraction.steps.event import Event
 from mercato.model import (
     LADDER,
     Certainty,
@@ -37,11 +38,11 @@ class Draft(msgspec.Struct, eq=False):
     stage: Stage | None
     sentence: int
     event: Event | None = None
-    spans: list[tuple[EvidenceRole, Span]] = []
+    spans: list[tuple[EvidenceRole, Offsets]] = []
     deal: Deal | None = None
     fee: Money | None = None
     until: str | None = None
-    condition: Span | None = None
+    condition: Offsets | None = None
     chain: list[Link] = []
     certainty: Certainty = Certainty.REPORTED
     terms: Terms = Terms()

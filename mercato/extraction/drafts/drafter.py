@@ -11,9 +11,10 @@ from mercato.extraction.drafts.frame_rules import (
 )
 from mercato.extraction.drafts.outcomes import Outcomes, without_renewed
 from mercato.extraction.drafts.participants import Participants, is_official
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Row
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 from mercato.model import LADDER, ClaimKind, Deal, EvidenceRole, Stage
 
 
@@ -24,7 +25,7 @@ class Drafter(Participants, Outcomes):
         self,
         events: list[Event],
         local: list[Being],
-        continued: list[tuple[Being, Span]] | None = None,
+        continued: list[tuple[Being, Offsets]] | None = None,
         targeted: Iterable[Draft] = (),
     ) -> list[Draft]:
         """The drafts of one sentence's events; `local` are the people that the sentence names, in order.
@@ -101,7 +102,7 @@ class Drafter(Participants, Outcomes):
                 if event.frame in PULLS:
                     self.last_pull = event
 
-    def _listed(self, people: list[tuple[Being, Span]], events: list[Event]) -> Iterator[Draft]:
+    def _listed(self, people: list[tuple[Being, Offsets]], events: list[Event]) -> Iterator[Draft]:
         """ "The shortlist also carries A, B and C": the list is that of the club spoken of."""
         if not events and self.last_pull is not None and self.last_pull.elliptic:
             yield from self._moves(self.last_pull, people, self.last_pull.buyers)

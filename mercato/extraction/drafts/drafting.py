@@ -7,8 +7,9 @@ from collections.abc import Iterator
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.drafts.sides import Sides, paired
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 from mercato.model import ClaimKind, Deal, EvidenceRole, Stage
 
 
@@ -42,7 +43,13 @@ class Drafting(Sides):
         self.of_paragraph = set()
 
     def _draft(
-        self, event: Event, kind: ClaimKind, being: Being, person: Span, club: Club | None, stage: Stage | None = None
+        self,
+        event: Event,
+        kind: ClaimKind,
+        being: Being,
+        person: Offsets,
+        club: Club | None,
+        stage: Stage | None = None,
     ) -> Draft:
         draft = Draft(kind, being, club.name if club else None, stage or event.stage, event.sentence, event)
         draft.spans.append((EvidenceRole.TRIGGER, event.span))
@@ -56,7 +63,7 @@ class Drafting(Sides):
             draft.deal = Deal(event.deal)
         return draft
 
-    def _moves(self, event: Event, people: list[tuple[Being, Span]], clubs: list[Club]) -> Iterator[Draft]:
+    def _moves(self, event: Event, people: list[tuple[Being, Offsets]], clubs: list[Club]) -> Iterator[Draft]:
         for being, span in people:
             for club in paired(people, span, clubs):
                 if being.current.get(club.name.key):
@@ -70,14 +77,14 @@ class Drafting(Sides):
                     continue  # "Atlético negotiate the transfer of X", and he is theirs
                 yield self._draft(event, ClaimKind.MOVE, being, span, club)
 
-    def _exits(self, event: Event, people: list[tuple[Being, Span]], stage: Stage | None = None) -> Iterator[Draft]:
+    def _exits(self, event: Event, people: list[tuple[Being, Offsets]], stage: Stage | None = None) -> Iterator[Draft]:
         for being, span in people:
             club = event.sellers[0] if event.sellers else self._own_club(being)
             if club is not None and not being.current:
                 being.at(club.name, club.span)
             yield self._draft(event, ClaimKind.EXIT, being, span, club, stage)
 
-    def _moves_himself(self, event: Event, people: list[tuple[Being, Span]]) -> bool:
+    def _moves_himself(self, event: Event, people: list[tuple[Being, Offsets]]) -> bool:
         """Whether the one who signs is the player: the subject of a verb that takes no other object."""
         subject = event.subject
         return subject is not None and len(people) == 1 and any(m.being is people[0][0] for m in subject.people)

@@ -7,9 +7,10 @@ from collections.abc import Callable, Iterator
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.answers import Answers
 from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import NodeKind
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 from mercato.model import LADDER, ClaimKind, Deal, EvidenceRole, Stage
 
 # Frames in which those who run a club, or an agent, speak of somebody else.
@@ -32,7 +33,7 @@ class FrameRules(Answers):
 
     def __init__(self, resolver: Resolver) -> None:
         super().__init__(resolver)
-        self._by_frame: dict[str, Callable[[Event, list[tuple[Being, Span]]], Iterator[Draft]]] = {
+        self._by_frame: dict[str, Callable[[Event, list[tuple[Being, Offsets]]], Iterator[Draft]]] = {
             "acquire": self._acquire,
             "pursue": self._acquire,
             "interest": self._acquire,
@@ -59,7 +60,7 @@ class FrameRules(Answers):
             "deny": self._deny,
         }
 
-    def _acquire(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _acquire(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         self._note_sellers(event, people)
         behind = event.background and event.frame == "acquire" and event.entry.get("noun") and not event.governors
         if behind and event.entry.name == "signing" and event.stage is Stage.INTEREST and event.entry.form == "":
@@ -91,7 +92,7 @@ class FrameRules(Answers):
             yield from self._exits(event, own)
         yield from self._moves(event, people, clubs)
 
-    def _offer_contract(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _offer_contract(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         for being, span in people:
             own = self._own_club(being)
             if not event.buyers and own is not None:
@@ -101,7 +102,7 @@ class FrameRules(Answers):
                 kind = ClaimKind.STAY if kept else ClaimKind.MOVE
                 yield self._draft(event, kind, being, span, club)
 
-    def _join(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _join(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         if event.entry.get("subject") == "player" and event.subject is not None and event.subject.clubs:
             return  # "la Lazio dice sì": a club joins nobody
         self._note_sellers(event, people)
@@ -139,7 +140,7 @@ class FrameRules(Answers):
             return
         yield from self._moves(event, people, clubs)
 
-    def _leave(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _leave(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         if not event.sellers:
             event.sellers = list(event.partner_clubs)
         if not event.sellers and event.entry.get("implied") == "seller" and people and not people[0][0].current:
@@ -164,7 +165,7 @@ class FrameRules(Answers):
         else:
             yield from self._exits(event, people)
 
-    def _sell(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _sell(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         self._find_seller(event, people)
         if event.plural_object and event.sellers and not people:
             self.clearing = event.sellers[0]
@@ -185,7 +186,7 @@ class FrameRules(Answers):
         else:
             yield from self._exits(event, people)
 
-    def _agreed_goal(self, event: Event, people: list[tuple[Being, Span]]) -> Club | None:
+    def _agreed_goal(self, event: Event, people: list[tuple[Being, Offsets]]) -> Club | None:
         """ "Forest get £47m for the Wales forward": the club whose player he was just said to become."""
         deal = self.deal
         if deal is None or deal.club is None or len(people) != 1 or deal.being is not people[0][0]:
@@ -194,7 +195,7 @@ class FrameRules(Answers):
             return None
         return Club(deal.club, next((s for role, s in deal.spans if role is EvidenceRole.TO), event.span))
 
-    def _find_seller(self, event: Event, people: list[tuple[Being, Span]]) -> None:
+    def _find_seller(self, event: Event, people: list[tuple[Being, Offsets]]) -> None:
         """ "Liverpool insist Salah is not for sale": the sentence's subject, where nobody else can be the seller."""
         club = self.resolver.club_first
         if event.sellers or club is None or any(being.current for being, _ in people):
@@ -203,7 +204,7 @@ class FrameRules(Answers):
         if span is not None and span[1] <= event.span[0] and event.stage is Stage.REJECTED:
             event.sellers.append(Club(club, span))
 
-    def _stay(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _stay(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         clubs = event.keepers or event.partner_clubs
         for being, span in people:
             if not clubs and event.entry.get("implied") == "keeper" and self._joins(being, event):
@@ -236,7 +237,7 @@ class FrameRules(Answers):
         deal.advance(event)
         return True
 
-    def _talks(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _talks(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         self._part_from_seller(event, people)
         self._note_sellers(event, people)
         clubs = event.buyers + event.partner_clubs or self._implied(event, people)
@@ -274,7 +275,7 @@ class FrameRules(Answers):
             for club in others:
                 yield self._draft(event, ClaimKind.MOVE, being, span, club, Stage.ADVANCED if half else None)
 
-    def _swap(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _swap(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """ "X could use Y as a makeweight": the player offered leaves; with the other club named he goes there."""
         if event.subject is None or not event.subject.clubs or not people:
             return
@@ -295,14 +296,14 @@ class FrameRules(Answers):
         draft.deal = Deal.SWAP
         yield draft
 
-    def _put_up(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _put_up(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         """ "Valencia have offered Guedes to Wolves"."""
         named = [pair for pair in people if pair[0] in [b for b, _ in event.people]]
         if event.buyers:
             self._note_sellers(event, named)
             yield from self._moves(event, named, event.buyers)
 
-    def _succeed(self, event: Event, people: list[tuple[Being, Span]]) -> Iterator[Draft]:
+    def _succeed(self, event: Event, people: list[tuple[Being, Offsets]]) -> Iterator[Draft]:
         clubs = event.buyers or event.partner_clubs
         for being, named in event.replaced:
             for club in clubs[:1]:

@@ -5,14 +5,15 @@ from __future__ import annotations
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.drafts.drafting import Drafting
 from mercato.extraction.drafts.frame_rules import ABOUT_PLAYERS, SPOKEN_OF_BY_OTHERS, WITH_OBJECT
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 
 
 class Participants(Drafting):
     """Finds the people of a step."""
 
-    def _people(self, event: Event, local: list[Being]) -> list[tuple[Being, Span]]:
+    def _people(self, event: Event, local: list[Being]) -> list[tuple[Being, Offsets]]:
         if event.elliptic and event.frame in SPOKEN_OF_BY_OTHERS:
             event.people = [pair for pair in event.people if not is_official(pair[0])]
             moving = [pair for pair in event.people if not (pair[0].people and pair[0].people[0].role == "coach")]

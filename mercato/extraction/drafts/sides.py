@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
-from mercato.extraction.steps.event import Club, Event, Span
+from mercato.extraction.steps.event import Club, Event
 
 # What only a club does: where a language leaves its subject out, the club spoken of does it.
 CLUB_ACTS = frozenset({"pursue", "acquire", "bid", "talks", "withdraw", "offered", "radar"})
 
 
-def paired(people: list[tuple[Being, Span]], span: Span, clubs: list[Club]) -> list[Club]:
+def paired(people: list[tuple[Being, Offsets]], span: Offsets, clubs: list[Club]) -> list[Club]:
     """The clubs of one of several people: of "A at X and B at Y" each has the one behind him, else each has all."""
     starts = sorted({s[0] for _, s in people})
     if len(starts) < 2 or len(starts) != len(clubs):
@@ -33,7 +34,7 @@ class Sides:
     suitors: dict[int, Club]
     clearing: Club | None
 
-    def _note_sellers(self, event: Event, people: list[tuple[Being, Span]]) -> None:
+    def _note_sellers(self, event: Event, people: list[tuple[Being, Offsets]]) -> None:
         if len(people) > 1 and len(people) == len(event.sellers):
             for being, span in people:
                 for seller in paired(people, span, event.sellers):
@@ -44,7 +45,7 @@ class Sides:
                 if not (event.conditional and being.current):
                     being.at(seller.name, seller.span, 2)
 
-    def _part_sides(self, event: Event, people: list[tuple[Being, Span]]) -> None:
+    def _part_sides(self, event: Event, people: list[tuple[Being, Offsets]]) -> None:
         """ "Bayern and Liverpool agree on the transfer of X": of two that agree the one is the seller."""
         subject = event.subject
         both = len(subject.clubs) == PAIR if subject is not None else len(event.partner_clubs) == PAIR
@@ -61,7 +62,7 @@ class Sides:
         event.buyers = [c for c in sides if c is not seller]
         being.at(seller.name, seller.span, 2)
 
-    def _part_from_seller(self, event: Event, people: list[tuple[Being, Span]]) -> None:
+    def _part_from_seller(self, event: Event, people: list[tuple[Being, Offsets]]) -> None:
         """ "Talks with Slavia Prague for X are advanced": with his club, by the club whose news it is."""
         if event.buyers or event.sellers or event.subject is not None or len(people) != 1 or not event.people:
             return
@@ -94,7 +95,7 @@ class Sides:
                 return [Club(name, span)]
         return []
 
-    def _implied(self, event: Event, people: list[tuple[Being, Span]]) -> list[Club]:
+    def _implied(self, event: Event, people: list[tuple[Being, Offsets]]) -> list[Club]:
         """ "sarebbe tra i primi a essere presi in considerazione": the suitor of whom the text has spoken."""
         offer = event.frame == "bid" and event.entry.get("noun")  # "a first offer was refused": of him who wants X
         if not (event.elliptic or offer or event.sellers) or event.unnamed_suitors or len(people) != 1:

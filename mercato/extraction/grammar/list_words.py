@@ -10,7 +10,7 @@ from typing import Generic, NamedTuple, TypeVar
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import load_language, load_table
-from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.grammar.tokens import Offsets, one_of
 from mercato.extraction.grammar.word_lists import any_of
 
 _Meaning = TypeVar("_Meaning", bound=StrEnum)
@@ -82,7 +82,7 @@ class Phrase(NamedTuple, Generic[_Meaning]):
     end: int
 
     @property
-    def place(self) -> tuple[int, int]:
+    def place(self) -> Offsets:
         """Where they begin and end."""
         return self.start, self.end
 

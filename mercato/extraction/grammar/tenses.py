@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from mercato.extraction.grammar.language import Language, load_language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 
 _WORD = r"[^\W\d_]+(?:-\w+|['’]t\b)?|, \d\d,|[,;:]"  # an age between commas parts nothing
@@ -22,7 +23,7 @@ class Stretch:
     start: int
     end: int
     opener: str = ""
-    past: list[tuple[int, int]] = field(default_factory=list)
+    past: list[Offsets] = field(default_factory=list)
     present: bool = False
     """Whether a verb speaks of now or of later."""
 

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+Offsets = tuple[int, int]
+"""Where words begin and end in a text, in characters; a `Span` of the model has the words too."""
 LINK = r"(?:https?://|pic\.(?:twitter|x)\.com/)\S+"
 """An address: one token, whatever names and figures seem to stand in it."""
 QUOTES = frozenset("\"„“”«»‘’'")

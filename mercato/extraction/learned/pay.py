@@ -7,12 +7,13 @@ from dataclasses import replace
 
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.tenses import tenses_of
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS
-from mercato.extraction.terms.extras import Range, in_years
+from mercato.extraction.terms.extras import in_years
 from mercato.extraction.terms.term_tools import LINK_REACH, gap
 from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, Document, Evidence, EvidenceRole, Stage, Terms
 
@@ -123,7 +124,7 @@ def _offers(reading: Reading) -> bool:
     return has_length or any(event.frame in _OFFERING for event in reading.events)
 
 
-def _bare_lengths(reading: Reading) -> Iterator[tuple[Range, float]]:
+def _bare_lengths(reading: Reading) -> Iterator[tuple[Offsets, float]]:
     """ "ha accettato cinque anni": years without a word for a contract, in the clause of a step that binds."""
     others = [(mark.start, mark.end) for mark in reading.marks if mark.entry.category in _OTHER_YEARS]
     steps = [event.span for event in reading.events if event.frame in _BINDING and not event.background]
@@ -135,7 +136,7 @@ def _bare_lengths(reading: Reading) -> Iterator[tuple[Range, float]]:
                 yield span, years
 
 
-def _is_joined(reading: Reading, step: Range, words: Range) -> bool:
+def _is_joined(reading: Reading, step: Offsets, words: Offsets) -> bool:
     """Whether words follow a step closely, with nothing between that begins a clause or tells a point in time."""
     between = [node for node in reading.nodes if step[1] <= node.start < words[0]]
     parted = any(node.key in CLAUSE_MARKS or not node.categories.isdisjoint(CLAUSE_WORDS) for node in between)

@@ -15,7 +15,7 @@ from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.sums import bare_number
-from mercato.extraction.grammar.tokens import LINK
+from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import bystanders, name_words
 from mercato.extraction.learned.allusions import Allusions
 from mercato.extraction.learned.features import Features, named, of_senses, of_words
@@ -80,7 +80,7 @@ class Trace:
         self.careers = rules.careers
         self.sentences = read
         self.tokens: list[Features] = []
-        self.spans: list[tuple[int, int]] = []  # the characters that each token replaces
+        self.spans: list[Offsets] = []  # the characters that each token replaces
         self.mentions: list[Mention] = []
         self.ends: list[int] = []
         self.by_calendar_year = rules.terms.by_calendar_year

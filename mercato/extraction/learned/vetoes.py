@@ -8,6 +8,7 @@ from functools import cached_property
 
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.respective import of_the_others
@@ -289,7 +290,7 @@ def _is_part_of(mention: Mention, source: Mention) -> bool:
     return source.start < mention.start or "." in source.value.name or (is_nickname and source.value.id is not None)
 
 
-def _old_deals(trace: Trace) -> Iterator[tuple[int, int]]:
+def _old_deals(trace: Trace) -> Iterator[Offsets]:
     """Where words for a deal tell of an earlier move."""
     for sentence in trace.sentences:
         for mark in (mark for mark in sentence.marks if mark.entry.category == "deal"):

@@ -6,6 +6,7 @@ from collections import Counter
 
 import msgspec
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import PersonRef
 from mercato.register import Person
@@ -47,12 +48,12 @@ class Being(msgspec.Struct, eq=False):
     current: Counter[str] = msgspec.field(default_factory=Counter)
     former: set[str] = set()
     # The club that has borrowed the player, with its words: his club only where no other is known.
-    borrower: tuple[ClubName, tuple[int, int]] | None = None
+    borrower: tuple[ClubName, Offsets] | None = None
     employer: ClubName | None = None
     role: str = "player"
-    first: tuple[int, int] = (0, 0)
+    first: Offsets = (0, 0)
     clubs: dict[str, ClubName] = {}
-    spans: dict[str, tuple[int, int]] = {}
+    spans: dict[str, Offsets] = {}
 
     @property
     def person(self) -> Person | None:
@@ -73,7 +74,7 @@ class Being(msgspec.Struct, eq=False):
         """Whether this is the club that the text puts them at."""
         return club.key in self.current and max(self.current, key=self.current.__getitem__) == club.key
 
-    def at(self, club: ClubName, span: tuple[int, int], weight: int = 1) -> None:
+    def at(self, club: ClubName, span: Offsets, weight: int = 1) -> None:
         """Notes that the text puts them at the club."""
         self.current[club.key] += weight
         self.clubs[club.key] = club

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from mercato.extraction.grammar.items import NATIONS, Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.mentions.sentences import Sentence
 
@@ -36,7 +37,7 @@ def without_ornaments(text: str, rows: Sequence[Sentence], language: Language) -
     return "".join(" " if at in hidden else character for at, character in enumerate(text))
 
 
-def _awards(text: str, row: Sentence) -> Iterator[tuple[int, int]]:
+def _awards(text: str, row: Sentence) -> Iterator[Offsets]:
     """The prizes that stand before a name, with a word between them at most."""
     for found in any_of(name_words()["awards"]).finditer(text, row.start, row.end):
         name = next((item for item in row.items if item.kind is ItemKind.PERSON and item.start > found.end()), None)
@@ -44,7 +45,7 @@ def _awards(text: str, row: Sentence) -> Iterator[tuple[int, int]]:
             yield found.span()
 
 
-def _wages(items: list[Item], language: Language) -> Iterator[tuple[int, int]]:
+def _wages(items: list[Item], language: Language) -> Iterator[Offsets]:
     """The wages that stand as an adjective does, before a name or a word for a player."""
     for at, item in enumerate(items):
         if item.kind is not ItemKind.MONEY or not isinstance(item.value, Figure) or not item.value.word:
@@ -58,7 +59,7 @@ def _wages(items: list[Item], language: Language) -> Iterator[tuple[int, int]]:
                 break
 
 
-def _births(items: list[Item], language: Language) -> Iterator[tuple[int, int]]:
+def _births(items: list[Item], language: Language) -> Iterator[Offsets]:
     """The places of birth in brackets behind a name. The date beside one becomes the person's age."""
     for at in (at for at, item in enumerate(items) if item.key == "(" and at and items[at - 1].kind is ItemKind.PERSON):
         end = next((end for end, item in enumerate(items[at : at + _BRACKET], at) if item.key == ")"), at)

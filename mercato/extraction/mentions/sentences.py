@@ -9,7 +9,7 @@ import msgspec
 
 from mercato.extraction.grammar.items import KEYS, Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.tokens import LINK
+from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import name_words
 from mercato.model import BlockKind, Document
 from mercato.register import Hit
@@ -40,7 +40,7 @@ class Sentence(msgspec.Struct, eq=False):
     is_question: bool = False
 
 
-def split_block(text: str, start: int, end: int, language: Language, clipped: Set[str]) -> Iterator[tuple[int, int]]:
+def split_block(text: str, start: int, end: int, language: Language, clipped: Set[str]) -> Iterator[Offsets]:
     """The sentences of a block, as offsets. A full stop after an abbreviation, an initial or in a site ends none."""
     begin = start
     for match in _END.finditer(text, start, end):
@@ -88,7 +88,7 @@ def _open_name(before: str, following: str, language: Language) -> bool:
     return not ends_name and following.lower() not in language.word_keys.vocabulary
 
 
-def _bounded(text: str, spans: Iterator[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+def _bounded(text: str, spans: Iterator[Offsets]) -> Iterator[Offsets]:
     """The sentences, those without end cut at a space: what rules cost grows faster than a sentence's length."""
     for start, end in spans:
         while end - start > LONGEST_SENTENCE:

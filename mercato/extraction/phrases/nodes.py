@@ -10,6 +10,7 @@ import msgspec
 
 from mercato.extraction.grammar.items import Item, ItemKind, Kind
 from mercato.extraction.grammar.lexicon import Entries, Entry
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.names import ClubName, PersonName
 
 if TYPE_CHECKING:
@@ -63,7 +64,7 @@ class PersonMention(msgspec.Struct, eq=False):
     # Whether a club stands before them as possessor: "Chelsea's".
     possessed: bool = False
 
-    def words_of(self, club: ClubName) -> tuple[int, int]:
+    def words_of(self, club: ClubName) -> Offsets:
         """The characters that name one of its clubs, else those of the whole phrase."""
         return next(((s, e) for c, s, e in self.club_spans if c == club), (self.start, self.end))
 

@@ -8,20 +8,20 @@ import msgspec
 
 from mercato.extraction.grammar.frames import FRAMES
 from mercato.extraction.grammar.lexicon import Entry
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import Node, NodeKind
 from mercato.model import Stage
 
 CHAIN_GAP = 4
-Span = tuple[int, int]
 
 
 class Club(msgspec.Struct, eq=False):
     """A club taking part in an event, with the characters that name it."""
 
     name: ClubName
-    span: Span
+    span: Offsets
 
 
 class Event(msgspec.Struct, eq=False):
@@ -29,11 +29,11 @@ class Event(msgspec.Struct, eq=False):
 
     frame: str
     stage: Stage | None
-    span: Span
+    span: Offsets
     sentence: int
     at: int
     entry: Entry
-    people: list[tuple[Being, Span]] = []
+    people: list[tuple[Being, Offsets]] = []
     buyers: list[Club] = []
     sellers: list[Club] = []
     keepers: list[Club] = []
@@ -48,7 +48,7 @@ class Event(msgspec.Struct, eq=False):
     plural_object: bool = False
     passive: bool = False
     background: bool = False
-    replaced: list[tuple[Being, Span]] = []
+    replaced: list[tuple[Being, Offsets]] = []
     conditional: bool = False
     # Two clubs joined by "between": one of them is the seller.
     between: bool = False

@@ -6,10 +6,11 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.naming import Namer
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.tabular.claims import read_lists
-from mercato.extraction.tabular.names import ListNames, Stretch
+from mercato.extraction.tabular.names import ListNames
 from mercato.model import Block, Claim, Document
 from mercato.model.folding import fold
 
@@ -40,7 +41,7 @@ def _pair(claim: Claim) -> tuple[str, str, str]:
     return claim.kind, fold(claim.person.name).rpartition(" ")[2], (club.id or club.name) if club else ""
 
 
-def _cut(blocks: Sequence[Block], ahead: list[Stretch]) -> Iterator[Block]:
+def _cut(blocks: Sequence[Block], ahead: list[Offsets]) -> Iterator[Block]:
     """What the stretches `ahead`, the last first, leave of the blocks."""
     for block in blocks:
         start = block.start

@@ -10,8 +10,9 @@ from itertools import pairwise
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import Column, Phrase, Term, list_words
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
-from mercato.extraction.tabular.names import ListNames, Stretch
+from mercato.extraction.tabular.names import ListNames
 
 _ARROW = r"→|➡\ufe0f?|➔|➜|⇒|[-=]?>"
 PARTING = re.compile(rf"(?P<arrow>{_ARROW})|[()\[\];|*?]|(?<!\d)[,:]|[,:](?!\d)|(?<!\S)[-–—]|[–—]|-(?!\S)")
@@ -33,10 +34,10 @@ class Entry:
 
     start: int
     end: int
-    person: Stretch | None = None
-    sides: dict[Column, Stretch] = field(default_factory=dict)
-    clubs: list[Stretch] = field(default_factory=list)
-    terms: dict[Term, Stretch] = field(default_factory=dict)
+    person: Offsets | None = None
+    sides: dict[Column, Offsets] = field(default_factory=dict)
+    clubs: list[Offsets] = field(default_factory=list)
+    terms: dict[Term, Offsets] = field(default_factory=dict)
     figures: list[Figure] = field(default_factory=list)
     stray: int = 0
     is_open: bool = False
@@ -82,14 +83,14 @@ class CellReader:
             if parting is not None:
                 side, start = Column.TO if parting["arrow"] else side if column else None, parting.end()
 
-    def without_edges(self, start: int, end: int) -> Stretch:
+    def without_edges(self, start: int, end: int) -> Offsets:
         """Without spaces and marks at its ends; the stop of an abbreviation stays: "f.c."."""
         words = self._text[start:end]
         begin = end - len(words.lstrip(_EDGE))
         is_abbreviated = self._words.terms.of(words.strip()) is not None
         return begin, max(begin, start + len(words.rstrip(" " if is_abbreviated else _EDGE)))
 
-    def _by_slashes(self, start: int, end: int) -> Iterator[Stretch]:
+    def _by_slashes(self, start: int, end: int) -> Iterator[Offsets]:
         """ "Leverkusen/Leihe" and "Chelsea/ANG" are two things, "Bodø/Glimt" is one."""
         slash = self._text.find("/", start, end)
         halves = [self.without_edges(start, slash), self.without_edges(slash + 1, end)] if slash >= 0 else []
@@ -103,12 +104,12 @@ class CellReader:
         is_else = self._words.terms.of(self._text[start:end]) is not None or self._names.is_other(start, end)
         return end - start > _CODE and self._names.is_name(start, end) and not is_else
 
-    def _without_terms(self, entry: Entry, start: int, end: int) -> Iterator[Stretch]:
+    def _without_terms(self, entry: Entry, start: int, end: int) -> Iterator[Offsets]:
         """Notes figures and terms, and gives what stands between them."""
         if self._names.is_known_club(start, end) and not self._words.terms.of(self._text[start:end]):
             yield start, end
             return
-        taken: list[Stretch] = []
+        taken: list[Offsets] = []
         has_digits = any(map(str.isdigit, self._text[start:end]))
         for figure in self._language.figures.read(self._text[start:end]) if has_digits else ():
             figure.start, figure.end = figure.start + start, figure.end + start
@@ -161,7 +162,7 @@ class CellReader:
         is_prefix = word.start == start and self._text[word.start : word.end].lower() in self._language.words["former"]
         return is_prefix or (self._text[word.start].islower() and self._text[word.end : word.end + 1] != "-")
 
-    def _without_article(self, start: int, end: int) -> Stretch:
+    def _without_article(self, start: int, end: int) -> Offsets:
         start, end = self.without_edges(start, end)
         article = any_of(self._language.articles).match(self._text, start, end)
         return self.without_edges(article.end(), end) if article and article[0].islower() else (start, end)

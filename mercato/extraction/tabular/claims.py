@@ -11,11 +11,12 @@ from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import UNMADE, Column, Label, Term
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.tabular.cells import Entry
 from mercato.extraction.tabular.choice import Choice
 from mercato.extraction.tabular.layout import Layout, Section
-from mercato.extraction.tabular.names import ListNames, Stretch
+from mercato.extraction.tabular.names import ListNames
 from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
     LOANS,
@@ -44,14 +45,14 @@ _STAGES: dict[Label | None, Stage] = {
 _DEALS = {term: deal for term in Term for deal in Deal if term.value == deal.value}
 _LOOKS_BACK = timedelta(days=75)  # later on, lists are of those who have signed for the next window
 _LEAVING = (Label.DEPARTURES, Label.MAY_LEAVE)
-_Sides = tuple[Stretch | None, Stretch | None]
+_Sides = tuple[Offsets | None, Offsets | None]
 
 
 class Listed(NamedTuple):
     """The claims of a document's lists, and the stretches of text that these take up."""
 
     claims: list[Claim]
-    lines: list[Stretch]
+    lines: list[Offsets]
 
 
 def read_lists(document: Document, language: Language, names: ListNames) -> Listed:
@@ -98,7 +99,7 @@ class _Claims:
             return left or other, joined or own
         return (left, other) if left else self._in_order(entry, other)
 
-    def _in_order(self, entry: Entry, club: Stretch) -> _Sides:
+    def _in_order(self, entry: Entry, club: Offsets) -> _Sides:
         """Where no word tells a direction, the first of two clubs is left: "[Hull - Lens]", "[Unattached - Hull]"."""
         is_row = self._section.label is None
         second = self._names.best_club([name for name in entry.clubs if name != club])
@@ -184,7 +185,7 @@ class _Claims:
             return replace(claim, until=end.date[:7])
         return replace(claim, terms=replace(claim.terms, contract_until=end.date[:7]))
 
-    def _evidence(self, role: EvidenceRole, words: Stretch) -> Evidence:
+    def _evidence(self, role: EvidenceRole, words: Offsets) -> Evidence:
         return Evidence(role, self._document.span(*words))
 
 

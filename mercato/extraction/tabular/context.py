@@ -6,8 +6,9 @@ from collections import Counter
 from functools import cached_property
 
 from mercato.extraction.grammar.list_words import Label, Mood, Term
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.tabular.headings import Heading, Headings
-from mercato.extraction.tabular.names import ListNames, Stretch
+from mercato.extraction.tabular.names import ListNames
 
 _NEAR = 4  # lines from a heading to its list
 _TOP = 200  # characters of a first line that may be a headline
@@ -16,16 +17,16 @@ _TOP = 200  # characters of a first line that may be a headline
 class Context:
     """Follows a text from its `top` line down. `club` is that of the last list, and `had` are its labels so far."""
 
-    def __init__(self, text: str, top: Stretch, is_headline: bool, headings: Headings, names: ListNames) -> None:
+    def __init__(self, text: str, top: Offsets, is_headline: bool, headings: Headings, names: ListNames) -> None:
         self._text, self._headings, self._names = text, headings, names
         self._top, self._is_headline = top if top[1] - top[0] <= _TOP else (top[0], top[0]), is_headline
-        self._above: list[Stretch] = []  # the lines since the last label
+        self._above: list[Offsets] = []  # the lines since the last label
         self._mood: Mood | None = None  # of the last headings
         self._has_deals = False  # whether a label has opened a part that the headline is not about
-        self.club: Stretch | None = None
+        self.club: Offsets | None = None
         self.had: set[str] = set()
 
-    def passed(self, line: Stretch) -> None:
+    def passed(self, line: Offsets) -> None:
         """Notes a line that is no part of a list."""
         self._above.append(line)
 
@@ -43,7 +44,7 @@ class Context:
         mood = _strongest(self.top_mood, self._headings.mood_of(self._headings_above(0)))
         return mood, self._headings.tell_of_deals([self._top, *self._above[-1:]])
 
-    def deal_of_rows(self) -> dict[Term, Stretch]:
+    def deal_of_rows(self) -> dict[Term, Offsets]:
         """The deal that a heading of one word gives to the rows below, or to those of a table: "Loans"."""
         return {term: line for line in self._above[-2:] if (term := self._headings.term_of(line)) is Term.LOAN}
 
@@ -66,7 +67,7 @@ class Context:
             is_void = self._has_deals and self.top_mood is Mood.DOUBT
         return _strongest(None if is_void else self.top_mood, self._mood)
 
-    def _headings_above(self, since: int) -> list[Stretch]:
+    def _headings_above(self, since: int) -> list[Offsets]:
         """Short lines but for those with a key ("Odds: 20/1"), and sentences that end in a colon."""
         lines = (line for line in self._above[since:][-_NEAR:] if line != self._top)
         return [
@@ -92,7 +93,7 @@ class Context:
         self.had.add(words)
         return since
 
-    def _club_above(self, label: str) -> tuple[Stretch | None, int]:
+    def _club_above(self, label: str) -> tuple[Offsets | None, int]:
         """A line that is a club's name goes before one that has it among other words: "Verdict on Liverpool"."""
         lines = [(at, line) for at, line in enumerate(self._above) if self._headings.is_short(line)][::-1]
         for at, line in lines:
@@ -113,7 +114,7 @@ class Context:
     def _top_clubs(self) -> set[str]:
         return {name.key for _, name in self._names.clubs_in(*self._top)}
 
-    def _main_club(self, before: int) -> Stretch | None:
+    def _main_club(self, before: int) -> Offsets | None:
         """The club named most above the first list, the headline's twice; but a report on a deal has two."""
         clubs = self._names.clubs_in(0, before)
         most = Counter([*self._top_clubs, *(name.key for _, name in clubs)]).most_common(2)

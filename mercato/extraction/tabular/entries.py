@@ -10,9 +10,10 @@ from itertools import pairwise
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import Column, Term
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.tabular.cells import PARTING, Cell, CellReader, Entry
-from mercato.extraction.tabular.names import ListNames, Stretch
+from mercato.extraction.tabular.names import ListNames
 
 _BRACKETS = re.compile(r"\([^()]{0,200}\)|\[[^\[\]]{0,200}\]")
 _COMMA = re.compile(r"[,;](?!\d)")
@@ -75,7 +76,7 @@ class EntryReader:
         lead = _LEAD.match(self._text, start, end)
         return lead.end() if lead else start
 
-    def _parts(self, start: int, end: int) -> Iterator[Stretch]:
+    def _parts(self, start: int, end: int) -> Iterator[Offsets]:
         """A stretch for each person. What is behind a comma and is nobody goes with the one before."""
         bare = _BRACKETS.sub(lambda found: "\0" * len(found[0]), self._text[start:end])
         is_dashed = PARTING.search(_COMMA.sub("", bare)) is not None

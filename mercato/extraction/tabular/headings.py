@@ -8,8 +8,9 @@ from typing import NamedTuple
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import BESIDE, UNMADE, Label, Mood, Phrase, Term, list_words
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import name_words
-from mercato.extraction.tabular.names import ListNames, Stretch, trimmed
+from mercato.extraction.tabular.names import ListNames, trimmed
 
 WIDEST = 80
 """Characters of a line that heads a list."""
@@ -26,7 +27,7 @@ class Heading(NamedTuple):
     """A `label`, and the `club` that is named with it. With a `doubt` beside it, its moves are not made."""
 
     label: Phrase[Label]
-    club: Stretch | None
+    club: Offsets | None
     doubt: bool
 
 
@@ -76,16 +77,16 @@ class Headings:
         """Whether team news has these words too."""
         return self._words.vague.of(self._text[label.start : label.end]) is not None
 
-    def is_short(self, line: Stretch) -> bool:
+    def is_short(self, line: Offsets) -> bool:
         """Whether a line may be a heading."""
         return line[1] - line[0] <= WIDEST and self._text[line[1] - 1] != "."
 
-    def club_alone(self, line: Stretch) -> Stretch | None:
+    def club_alone(self, line: Offsets) -> Offsets | None:
         """The known club that a line consists of, with a bracket behind it or without."""
         name = self._without_bracket(line)
         return name if self._names.is_known_club(*name) else None
 
-    def club_in(self, line: Stretch, *, strange: bool) -> Stretch | None:
+    def club_in(self, line: Offsets, *, strange: bool) -> Offsets | None:
         """The club whose part a line opens: "Chelsea: 8/10"; with `strange` also a mere name that nobody knows."""
         name = self._without_bracket(line)
         colon = self._text.find(":", *name)
@@ -97,7 +98,7 @@ class Headings:
             return name if strange and self._names.may_be_club(*name) else club
         return club
 
-    def mood_of(self, lines: Sequence[Stretch]) -> Mood | None:
+    def mood_of(self, lines: Sequence[Offsets]) -> Mood | None:
         """What some headings say of the lists below. "Signings, sales and targets" doubts nothing."""
         moods = set()
         for line in lines:
@@ -110,7 +111,7 @@ class Headings:
                 moods.add(Mood.RETROSPECT)
         return max(moods, key=list(Mood).index, default=None)
 
-    def is_of_old(self, line: Stretch) -> bool:
+    def is_of_old(self, line: Offsets) -> bool:
         """Whether a heading names a window that is gone by: "Transfers 2019/20", but not "busiest since 2016"."""
         years = []
         for year in _YEAR.finditer(self._text, *line):
@@ -119,15 +120,15 @@ class Headings:
                 years.append(int(year[0]))
         return bool(years and self._year and self._year - _RECENT < max(years) < self._year - 1)
 
-    def is_of_a_window(self, line: Stretch) -> bool:
+    def is_of_a_window(self, line: Offsets) -> bool:
         """Whether a headline has a word of lists: "summer", "transfers", "signings"."""
         return any(map(self._is_of_windows, _WORD.findall(self._text, *line)))
 
-    def term_of(self, line: Stretch) -> Term | None:
+    def term_of(self, line: Offsets) -> Term | None:
         """The term that a line consists of."""
         return self._words.terms.of(self._text[slice(*trimmed(self._text, *line))]) if self.is_short(line) else None
 
-    def tell_of_deals(self, lines: Sequence[Stretch]) -> bool:
+    def tell_of_deals(self, lines: Sequence[Offsets]) -> bool:
         """Whether some headings say that the moves below are made."""
         found = (label for line in lines for label in self._words.labels.find(self._text, *line))
         return any(label.meaning is Label.COMPLETED for label in found)
@@ -136,11 +137,11 @@ class Headings:
         is_label = self._words.labels.of(word) is not None and self._words.vague.of(word) is None
         return is_label or word.lower() in self._words.beside_labels
 
-    def _without_bracket(self, line: Stretch) -> Stretch:
+    def _without_bracket(self, line: Offsets) -> Offsets:
         bracket = _BRACKET.search(self._text, *line)
         return trimmed(self._text, line[0], bracket.start() if bracket else line[1])
 
-    def _club_beside(self, label: Phrase[Label], start: int, end: int) -> Stretch | None:
+    def _club_beside(self, label: Phrase[Label], start: int, end: int) -> Offsets | None:
         before = trimmed(self._text, start, label.start)
         if self._names.is_known_club(*before):
             return before
@@ -152,7 +153,7 @@ class Headings:
         is_parted = self._text[before[1] : label.start].strip()  # "Chorley: In", but "Key signings"
         return before if is_strange and is_parted else None
 
-    def _words_outside(self, start: int, end: int, known: Sequence[Stretch]) -> list[str]:
+    def _words_outside(self, start: int, end: int, known: Sequence[Offsets]) -> list[str]:
         words = _WORD.finditer(self._text, start, end)
         return [word[0] for word in words if not any(begin <= word.start() < stop for begin, stop in known)]
 

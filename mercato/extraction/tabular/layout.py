@@ -7,11 +7,12 @@ from dataclasses import dataclass, field
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import BESIDE, UNMADE, Column, Label, Mood, Phrase, Term, list_words
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.tabular.cells import Entry
 from mercato.extraction.tabular.context import Context
 from mercato.extraction.tabular.entries import EntryReader
 from mercato.extraction.tabular.headings import WIDEST, Heading, Headings
-from mercato.extraction.tabular.names import ListNames, Stretch, trimmed
+from mercato.extraction.tabular.names import ListNames, trimmed
 from mercato.extraction.tabular.tables import Head, card_at, cells_of, header_of
 from mercato.model import BlockKind, Document
 
@@ -32,16 +33,16 @@ class Section:
     """
 
     label: Label | None
-    words: Stretch
-    club: Stretch | None = None
+    words: Offsets
+    club: Offsets | None = None
     vague: bool = False
     mood: Mood | None = None
     has_doubt: bool = False
     is_made: bool = False
     is_ranking: bool = False
-    terms: dict[Term, Stretch] = field(default_factory=dict)
+    terms: dict[Term, Offsets] = field(default_factory=dict)
     entries: list[Entry] = field(default_factory=list)
-    lines: list[Stretch] = field(default_factory=list)
+    lines: list[Offsets] = field(default_factory=list)
 
 
 class Layout:
@@ -77,7 +78,7 @@ class Layout:
             return self._label_line(line)
         return self._table_row(line) or self._run_in(line) or self._label_line(line) or self._entry_line(at)
 
-    def _pass(self, line: Stretch) -> None:
+    def _pass(self, line: Offsets) -> None:
         """A line that is no part of a list ends it, unless it only tells the day or the league."""
         if self._open and self._headings.is_short(line):
             name = trimmed(self._text, *line)
@@ -88,7 +89,7 @@ class Layout:
 
     # Labels
 
-    def _label_line(self, line: Stretch) -> bool:
+    def _label_line(self, line: Offsets) -> bool:
         heading = self._headings.heading(*line) if self._headings.is_short(line) else None
         if heading is not None and not (self._open and heading.label.meaning is Label.SQUAD):  # else a list's part
             self._open = self._section(heading)
@@ -110,7 +111,7 @@ class Layout:
         self._found.append(section)
         return section
 
-    def _run_in(self, line: Stretch) -> bool:
+    def _run_in(self, line: Offsets) -> bool:
         """ "Luzern. – Zuzüge: A (Kriens), B (Wil). – Wegzüge: C (Thun)": labels and their entries in one line."""
         labels = list(self._headings.run_in(*line))
         if not labels or (len(labels) == 1 and labels[0][2] == line[1] and not self._context.had):
@@ -146,7 +147,7 @@ class Layout:
 
     # Entries
 
-    def _add(self, entries: list[Entry], line: Stretch) -> None:
+    def _add(self, entries: list[Entry], line: Offsets) -> None:
         if self._open is None:
             mood, is_made = self._context.of_rows()
             self._open = Section(None, line, is_made=is_made, mood=mood, terms=self._context.deal_of_rows())
@@ -156,7 +157,7 @@ class Layout:
             self._open.is_ranking = self._context.is_on_other_things()
         self._open.lines += self._taken(entries, line)
 
-    def _taken(self, entries: list[Entry], line: Stretch) -> list[Stretch]:
+    def _taken(self, entries: list[Entry], line: Offsets) -> list[Offsets]:
         """A line, or its entries alone where it has more: "X (Bologna, talks)" is still to be read."""
         spans = [(entry.start, entry.end) for entry in entries]
         left = line[1] - line[0] - sum(end - start + _BETWEEN for start, end in spans)
@@ -190,11 +191,11 @@ class Layout:
         is_unlike = bool(earlier) and not any(one.is_bare for one in earlier)
         return below in self._context.had or is_unlike or " " not in self._text[slice(*entry.person)]
 
-    def _opening_label(self, line: Stretch) -> str | None:
+    def _opening_label(self, line: Offsets) -> str | None:
         label = next(self._words.labels.find(self._text, line[0], min(line[1], line[0] + WIDEST)), None)
         return self._text[label.start : label.end].lower() if label else None
 
-    def _table_row(self, line: Stretch) -> bool:
+    def _table_row(self, line: Offsets) -> bool:
         cells = cells_of(self._text, *line)
         if cells and (header := header_of(self._text, cells, self._words)):
             if self._open is None:
@@ -211,7 +212,7 @@ class Layout:
                 self._add([entry], line)
         return True
 
-    def _row_of_lists(self, cells: list[Stretch], line: Stretch) -> None:
+    def _row_of_lists(self, cells: list[Offsets], line: Offsets) -> None:
         """A row under "Club | In | Out", or under "In | Out"."""
         club = None if isinstance(self._header[0], Phrase) else trimmed(self._text, *cells[0])
         for head, cell in zip(self._header, cells, strict=True):

@@ -11,6 +11,7 @@ from functools import cache, cached_property
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.grammar.items import Item
 from mercato.extraction.grammar.list_words import list_words
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.club_choice import ClubChoice
@@ -18,9 +19,6 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import Document, PersonRef
 from mercato.register import NameKind
-
-Stretch = tuple[int, int]
-"""Where some words begin and end in the text."""
 
 _WORD = re.compile(r"[^\s/]+")
 _OF_NAMES = re.compile(r"[\w .'’&/-]+")
@@ -30,7 +28,7 @@ _CODE = 3  # letters of a country's, a position's or a club's code
 _NO_CLUBS = frozenset({NameKind.COUNTRY, NameKind.DEMONYM, NameKind.COMPETITION, NameKind.OUTLET})
 
 
-def trimmed(text: str, start: int, end: int) -> Stretch:
+def trimmed(text: str, start: int, end: int) -> Offsets:
     """From the first letter or figure to the last."""
     while start < end and not text[start].isalnum():
         start += 1
@@ -115,7 +113,7 @@ class ListNames:
             return True
         return any(match and "event" in match[1].categories for match in found)
 
-    def long_names(self, start: int, end: int) -> list[Stretch]:
+    def long_names(self, start: int, end: int) -> list[Offsets]:
         """Where a stretch has names of the register: an "and" may be part of one."""
         return [(start + hit.start, start + hit.end) for hit in self.register.index.find(self._text[start:end])]
 
@@ -129,7 +127,7 @@ class ListNames:
         clubs = (self.register.clubs[entry.id] for entry in entries if entry.kind is NameKind.CLUB)
         return any(entry.kind in _NO_CLUBS for entry in entries) and all(club.national for club in clubs)
 
-    def best_club(self, names: Sequence[Stretch]) -> Stretch | None:
+    def best_club(self, names: Sequence[Offsets]) -> Offsets | None:
         """Of the names beside a person the one of his other club: "(Betis, España)", "(DEF, Arsenal, Ing)"."""
         possible = [name for name in names if not self.is_other(*name)]
         ranked = sorted(possible, key=lambda name: (name[1] - name[0] <= _CODE, not self.is_known_club(*name)))

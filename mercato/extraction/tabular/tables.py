@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from mercato.extraction.grammar.list_words import Column, Label, ListWords, Phrase
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.tabular.cells import Cell
-from mercato.extraction.tabular.names import Stretch, trimmed
+from mercato.extraction.tabular.names import trimmed
 
 Head = Column | Phrase[Label]
 """What stands above a column: "Fee", or a label, as in "Club | In | Out"."""
@@ -17,7 +18,7 @@ _CARD = 8  # lines of a card
 _OTHER_SIDE = {Column.FROM: Column.TO, Column.TO: Column.FROM}
 
 
-def cells_of(text: str, start: int, end: int) -> list[Stretch]:
+def cells_of(text: str, start: int, end: int) -> list[Offsets]:
     """The cells of a line; none where it has no bar."""
     if text.find("|", start, end) < 0:
         return []
@@ -26,7 +27,7 @@ def cells_of(text: str, start: int, end: int) -> list[Stretch]:
     return [(left + 1, right) for left, right in pairwise(bars)]
 
 
-def header_of(text: str, cells: Sequence[Stretch], words: ListWords) -> list[Head]:
+def header_of(text: str, cells: Sequence[Offsets], words: ListWords) -> list[Head]:
     """What the columns hold, where these cells are a table's header. Beside "From" alone, "Club" is where he goes."""
     heads = [_head(text, *trimmed(text, *cell), words) for cell in cells]
     if 2 * heads.count(Column.OTHER) > len(heads):
@@ -44,7 +45,7 @@ def _head(text: str, start: int, end: int, words: ListWords) -> Head:
     return words.columns.of(text[start:end]) or (Phrase(label, start, end) if label else Column.OTHER)
 
 
-def card_at(text: str, lines: Sequence[Stretch], at: int, words: ListWords) -> list[Cell]:
+def card_at(text: str, lines: Sequence[Offsets], at: int, words: ListWords) -> list[Cell]:
     """The card that begins with a line: a name, and below it "From: ...", "To: ...". Empty where there is none."""
     cells: list[Cell] = [_keyed(text, *lines[at], words) or (Column.PERSON, *lines[at])]
     for line in lines[at + 1 : at + _CARD] if cells[0][0] is Column.PERSON else ():

@@ -6,9 +6,8 @@ from dataclasses import dataclass
 from datetime import date
 
 from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.model import Money
-
-Span = tuple[int, int]
 
 
 def year_month(means: str, day: date | None, by_calendar_year: bool = False) -> str | None:
@@ -52,11 +51,11 @@ class Amount:
     """A sum in a sentence; an `aside` ("the £35m-rated striker") is the fee of no step."""
 
     money: Money
-    span: Span
+    span: Offsets
     aside: bool
 
 
-def distance(draft: Draft, span: Span) -> int:
+def distance(draft: Draft, span: Offsets) -> int:
     """Characters between a sum and the words of a draft's step; what follows the step is nearer than what precedes."""
     if draft.event is None:
         return 9999

@@ -9,6 +9,7 @@ from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import Amount, distance
@@ -18,7 +19,6 @@ from mercato.extraction.terms.term_dates import TermDates
 from mercato.extraction.terms.term_tools import index_after, is_paid, may_play
 from mercato.model import LOANS, ClaimKind, Deal, EvidenceRole, Money
 
-Span = tuple[int, int]
 NEAR = 12
 # Roles of the prepositions before the club that somebody has a contract with.
 _HELD_BY = frozenset({"partner", "place", "goal", "of"})
@@ -87,7 +87,7 @@ class TermReader(TermDates):
                 ]
                 yield draft
 
-    def _bound_date(self, nodes: list[Node], at: int) -> tuple[str, Span] | None:
+    def _bound_date(self, nodes: list[Node], at: int) -> tuple[str, Offsets] | None:
         """ "Vertrag in Mainz noch bis 2027": the first date behind a word that says up to when."""
         for index in range(max(at, 1), min(at + NEAR, len(nodes))):
             if nodes[index].key in (".", ";", ":"):
@@ -101,7 +101,7 @@ class TermReader(TermDates):
                 return found
         return None
 
-    def _date_inside(self, nodes: list[Node], mark: Mark) -> tuple[str, Span] | None:
+    def _date_inside(self, nodes: list[Node], mark: Mark) -> tuple[str, Offsets] | None:
         """ "bis 2027 unter Vertrag": the date stands inside the words for the contract."""
         inside = (at for at, n in enumerate(nodes) if mark.start <= n.start < mark.end)
         return next((found for at in inside if (found := self.date_at(nodes, at)) is not None), None)
@@ -144,7 +144,7 @@ class TermReader(TermDates):
                 return beings
         return [topic] if topic is not None else []
 
-    def _person_span(self, nodes: list[Node], start: int, being: Being) -> Span:
+    def _person_span(self, nodes: list[Node], start: int, being: Being) -> Offsets:
         for node in reversed(nodes):
             for mention in node.people:
                 if mention.start < start and mention.being is being:
@@ -231,7 +231,7 @@ class TermReader(TermDates):
                 if name is not None:
                     being.at(name, (mention.start, mention.end), 2)
 
-    def _money_near(self, amounts: list[Amount], mark: Mark, used: set[int]) -> tuple[Money, Span] | None:
+    def _money_near(self, amounts: list[Amount], mark: Mark, used: set[int]) -> tuple[Money, Offsets] | None:
         best: tuple[int, Amount] | None = None
         for amount in amounts:
             start, end = amount.span

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark
 from mercato.model import Deal
 
@@ -29,7 +30,7 @@ def denied_deals(sentences: list[list[Mark]]) -> set[Deal]:
     return set() if named.isdisjoint(untold) else untold
 
 
-def deals_in_idioms(sentences: list[list[Mark]], idioms: list[tuple[int, int]]) -> set[Deal]:
+def deals_in_idioms(sentences: list[list[Mark]], idioms: list[Offsets]) -> set[Deal]:
     """The deals whose words a text has only in these `idioms`: "vía libre" tells of no free transfer."""
     if not idioms:
         return set()

@@ -14,6 +14,7 @@ from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import figure_in
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark, Node
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.amounts import Amount
@@ -32,7 +33,6 @@ from mercato.model import (
     Wage,
 )
 
-Range = tuple[int, int]
 HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
 AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
@@ -113,7 +113,7 @@ class ExtrasReader:
 
     # Which step
 
-    def _owners(self, said: Said, span: Range, steps: list[Draft]) -> list[Draft]:
+    def _owners(self, said: Said, span: Offsets, steps: list[Draft]) -> list[Draft]:
         """The drafts of the step nearest to the words: none where that step lies behind."""
         if not said.events:
             return steps
@@ -147,7 +147,7 @@ class ExtrasReader:
 
     def _costs(self, said: Said, steps: list[Draft]) -> None:
         """Each step takes the cost whose words stand nearest to it."""
-        nearest: dict[int, tuple[int, Draft, Range]] = {}
+        nearest: dict[int, tuple[int, Draft, Offsets]] = {}
         for span in self._cost_phrases(said):
             for draft in self._owners(said, span, steps):
                 apart = gap(draft.event.span, span) if draft.event is not None else 0
@@ -158,7 +158,7 @@ class ExtrasReader:
                 draft.terms = replace(draft.terms, cost=self.text[start:end])
                 draft.spans.append((EvidenceRole.COST, (start, end)))
 
-    def _cost_phrases(self, said: Said) -> list[Range]:
+    def _cost_phrases(self, said: Said) -> list[Offsets]:
         """The words for a cost, those joined by "or" as one, with the small words that belong to them."""
         found: list[list[int]] = []
         for mark in said.group("costs"):
@@ -187,7 +187,7 @@ class ExtrasReader:
                     draft.terms = replace(draft.terms, wage=wage)
                     draft.spans.append((EvidenceRole.WAGE, span))
 
-    def wages(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Range, Wage]]:
+    def wages(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, Wage]]:
         """The pay that a sentence tells, whoever's it is, but for what somebody earns now: "his £300,000 a week"."""
         for at, item in enumerate(items):
             figure = item.value
@@ -213,7 +213,7 @@ class ExtrasReader:
                     draft.terms = replace(draft.terms, length_years=years)
                     draft.spans.append((EvidenceRole.LENGTH, span))
 
-    def lengths(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Range, float]]:
+    def lengths(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, float]]:
         """The lengths in years of the contracts that a sentence tells, but for those that are running."""
         running = [m for m in marks if m.entry.category == "lengths_running" or m.entry.get("left")]
         for mark in (m for m in marks if m.entry.category == "lengths"):
@@ -263,7 +263,7 @@ def in_years(length: Figure) -> float:
     return (length.number or 0) if length.word == "year" else round((length.number or 0) / 12, 2)
 
 
-def hedges(marks: list[Mark], events: list[Event], step: Range) -> Iterator[Mark]:
+def hedges(marks: list[Mark], events: list[Event], step: Offsets) -> Iterator[Mark]:
     """The words of a sentence by which a step is supposed or passed on; no other step stands between."""
     start, end = step
     for mark in marks:

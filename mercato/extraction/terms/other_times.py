@@ -9,9 +9,9 @@ from collections.abc import Sequence
 from datetime import date
 
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import PARTIES, Node, NodeKind, aside_around
 
-Span = tuple[int, int]
 _ADVERBIAL = 12  # characters from a comma to a time that stands by itself: ", back in 2021,"
 _AUXILIARY_REACH = 3  # nodes: "have now officially signed"
 
@@ -23,7 +23,7 @@ class OtherTimes:
         self._day = day
         self._perfect: frozenset[str] = language.words.get("present_perfect", frozenset())
 
-    def holds(self, nodes: Sequence[Node], step: Span, start: int, written: str | None) -> bool:
+    def holds(self, nodes: Sequence[Node], step: Offsets, start: int, written: str | None) -> bool:
         """Whether the time at the character `start` is not the step's; `written` is its `Figure.date`, if any."""
         year = int(written[:4]) + ("/" in written) if written and written[0].isdigit() else None  # of a season's end
         if year is not None and self._is_perfect(nodes, step):
@@ -34,7 +34,7 @@ class OtherTimes:
         is_recent = year is None or (self._day is not None and year >= self._day.year - 1)
         return is_recent and any(node.has("background") for node in nodes if step[1] <= node.start < start)
 
-    def _is_perfect(self, nodes: Sequence[Node], step: Span) -> bool:
+    def _is_perfect(self, nodes: Sequence[Node], step: Offsets) -> bool:
         """A present perfect takes no past year, where the language has a simple past for that."""
         before = [node for node in nodes if node.end <= step[0]][-_AUXILIARY_REACH:]
         at = len(before) - 1
@@ -44,7 +44,7 @@ class OtherTimes:
         return at >= 0 and before[at].key in self._perfect and not is_infinitive
 
 
-def _is_set_off(nodes: Sequence[Node], step: Span, start: int) -> bool:
+def _is_set_off(nodes: Sequence[Node], step: Offsets, start: int) -> bool:
     """Whether a time stands in a relative clause or an apposition of a name, and the step outside that."""
     aside = aside_around(nodes, start)
     if aside is None or aside.start <= step[0] < aside.nodes[-1].end:

@@ -7,11 +7,11 @@ from datetime import date
 
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.times import Time, dated, figure_in, meant
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.steps.event import Club, Event
 
-Span = tuple[int, int]
 NEAR = 3  # characters between words that belong together: a space, "of", a comma
 REACH = 30  # between the words for a spell and its club
 TIME_REACH = 60  # between a step and its date
@@ -42,7 +42,7 @@ class Scene:
         """Whether a person stands between two characters."""
         return any(n.kind is NodeKind.PERSON and start <= n.start and n.end <= end for n in self.nodes)
 
-    def person(self, offset: int) -> tuple[Being, Span] | None:
+    def person(self, offset: int) -> tuple[Being, Offsets] | None:
         """Of whom the words at a character tell: the nearest person before, else the next, if settled."""
         nodes = [n for n in self.nodes if n.kind is NodeKind.PERSON]
         before = [n for n in nodes if n.start < offset]
@@ -145,7 +145,7 @@ class Absence:
     """How long somebody was away before a return, or where."""
 
     months: float
-    span: Span
+    span: Offsets
     away: bool
     club: Club | None = None
 

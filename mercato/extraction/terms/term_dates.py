@@ -8,12 +8,12 @@ from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import TIME_LEFT
 from mercato.extraction.grammar.times import figure_in
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import year_month
 from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.term_tools import LINK_REACH, figure_of
 
-Span = tuple[int, int]
 NEAR = 12
 _SIGNING = frozenset({"join", "acquire", "renew"})
 
@@ -28,7 +28,7 @@ class TermDates:
     hindsight: frozenset[str]
     other_times: OtherTimes
 
-    def date_at(self, nodes: list[Node], at: int) -> tuple[str, Span] | None:
+    def date_at(self, nodes: list[Node], at: int) -> tuple[str, Offsets] | None:
         """The date that a node stands for, as YYYY or YYYY-MM."""
         node = nodes[at]
         figure = figure_of(node, ItemKind.DATE)
@@ -45,7 +45,7 @@ class TermDates:
         found = year_month(time.name, self.day, self.by_calendar_year)
         return (found, (node.start, node.end)) if found is not None else None
 
-    def end_after(self, items: list[Item], mark: Mark) -> tuple[str, Span] | None:
+    def end_after(self, items: list[Item], mark: Mark) -> tuple[str, Offsets] | None:
         """The year in which a contract ends, where the mark tells what it has left and no such year is told."""
         left = mark.entry.get("left")
         if self.day is None or left is None or any(map(self._is_to_come, items)):
@@ -86,7 +86,7 @@ class TermDates:
             return f"{year}-{month:02d}"
         return written[:2] + written[-2:] if "/" in written else written[:7]
 
-    def near_date(self, nodes: list[Node], at: int) -> tuple[str, Span] | None:
+    def near_date(self, nodes: list[Node], at: int) -> tuple[str, Offsets] | None:
         """The nearest date after the node, before the clause ends; else one in the node's own words."""
         for index in range(at + 1, min(at + 1 + NEAR, len(nodes))):
             node = nodes[index]

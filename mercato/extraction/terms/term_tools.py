@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from mercato.extraction.grammar.items import Figure, ItemKind
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 
@@ -14,7 +15,7 @@ def index_after(nodes: list[Node], offset: int) -> int:
     return next((at for at, node in enumerate(nodes) if node.start >= offset), len(nodes))
 
 
-def gap(one: tuple[int, int], other: tuple[int, int]) -> int:
+def gap(one: Offsets, other: Offsets) -> int:
     """Characters between two runs of text, 0 where they meet."""
     return max(one[0] - other[1], other[0] - one[1], 0)
 
