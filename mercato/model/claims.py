@@ -127,12 +127,12 @@ class Money:
 
 @dataclass(frozen=True, slots=True)
 class Wage:
-    """Pay per `period` ("week", "month", "year", "season"); `net` is None where the text doesn't say."""
+    """Pay per `period` ("week", "month", "year", "season"), `net` or gross; either is None where it isn't told."""
 
     low: float
     high: float
     currency: str
-    period: str
+    period: str | None
     net: bool | None = None
 
 
@@ -356,8 +356,8 @@ class Claim:
 
     @property
     def goal(self) -> ClubRef | None:
-        """The club that it is about: the destination, else the person's own, else the one left."""
-        return self.to or self.club or self.from_
+        """The club that it is about: the destination of a move, the one left in an exit, else the person's own."""
+        return self.to if self.kind is ClaimKind.MOVE else self.from_ if self.kind is ClaimKind.EXIT else self.club
 
     @property
     def wording(self) -> Span | None:

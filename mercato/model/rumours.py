@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from mercato.model.claims import LOANS, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage
+from mercato.model.claims import LOANS, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage, Wage
 from mercato.model.reports import Lead, OriginNode, Report, ReportRole, TimeRange
 
 
@@ -76,6 +76,18 @@ class SaidFee:
     claim: str
     day: date
     overtaken: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class SaidTerms:
+    """The terms on which one report has the last word; what it doesn't tell, or a later one has told, is None."""
+
+    origin: str
+    claim: str
+    day: date
+    length_years: float | None = None
+    wage: Wage | None = None
+    sell_on_percent: float | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,6 +179,7 @@ class Rumour:
     new contract signed after its last report. It `was_sooner` where it has happened in the rumour that it `continues`:
     it had been told ahead for this window, or is told again late. `contract` ends with `contract_club`,
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
+    `terms` have the length and wage of the new contract and the sell-on share, each as last said, the latest first.
     `doubtful`: that it is done rests on one unsure reading, or is outvoted.
     `post` is "coach" or "director", empty for a player;
     `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
@@ -218,6 +231,7 @@ class Rumour:
     contract_club: str = ""
     continued_by: str | None = None
     inferred_from: str | None = None
+    terms: tuple[SaidTerms, ...] = ()
 
     @property
     def home(self) -> str:

@@ -16,7 +16,7 @@ from mercato.register.seasons import order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
-from mercato.rumours.entries import Entry, goal_of
+from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, name_words, person_plain
 from mercato.rumours.news import certainty_of, facts_of, news_of
 from mercato.rumours.paths import (
@@ -29,7 +29,7 @@ from mercato.rumours.paths import (
     with_stand_in,
 )
 from mercato.rumours.prints import Print
-from mercato.rumours.terms import conditions_of, deals_of, of_this_attempt
+from mercato.rumours.terms import conditions_of, deals_of, of_this_attempt, purchase_price, terms_of
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
@@ -250,7 +250,8 @@ def _rumour(
         new_contract=new_contract.value if new_contract else None,
         new_contract_origins=new_contract.origins if new_contract else (),
         fees=fees,
-        purchase=conflicts.purchase_price(current, told),
+        purchase=purchase_price(current, told),
+        terms=terms_of(current, told),
         conditions=conditions_of(current, person_facts.origins, names),
         continues=earlier.last.id if earlier else None,
         doubtful=heard.doubtful,
@@ -263,7 +264,7 @@ def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rum
     """With the ids that its entries would give it alone, before a split, or without an imported register."""
     ids: set[str] = set()
     for entry in entries:
-        person, goal = entry.claim.person, goal_of(entry.claim)
+        person, goal = entry.claim.person, entry.claim.goal
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
         unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
         clubs = {rumour.club, entry.club, *unlisted}

@@ -9,7 +9,7 @@ from functools import lru_cache
 
 from mercato.model import ClubRef, Role
 from mercato.model.rumours import Rumour
-from mercato.rumours.entries import Entry, goal_of
+from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, word_rows
 
 _FORMS = frozenset(word for row in word_rows("club_forms.txt") for word in row)
@@ -66,5 +66,5 @@ def _clubs(entry: Entry) -> list[ClubRef]:
 def _renamed(entry: Entry, meant: Callable[[ClubRef], ClubRef], names: Names) -> Entry:
     to, from_, own = (club and meant(club) for club in (entry.claim.to, entry.claim.from_, entry.claim.club))
     claim = replace(entry.claim, to=to, from_=from_, club=own)
-    goal, keys = goal_of(claim), frozenset(names.club_key(club) for club in (to, from_, own) if club)
+    goal, keys = claim.goal, frozenset(names.club_key(club) for club in (to, from_, own) if club)
     return replace(entry, claim=claim, club=names.club_key(goal) if goal else "", clubs=keys)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
-from mercato.model import ENDS, LOANS, PURCHASES, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
+from mercato.model import ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
 from mercato.model.reports import OriginNode, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
@@ -146,19 +146,6 @@ def fees_said(
         replace(fee, overtaken=round_ < last or fee.day < since or (latest is not None and fee.kind is not latest.kind))
         for round_, fee in found.values()
     )
-
-
-def purchase_price(entries: Iterable[Entry], reports: Sequence[Report]) -> SaidFee | None:
-    """For how much a loan may or must become a sale, by the last report that says so and is no copy or denial."""
-    telling = {r.document_id: r for r in reports if r.echo_of is None and r.role is not ReportRole.DENIAL}
-    said = [
-        SaidFee(sum_.low, sum_.high, sum_.currency, sum_.kind, report.path[0], e.claim.id, report.when.latest.date())
-        for e in entries
-        if (report := telling.get(e.source.id))
-        for sum_ in (e.claim.fee, *e.claim.terms.amounts)
-        if sum_ and sum_.kind in PURCHASES
-    ]
-    return said[-1] if said else None
 
 
 def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dict[str, int]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
 from mercato.ledger import DocumentHead
-from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, ClubRef, Deal, Role, Stage
+from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, Deal, Role, Stage
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.names import Names, block_of, name_words, person_plain
@@ -74,7 +74,7 @@ class EntryMaker:
         claim = self._with_sides(claim)
         named = [(ref, self.names.club_key(ref)) for ref in (claim.to, claim.from_, claim.club) if ref]
         clubs = frozenset(key for _, key in named)
-        goal = goal_of(claim)
+        goal = claim.goal
         club = self.names.club_key(goal) if goal else ""
         node = self._judged.key(self._node(claim, clubs))
         day = source.published.day if source.published else source.seen_at.date()
@@ -122,7 +122,7 @@ class EntryMaker:
 
     def window(self, claim: Claim, day: date) -> str:
         """The window that a claim is for: the one it names, else the one of the day of its text where the club is."""
-        when, goal = claim.when, goal_of(claim)
+        when, goal = claim.when, claim.goal
         if when and when.window and is_name(when.window):
             return when.window
         country = self.names.country(self.names.club_key(goal) if goal else "")
@@ -144,14 +144,3 @@ def _lag(claim: Claim, day: date) -> timedelta:
     if sold and claim.stage is Stage.DONE:
         return timedelta(days=30 if day.month in _AUTUMN else 7)
     return timedelta(days=4)
-
-
-def goal_of(claim: Claim) -> ClubRef | None:
-    """The club that a claim is about: the destination, the one left in an exit, else his own."""
-    match claim.kind:
-        case ClaimKind.MOVE:
-            return claim.to
-        case ClaimKind.EXIT:
-            return claim.from_
-        case _:
-            return claim.club

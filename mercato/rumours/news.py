@@ -73,7 +73,7 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
     yield from map(_sum_fact, _sums(claim))
     terms = claim.terms
     if terms.wage:
-        yield f"wage {terms.wage.low:.0f}-{terms.wage.high:.0f} {terms.wage.currency} a {terms.wage.period}"
+        yield f"wage {terms.wage.low:.0f}-{terms.wage.high:.0f} {terms.wage.currency}"
     if terms.length_years is not None:
         yield f"length {terms.length_years:g} years"
     if terms.contract_until:

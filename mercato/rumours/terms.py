@@ -1,13 +1,14 @@
-"""The terms of a rumour's deal: its forms and conditions, as far as an agreement has not left them behind."""
+"""The terms of a rumour's deal, from its form to its conditions, as far as an agreement has not left them behind."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from datetime import timedelta
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import date, timedelta
 from itertools import takewhile
 
-from mercato.model import AT_HAND, SETTLED, Deal
-from mercato.model.rumours import ConditionLink, TimelinePoint
+from mercato.model import AT_HAND, PURCHASES, SETTLED, Claim, Deal
+from mercato.model.reports import Report, ReportRole
+from mercato.model.rumours import ConditionLink, SaidFee, SaidTerms, TimelinePoint
 from mercato.rumours.conflicts import Origins
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
@@ -27,6 +28,35 @@ def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint])
 def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:
     """The forms of the deal, the latest said first."""
     return tuple(dict.fromkeys(e.claim.deal for e in reversed(entries) if e.claim.deal))
+
+
+def purchase_price(entries: Sequence[Entry], reports: Iterable[Report]) -> SaidFee | None:
+    """For how much a loan may or must become a sale, as last said."""
+    said = (
+        SaidFee(sum_.low, sum_.high, sum_.currency, sum_.kind, origin, claim.id, day)
+        for claim, origin, day in _latest_first(entries, reports)
+        for sum_ in reversed((claim.fee, *claim.terms.amounts))
+        if sum_ and sum_.kind in PURCHASES
+    )
+    return next(said, None)
+
+
+def terms_of(entries: Sequence[Entry], reports: Iterable[Report]) -> tuple[SaidTerms, ...]:
+    """The length and wage of the new contract and the sell-on share, each as last said: offers rise."""
+    found, untold = [], ["length_years", "wage", "sell_on_percent"]
+    for claim, origin, day in _latest_first(entries, reports):
+        if own := {name: value for name in untold if (value := getattr(claim.terms, name)) is not None}:
+            found.append(SaidTerms(origin, claim.id, day, **own))
+            untold = [name for name in untold if name not in own]
+    return tuple(found)
+
+
+def _latest_first(entries: Sequence[Entry], reports: Iterable[Report]) -> Iterator[tuple[Claim, str, date]]:
+    """The claims of the reports that are no copy or denial, each with its origin and day."""
+    telling = {r.document_id: r for r in reports if r.echo_of is None and r.role is not ReportRole.DENIAL}
+    for entry in reversed(entries):
+        if report := telling.get(entry.source.id):
+            yield entry.claim, report.path[0], report.when.latest.date()
 
 
 def conditions_of(entries: Iterable[Entry], origins: Origins, names: Names) -> tuple[ConditionLink, ...]:

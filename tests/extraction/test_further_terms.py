@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from mercato.model import Claim, ClaimKind, MoneyKind
+from mercato.extraction.grammar.language import load_language
+from mercato.model import Claim, ClaimKind, Deal, EvidenceRole, MoneyKind
 from tests.extraction.reading import read
 
 
@@ -79,3 +80,62 @@ def test_pay_is_the_new_clubs_unless_he_has_it_now(language: str, text: str, wag
 def test_a_player_has_the_position_that_he_is_called_by(language: str, text: str, position: str | None) -> None:
     said = [claim.person_facts.position for claim in read(text, "2025-07-10", language) if claim.person_facts]
     assert said == ([position] if position else [])
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "fee"),
+    [
+        ("en", "Fulham want Celtic's Tom Harkin, who takes home £30,000 every week in Glasgow.", None),
+        ("en", "Tom Harkin's £9m move from Celtic to Fulham is done, and he will bank £40,000 each week.", 9e6),
+        ("de", "Mainz lockt Tom Harkin mit einem Jahreslohn von zwei Millionen Euro.", None),
+        ("es", "El Betis negocia con Tom Harkin, que cobraría dos millones de euros en Sevilla.", None),
+        ("it", "Tom Harkin è del Torino: firma un 2+1 a 2 milioni netti.", None),
+        ("it", "Il Torino ha offerto 2 milioni al Pisa per Tom Harkin.", 2e6),
+    ],
+)
+def test_pay_is_no_fee_and_makes_no_sale(language: str, text: str, fee: float | None) -> None:
+    claim = move(language, text)
+    assert (claim.fee and claim.fee.high, claim.deal) == (fee, fee and Deal.PERMANENT)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "wage"),
+    [
+        ("fr", "Tom Harkin a signé à Lille, où il touchera 2 M€ brut par an.", (2e6, "year", False)),
+        ("de", "Tom Harkin wechselt zu Mainz und soll pro Woche 20.000 Euro netto verdienen.", (2e4, "week", True)),
+        ("en", "Tom Harkin has signed for Fulham on a salary of £2m.", (2e6, None, None)),
+    ],
+)
+def test_a_wage_has_the_period_that_is_told_and_no_other(language: str, text: str, wage: tuple[object, ...]) -> None:
+    told = move(language, text).terms.wage
+    assert told is not None
+    assert (told.low, told.period, told.net) == wage
+
+
+def test_each_suitor_has_his_own_terms_and_the_words_for_them() -> None:
+    text = "Fulham have offered Tom Harkin a three-year contract. Leeds have offered the Celtic winger five seasons."
+    moves = [claim for claim in read(text, "2025-07-10") if claim.to]
+    assert [(claim.to and claim.to.name, claim.terms.length_years) for claim in moves] == [
+        ("Fulham", 3),
+        ("Leeds United", 5),
+    ]
+    assert [words.span.text for words in moves[1].evidence if words.role is EvidenceRole.LENGTH] == ["five seasons"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "numbers"),
+    [
+        ("en", "a 2.5-year deal, a 4+1 year one, 2½ seasons, three or four more years", [2.5, 4, 2.5, 3]),
+        ("en", "15pc, 10 to 15%, twenty per cent, a quarter", [15, 10, 20, 25]),
+        ("pt", "dois anos e seis meses", [2.5]),
+        ("de", "ein Vertrag, 8,33 Prozent, eine zehnprozentige Beteiligung", [8.33, 10]),
+        ("it", "ne offre 18 più 20%, nel 2025 anni dopo", [20]),
+    ],
+)
+def test_years_and_shares_in_loose_words(language: str, text: str, numbers: list[float]) -> None:
+    assert [figure.number for figure in load_language(language).figures.loose.read(text, 0, len(text))] == numbers
+
+
+def test_a_step_does_not_hang_on_itself() -> None:
+    (claim,) = read("Tom Harkin is close to a new Manchester United deal that would slash his pay.")
+    assert claim.condition is None

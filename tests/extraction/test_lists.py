@@ -97,6 +97,12 @@ def listed(text: str, language: str = "en") -> list[Claim]:
             ["Tom Harkin: Hull City > Everton done permanent", "Joe Marsh: Burnley > Everton done loan"],
             id="a label again, of no known club",
         ),
+        pytest.param(
+            "en",
+            "Everton\nIn\nTom Harkin (Hull, £2m)\nJoe Marsh (Burnley, loan)\nSam Pike (Liverpool Echo)",
+            ["Tom Harkin: Hull City > Everton done permanent", "Joe Marsh: Burnley > Everton done loan"],
+            id="the author and his outlet below",
+        ),
     ],
 )  # fmt: skip
 def test_the_layout_tells_who_goes_where(language: str, text: str, claims: list[str]) -> None:

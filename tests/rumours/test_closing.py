@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from mercato.interfaces.wording.rumours import what
+from mercato.interfaces.wording.rumours import said_terms, what
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, Deal, MoneyKind, Role, Terms, Timing
+from mercato.model import ClaimKind, Deal, MoneyKind, Role, Terms, Timing, Wage
 from mercato.register import Register
 from mercato.rumours.club_view import club_view
 from mercato.rumours.status import status_of
@@ -300,3 +300,14 @@ def test_a_tie_of_two_signings_is_told_as_one(ledger: Ledger, register: Register
     for outlet in ("The Sun", "AS"):
         say(ledger, f"2024-07-{day}", outlet, move(ADA, "Chelsea", "Roma", stage="done"))
     assert all(rumour.conflicts[0].rule.startswith(rule) for rumour in book(ledger, register).rumours())
+
+
+def test_each_term_stands_as_last_said_and_not_as_denied(ledger: Ledger, register: Register) -> None:
+    first, second = (Wage(amount, amount, "EUR", None, net=True) for amount in (3e6, 4e6))
+    tell(ledger, ("01", "Marca", step("talks", terms=Terms(wage=first, length_years=4))))
+    tell(ledger, ("09", "Bild", step("bid", terms=Terms(wage=second, sell_on_percent=10))))
+    tell(ledger, ("09", "Kicker", step("denied", terms=Terms(length_years=6))))
+    assert list(map(said_terms, only(ledger, register).terms)) == [
+        "wage EUR 4,000,000 net, sell-on 10 % (Bild, 2024-07-09)",
+        "4 years (Marca, 2024-07-01)",
+    ]

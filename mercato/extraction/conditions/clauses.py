@@ -39,6 +39,10 @@ class Clause(msgspec.Struct, eq=False):
     # The words by which a step that is news of its own becomes a condition: "in that case".
     recalled_by: Offsets | None = None
 
+    def recalls(self, step: int) -> bool:
+        """Whether it looks back on the step that begins at this character: "is close to a deal that would pay more"."""
+        return self.recalled_by is not None and self.span[0] <= step < self.recalled_by[0]
+
 
 def conditional_spans(nodes: list[Node], behind: frozenset[str] = frozenset()) -> Iterator[Offsets]:
     """The characters of every conditional clause of a sentence: from its opener to the end of the clause."""

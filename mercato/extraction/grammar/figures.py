@@ -8,15 +8,13 @@ from itertools import chain
 from typing import Any
 
 from mercato.extraction.grammar.items import Figure, ItemKind
+from mercato.extraction.grammar.loose_figures import LooseFigures
 from mercato.extraction.grammar.sums import SumReader
 from mercato.extraction.grammar.tokens import one_of
 from mercato.extraction.grammar.word_lists import name_words
 
 # Patterns that ignore case take these for plain letters, and `lower` does not; the first it makes two of.
 _CASE_TWINS = {"İ": "I", "ı": "i", "ſ": "s"}
-_PERCENT = re.compile(
-    r"(\d{1,3}(?:[.,]\d)?)(?:\s?%|\s(?:per cent|percent|por ciento|por cento|per cento|Prozent|pour cent))"
-)
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d)\b")
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
 _CURRENCY_REACH = 150
@@ -47,6 +45,8 @@ class FigureReader:
         self._length = self._length_pattern(data)
         self._spans: dict[str, float] = data.get("length_phrases", {})
         self._span = re.compile(rf"(?:{one_of(self._spans)})\b", re.I) if self._spans else None
+        self._percent = re.compile(rf"(\d{{1,3}}(?:[.,]\d)?)(?:\s?%|\s(?:{one_of(data['per_cent'])}))", re.I)
+        self.loose = LooseFigures(data, self.sums)
         self._candidate = self._candidate_pattern()
         self._date = self._date_pattern(data)
 
@@ -127,7 +127,7 @@ class FigureReader:
     def _at(self, text: str, start: int, understood: str | None) -> Figure | None:
         """The figure that begins at `start`: a share, an age, a sum, a length of time or a date, in this order."""
         digit = text[start].isdigit()
-        if digit and (match := _PERCENT.match(text, start)) is not None:
+        if digit and (match := self._percent.match(text, start)) is not None:
             return Figure(ItemKind.PERCENT, start, match.end(), number=float(match[1].replace(",", ".")))
         if digit and (match := self._age.match(text, start)) is not None:
             if match["age"]:

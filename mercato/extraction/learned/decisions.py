@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Set
 from dataclasses import dataclass, replace
 from itertools import groupby
 
@@ -19,11 +19,11 @@ from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
 from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with_purchase, without_doubted_fee
+from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.parts import Parts
-from mercato.extraction.learned.pay import Pay
 from mercato.extraction.learned.qualifiers import Qualifiers
 from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
@@ -78,7 +78,10 @@ class Record:
 class Decisions:
     """What the network says of the candidates of one document, and the claims that follow."""
 
-    def __init__(self, document: Document, found: Candidates, given: Inputs, scores: Scores, record: Record) -> None:
+    def __init__(
+        self, document: Document, found: Candidates, given: Inputs, scores: Scores, record: Record, no_prices: Set[int]
+    ) -> None:
+        """`no_prices` are the characters of what is no sum for a player, whatever the network says."""
         self.document = document
         self.candidates = found
         self.scores = scores
@@ -94,13 +97,15 @@ class Decisions:
         self._qualifiers = Qualifiers(found, wordings, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
+        self._pay = {m for m in self._terms.values() if isinstance(m.value, Money) and m.start in no_prices}
+        self._no_fees = self._pay | self._vetoes.no_fees
         self._belongs: list[float] = (scores.belongs + _VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
         self._sorts: list[int] = given["cue.sort"][given["tie.cue"]].tolist()
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
 
-    def claims(self, least: float) -> Iterator[Claim]:
-        """The claims that are told by default, then others that are worth telling and have the `least` chance."""
+    def claims(self, least: float) -> tuple[list[Told], list[Claim]]:
+        """The claims that are told by default, and others that are worth telling and have the `least` chance."""
         cited = self._cited()
         possible = (
             (at, candidate)
@@ -110,10 +115,13 @@ class Decisions:
         people = groupby(possible, key=lambda pair: pair[1].being)
         least = min(least, self.record.threshold)  # what is told by default bears on the others, whoever asks
         found = list(self._unvetoed([pair for _, his in people for pair in self._of_person(dict(his), least)]))
-        told = list(self._with_person_facts(each_expiry_once([pair for pair in found if self._is_told(pair[1])])))
-        yield from Pay(self.document, self.candidates, told).claims()
-        yield from (claim for _, claim in found if not self._is_told(claim))
-        yield from self.candidates.beyond
+        told = self._with_person_facts(each_expiry_once([pair for pair in found if self._is_told(pair[1])]))
+        others = [claim for _, claim in found if not self._is_told(claim)]
+        return [Told(one, claim, self._tied(one)) for one, claim in told], others + self.candidates.beyond
+
+    def _tied(self, candidate: Candidate) -> dict[int, int]:
+        """A candidate's tie to each of its tokens."""
+        return {self._tokens[tie]: tie for tie in self._ties(self.candidates.all.index(candidate))}
 
     def _cited(self) -> list[Mention]:
         """The names that are taken for the source of some likely claim."""
@@ -205,7 +213,7 @@ class Decisions:
             home = being.club
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
-        not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._vetoes.no_fees if leaves else ())
+        not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(at, candidate, ties)
         deal = self._deal(at, candidate) if leaves else None
@@ -228,7 +236,7 @@ class Decisions:
         role = self._role(at, candidate)
         if role is Role.PLAYER and self._vetoes.is_call_up(candidate):
             return None
-        base = self._conditioned(known or self._new(candidate, grounds), terms)
+        base = self._conditioned(known or self._new(candidate, grounds), terms, grounds.begins)
         claim = replace(
             base,
             id=claim_id(self.document, kind, base.person, club_ref(candidate.club or home), READER_VERSION),
@@ -287,8 +295,11 @@ class Decisions:
             return claim
         return grounds.hedged(grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim)
 
-    def _conditioned(self, claim: Claim, terms: dict[int, Mention]) -> Claim:
-        """The claim with the rules' condition, unless the network is against it; else with the network's own."""
+    def _conditioned(self, claim: Claim, terms: dict[int, Mention], step: int) -> Claim:
+        """The claim with the rules' condition, unless the network is against it; else with the network's own.
+
+        Nothing hangs on its own step, whose words begin at the character `step`.
+        """
         said = None
         if claim.condition is not None:
             begins = {e.span.start for e in claim.evidence if e.role is EvidenceRole.CONDITION}
@@ -298,7 +309,7 @@ class Decisions:
                 return claim  # else "if that fails" gets the step that it looks back on
             claim = with_condition(claim, None)
         said = said or self._term(terms, Clause, _HANGS)
-        if said is None or not isinstance(said.value, Clause):
+        if said is None or not isinstance(said.value, Clause) or said.value.recalls(step):
             return claim
         return with_condition(claim, self.candidates.trace.conditions.happenings.told(said.value))
 
@@ -327,7 +338,13 @@ class Decisions:
         logits |= dict.fromkeys(self._vetoes.deals(candidate.being), -math.inf)
         if candidate.proposed and candidate.proposed.deal:
             logits[candidate.proposed.deal] += _VOICE * _sure(candidate)
-        return self._vetoes.without_idioms(max(logits, key=logits.__getitem__))
+        deal = self._vetoes.without_idioms(max(logits, key=logits.__getitem__))
+        return None if deal is Deal.PERMANENT and self._is_sale_by_no_fee(at) else deal
+
+    def _is_sale_by_no_fee(self, at: int) -> bool:
+        """Whether no word tells of a sale, and the network may have taken one from a sum that is no fee."""
+        sums = (self._terms.get(self._tokens[tie]) for tie in self._ties(at))
+        return not self._vetoes.tells_of_sale and not self._no_fees.isdisjoint(sums)
 
     def _term(self, terms: dict[int, Mention], sort: type, least: float) -> Mention | None:
         """The sum, the date or the condition that belongs to a claim most likely, with these log-odds at `least`."""

@@ -13,6 +13,12 @@ from mercato import settings
 from mercato.errors import DataFileError
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Decisions, Record
+from mercato.extraction.learned.further.answers import with_terms
+from mercato.extraction.learned.further.figures import Figures
+from mercato.extraction.learned.further.model import TERMS_FILE, TermModel, load_term_model
+from mercato.extraction.learned.further.questions import Question, Questions
+from mercato.extraction.learned.layers import Scores
+from mercato.extraction.learned.layout import Inputs
 from mercato.extraction.learned.network import Ensemble, load_ensemble
 from mercato.extraction.learned.trace import Trace
 from mercato.model import Claim, ClaimKind, Document
@@ -35,9 +41,11 @@ class Proposal(NamedTuple):
 class Judge:
     """Decides about the claims of documents."""
 
-    def __init__(self, ensemble: Ensemble, record: Record | None = None) -> None:
+    def __init__(self, ensemble: Ensemble, record: Record | None = None, terms: TermModel | None = None) -> None:
+        """Without a model of `terms` a claim keeps the wage and the like that the rules have given it."""
         self.ensemble = ensemble
         self.record = record or Record()
+        self.terms = terms
 
     def judged(self, proposals: Sequence[Proposal], least: float = 0.0) -> Iterator[list[Claim]]:
         """The claims of each document in the order of the text, each with the chance that it is what the text says.
@@ -47,21 +55,44 @@ class Judge:
         found = [Candidates(proposal.trace, proposal.claims) for proposal in proposals]
         inputs = [candidates.inputs() for candidates in found if candidates.all]
         scored = zip(inputs, self.ensemble.scores_of_each(inputs), strict=True)
-        for (document, _, claims), candidates in zip(proposals, found, strict=True):
+        for (document, trace, claims), candidates in zip(proposals, found, strict=True):
             if not candidates.all:
                 yield list(claims)
                 continue
-            decided = Decisions(document, candidates, *next(scored), self.record).claims(least)
-            ordered = sorted(decided, key=lambda claim: claim.evidence[0].span.start)
+            told, others, questions = self._decided(document, candidates, *next(scored), least)
+            decided = with_terms(told, self.terms.answers(questions), document, trace) if self.terms else told
+            ordered = sorted(decided + others, key=lambda claim: claim.evidence[0].span.start)
             yield [*ordered, *(claim for claim in claims if claim.kind is ClaimKind.SPELL)]
+
+    def asked(self, proposal: Proposal) -> tuple[list[Claim], list[Question]]:
+        """The claims that are told by default, and the questions on their terms: what that model is trained on."""
+        candidates = Candidates(proposal.trace, proposal.claims)
+        if not candidates.all:
+            return [], []
+        given = candidates.inputs()
+        told, _, questions = self._decided(proposal.document, candidates, given, self.ensemble.scores(given), 1.0)
+        return told, list(questions)
+
+    def _decided(
+        self, document: Document, candidates: Candidates, given: Inputs, scores: Scores, least: float
+    ) -> tuple[list[Claim], list[Claim], Questions]:
+        """The claims that are told by default, the others, and the questions on the terms of the first."""
+        figures = Figures(candidates.trace)
+        no_prices = self.terms.no_prices(figures) if self.terms else set()
+        told, others = Decisions(document, candidates, given, scores, self.record, no_prices).claims(least)
+        return [one.claim for one in told], others, Questions(figures, candidates, scores, told)
 
 
 def load_judge(folder: Path) -> Judge:
-    """The judge of a folder's fitted networks. Raises DataFileError where a file can't be read as such."""
+    """The judge of a folder's fitted networks, with its model of terms or else the shipped one.
+
+    Raises DataFileError where a file can't be read as such.
+    """
     ensemble, record = load_ensemble(folder), folder / RECORD
+    terms = load_term_model((folder if (folder / TERMS_FILE).exists() else SHIPPED) / TERMS_FILE)
     try:
         data = json.loads(record.read_text(encoding="utf-8"))
-        return Judge(ensemble, Record(float(data["slope"]), float(data["offset"]), float(data["threshold"])))
+        return Judge(ensemble, Record(float(data["slope"]), float(data["offset"]), float(data["threshold"])), terms)
     except (OSError, ValueError, KeyError, TypeError) as fault:
         raise DataFileError(
             f"{record}: not the record of a network ({fault}). Write one with `mercato train-network --write`."

@@ -41,8 +41,7 @@ class Vetoes:
         idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
         self._in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
         self.no_fees = {m for one in wordings if one.name == "no_fees" for m in one.named if isinstance(m.value, Money)}
-        if self.no_fees and not any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks):
-            self._in_idioms.add(Deal.PERMANENT)  # only the sum spoke for a sale
+        self.tells_of_sale = any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks)
         for sentence in trace.sentences:
             for draft in sentence.drafts:
                 club = draft.club if draft.kind is ClaimKind.MOVE else None  # as the candidates have it

@@ -184,8 +184,10 @@ class Layout:
         below = self._opening_label(self._lines[at + 1]) if at + 1 < len(self._lines) else None
         if self._names.is_known_club(*entry.person):
             return below is not None or entry.is_bare
-        is_his = self._names.is_somebody if at + 1 < len(self._lines) else self._names.is_registered  # or the author
-        if not entry.is_bare or is_his(*entry.person):
+        is_last = at + 1 == len(self._lines)  # there the author may stand, with his outlet
+        is_his = self._names.is_registered if is_last else self._names.is_somebody
+        is_signed = is_last and bool(entry.clubs) and all(self._names.is_outlet(*name) for name in entry.clubs)
+        if not (entry.is_bare or is_signed) or is_his(*entry.person):
             return False
         earlier = self._open.entries[-_ALIKE:] if self._open else []
         is_unlike = bool(earlier) and not any(one.is_bare for one in earlier)

@@ -127,6 +127,10 @@ class ListNames:
         clubs = (self.register.clubs[entry.id] for entry in entries if entry.kind is NameKind.CLUB)
         return any(entry.kind in _NO_CLUBS for entry in entries) and all(club.national for club in clubs)
 
+    def is_outlet(self, start: int, end: int) -> bool:
+        """Whether an outlet has exactly this name, and no club."""
+        return self.is_other(start, end) and bool(self.register.index.ids(self._text[start:end], NameKind.OUTLET))
+
     def best_club(self, names: Sequence[Offsets]) -> Offsets | None:
         """Of the names beside a person the one of his other club: "(Betis, España)", "(DEF, Arsenal, Ing)"."""
         possible = [name for name in names if not self.is_other(*name)]

@@ -15,6 +15,7 @@ from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.times import figure_in
 from mercato.extraction.grammar.tokens import Offsets
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.phrases.nodes import Mark, Node
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.amounts import Amount
@@ -28,6 +29,7 @@ from mercato.model import (
     Certainty,
     ClaimKind,
     EvidenceRole,
+    Money,
     MoneyKind,
     Terms,
     Wage,
@@ -37,6 +39,7 @@ HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
 AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
 _EARNED_REACH = 7  # words from "earns" to the sum
+_TAX_REACH = 22  # characters around a wage in which "net" and "after tax" are said of it
 _CUES = frozenset({"costs", "lengths", "sell_on", "speculation", "reporting"})
 _FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT})
 _PARTS = (MoneyKind.LOAN_FEE, *PURCHASES)
@@ -70,10 +73,10 @@ class ExtrasReader:
         words = language.words
         self.openers = words.get("cost_openers", frozenset())
         self.links = words.get("cost_links", frozenset())
-        self.net = words.get("net", frozenset())
+        self.net, self.gross = (any_of(words.get(name, frozenset())) for name in ("net", "gross"))
+        self.loose = language.figures.loose
         self.earning = words.get("earning", frozenset())
         self.possessives = words["person_of"]
-        self.gross = words.get("gross", frozenset())
 
     def bind(self, said: Said, drafts: list[Draft]) -> None:
         """Gives the drafts of a sentence what else it says of them."""
@@ -181,13 +184,13 @@ class ExtrasReader:
             start -= len(before) - before.rstrip().rfind(words[-1])
 
     def _wages(self, said: Said, steps: list[Draft]) -> None:
-        for span, wage in self.wages(said.items, said.marks):
+        for span, wage in self._pay(said.items, said.marks):
             for draft in self._owners(said, span, steps):
                 if draft.terms.wage is None:
                     draft.terms = replace(draft.terms, wage=wage)
                     draft.spans.append((EvidenceRole.WAGE, span))
 
-    def wages(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, Wage]]:
+    def _pay(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, Wage]]:
         """The pay that a sentence tells, whoever's it is, but for what somebody earns now: "his £300,000 a week"."""
         for at, item in enumerate(items):
             figure = item.value
@@ -200,28 +203,33 @@ class ExtrasReader:
                 continue
             mark = next((m for m in marks if m.entry.category == "wages" and m.start <= item.start < m.end), None)
             span = (item.start, max(mark.end, item.end) if mark else item.end)
-            near = {i.key for i in items[max(at - 1, 0) : at + 2]} | set(self.text[item.start : item.end].split())
-            net = True if near & self.net else False if near & self.gross else None
-            yield span, Wage(figure.money.low, figure.money.high, figure.money.currency, figure.word, net)
+            yield span, self.wage(figure.money, figure.word, (item.start, item.end))
+
+    def wage(self, money: Money, period: str, words: Offsets) -> Wage:
+        """A sum as pay, with the period that its words or those beside them tell, else the `period` noted on it."""
+        start, end = words
+        around = self.text[max(start - _TAX_REACH, 0) : end + _TAX_REACH]
+        net = True if self.net.search(around) else False if self.gross.search(around) else None
+        told = self.loose.period(self.text, words) or (None if period in ("", OTHER) else period)
+        return Wage(money.low, money.high, money.currency, told, net)
 
     # Length and share
 
     def _lengths(self, said: Said, steps: list[Draft]) -> None:
-        for span, years in self.lengths(said.items, said.marks):
+        for span, years in self._years(said.items, said.marks):
             for draft in self._owners(said, span, steps):
                 if draft.kind is not ClaimKind.EXIT and draft.deal not in LOANS and draft.terms.length_years is None:
                     draft.terms = replace(draft.terms, length_years=years)
                     draft.spans.append((EvidenceRole.LENGTH, span))
 
-    def lengths(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, float]]:
+    def _years(self, items: list[Item], marks: list[Mark]) -> Iterator[tuple[Offsets, float]]:
         """The lengths in years of the contracts that a sentence tells, but for those that are running."""
-        running = [m for m in marks if m.entry.category == "lengths_running" or m.entry.get("left")]
         for mark in (m for m in marks if m.entry.category == "lengths"):
             figure = figure_in(items, mark.start, mark.end, ItemKind.LENGTH)
             years = mark.entry.get("years")
             if figure is not None and figure.number:
                 years = in_years(figure)
-            if years is not None and not any(m.start <= mark.start < m.end for m in running):
+            if years is not None and not any(m.start <= mark.start < m.end for m in running(marks)):
                 yield (mark.start, mark.end), years
 
     def _sell_on(self, said: Said, steps: list[Draft]) -> None:
@@ -256,6 +264,11 @@ class ExtrasReader:
             for move in drafts:
                 if move.kind is ClaimKind.MOVE and move.being is exit_.being:
                     take_terms(move, exit_)
+
+
+def running(marks: list[Mark]) -> list[Mark]:
+    """The phrases for the years of a contract that is running: "halfway through a four-year deal"."""
+    return [mark for mark in marks if mark.entry.category == "lengths_running" or mark.entry.get("left")]
 
 
 def in_years(length: Figure) -> float:

@@ -98,7 +98,7 @@ def _path(found: Rumour) -> Iterator[str]:
 
 
 def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
-    from mercato.interfaces.wording.rumours import fee_words, said_fee, when
+    from mercato.interfaces.wording.rumours import fee_words, said_fee, said_terms, when
 
     if found.contract:
         whose = f" with {found.contract_club}" if found.contract_club else ""
@@ -110,6 +110,8 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
         yield from ("", f"form, the latest said first: {', '.join(found.deals)}")
     if found.purchase:
         yield f"  to buy: {said_fee(found.purchase)}"
+    if found.terms:
+        yield from ("", "terms, as last said", *(f"  {said_terms(said)}" for said in found.terms))
     if standing.fee:
         yield from ("", f"fee: {fee_words(standing.fee)}", *(f"  {said_fee(fee)}" for fee in found.fees))
     for conflict in found.conflicts:

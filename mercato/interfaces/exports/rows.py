@@ -44,13 +44,17 @@ COLUMNS = {
     "claims": (
         "id", "kind", *_with_ids("person", "to", "from", "club"), "role", "stage", "certainty", "deal", "fee_low",
         "fee_high", "fee_currency", "fee_kind", "until", "condition", "sources", "confidence", "words", "outlet",
-        "published", "language", "title", "address", "document_id", "seen_at", "reader",
+        "published", "language", "title", "address", "document_id", "seen_at", "reader", "wage_low", "wage_high",
+        "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent",
     ),
     "windows": ("country", "season", "kind", "opens", "closes"),
 }  # fmt: skip
 """The names in the rows of each table: one without rows has them too."""
 _WHOLE = frozenset({"independent_origins", "reports", "conflicts", "denials"})
-_FIGURES = frozenset({"fee_eur", "fee_eur_low", "fee_eur_high", "fee_low", "fee_high", "confidence"})
+_FIGURES = frozenset({
+    "fee_eur", "fee_eur_low", "fee_eur_high", "fee_low", "fee_high", "confidence", "wage_low", "wage_high",
+    "length_years", "sell_on_percent",
+})  # fmt: skip
 
 
 def column_type(name: str) -> type:
@@ -176,7 +180,7 @@ def _report_row(rumour: Rumour, report: Report) -> Row:
 
 def claim_row(register: Register, stored: StoredClaim) -> Row:
     """A claim as one row."""
-    claim, source = stored.claim, stored.source
+    claim, source, wage = stored.claim, stored.source, stored.claim.terms.wage
     row: Row = {"id": claim.id, "kind": claim.kind.value}
     parts = (("person", claim.person), ("to", claim.to), ("from", claim.from_), ("club", claim.club))
     for name, said in parts:
@@ -203,6 +207,13 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
         "document_id": source.id,
         "seen_at": stored.seen_at.isoformat(),
         "reader": f"{claim.reader.name} {claim.reader.version}",
+        "wage_low": wage.low if wage else None,
+        "wage_high": wage.high if wage else None,
+        "wage_currency": wage.currency if wage else None,
+        "wage_period": wage.period if wage else None,
+        "length_years": claim.terms.length_years,
+        "new_contract": claim.terms.contract_until,
+        "sell_on_percent": claim.terms.sell_on_percent,
     }
 
 

@@ -186,7 +186,7 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
         if amount != claim.fee:
             yield amount.kind.value.replace("_", " "), money(amount), () if taken else (role.FEE,)
     yield "cost", _cost(claim) if terms.cost else "", (role.COST,)
-    yield "wage", _wage(terms.wage) if terms.wage else "", (role.WAGE,)
+    yield "wage", pay(terms.wage) if terms.wage else "", (role.WAGE,)
     yield "length", f"{terms.length_years:g} years" if terms.length_years is not None else "", (role.LENGTH,)
     yield "new contract", f"until {terms.contract_until}" if terms.contract_until else "", (role.END,)
     yield "sell-on", f"{terms.sell_on_percent:g} %" if terms.sell_on_percent is not None else "", (role.SELL_ON,)
@@ -229,9 +229,11 @@ def _with_id(name: str, id_: str | None) -> str:
     return f"{name} ({id_})" if id_ else name
 
 
-def _wage(wage: Wage) -> str:
+def pay(wage: Wage) -> str:
+    """A wage in its currency: "EUR 4,000,000 a season net"."""
     net = {None: "", True: " net", False: " gross"}[wage.net]
-    return f"{money(Money(wage.low, wage.high, wage.currency))} a {wage.period}{net}"
+    period = f" a {wage.period}" if wage.period else ""
+    return f"{money(Money(wage.low, wage.high, wage.currency))}{period}{net}"
 
 
 def _spell(spell: Spell) -> str:

@@ -7,11 +7,11 @@ from typing import Any
 
 import msgspec
 
-from mercato.interfaces.wording.claims import SHORT_ID
+from mercato.interfaces.wording.claims import SHORT_ID, pay
 from mercato.model import ClaimKind
 from mercato.model.counting import counted
 from mercato.model.reports import Lead, Report
-from mercato.model.rumours import FusedFee, Rumour, SaidFee
+from mercato.model.rumours import FusedFee, Rumour, SaidFee, SaidTerms
 from mercato.rumours.status import Standing
 
 _MINUTE, _DAY = 60, 86_400
@@ -162,6 +162,17 @@ def said_fee(fee: SaidFee) -> str:
     """A fee in the currency in which it was said."""
     notes = f"{fee.kind.value.replace('_', ' ')}, {fee.origin}, {fee.day}{', overtaken' if fee.overtaken else ''}"
     return f"{_sum(fee)} ({notes})"
+
+
+def said_terms(said: SaidTerms) -> str:
+    """What a report said of the new contract and of a later sale."""
+    years = said.length_years
+    words = (
+        years and f"{years:g} year{'' if years == 1 else 's'}",
+        said.wage and f"wage {pay(said.wage)}",
+        said.sell_on_percent and f"sell-on {said.sell_on_percent:g} %",
+    )
+    return f"{', '.join(one for one in words if isinstance(one, str))} ({said.origin}, {said.day})"
 
 
 def _sum(fee: SaidFee) -> str:

@@ -44,6 +44,22 @@ length_suffixes:
   year: [" jahre", " jahren", " jahr", " jahres", " spielzeiten", " saisons", " saisonen", "-jahres", "jahres"]
   month: [" monate", " monaten", " monat"]
 half: ["einhalb"]
+per_cent: ["prozent"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["oder", "bis"]
+  before_months: ["und"]
+  between: ["weitere", "weiteres", "weiteren", "feste", "zusätzliche"]
+  units: ["saison", "spielzeit"]
+  years: {"anderthalb jahre": 1.5, "eineinhalb jahre": 1.5, "ein halbes jahr": 0.5, "halbjahresvertrag": 0.5, "18-monats-vertrag": 1.5, "1+1-vertrag": 1, "2+1-vertrag": 2, "3+1-vertrag": 3}
+  per_cent: ["prozentige", "prozentigen", "prozentiger"]
+  shares: {"ein zehntel": 10, "ein fünftel": 20, "ein viertel": 25, "die hälfte": 50}
+  no_pay: ["handgeld", "berater", "provision", "unterschriftsprämie", "budget", "schulden"]
+  periods:
+    week: ["pro woche", "in der woche", "jede woche", "wöchentlich", "wochenlohn", "wochengehalt", "wochensalär"]
+    month: ["pro monat", "im monat", "jeden monat", "monatlich", "monatslohn", "monatsgehalt", "monatssalär"]
+    year: ["pro jahr", "im jahr", "jedes jahr", "per annum", "jährlich", "jahreslohn", "jahresgehalt", "jahressalär", "jahresverdienst", "jahresgage"]
+    season: ["pro saison", "je saison", "pro spielzeit"]
 months: {januar: 1, jänner: 1, februar: 2, feber: 2, märz: 3, april: 4, mai: 5, juni: 6, juli: 7, august: 8, september: 9, oktober: 10, november: 11, dezember: 12, jan: 1, feb: 2, aug: 8, sept: 9, okt: 10, nov: 11, dez: 12}
 times:
   season_end: ["am saisonende", "zum saisonende", "nach der saison", "am ende der saison", "nach saisonende", "nach dieser saison", "am ende der spielzeit", "bis saisonende", "zum ende der saison", "mit ablauf der saison", "bis zum saisonende", "mit dieser saison|spielzeit", "nach dieser spielzeit", "ende der saison|spielzeit", "nach der laufenden saison", "am ende dieser saison|spielzeit", "rest der|dieser saison|spielzeit", "restliche saison|spielzeit"]

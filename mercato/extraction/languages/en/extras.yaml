@@ -48,7 +48,7 @@ wages:
   month: ["<money> net|gross a|per month", "monthly salary|wage|wages|pay [of] [about]? <money>", "<money> monthly salary|wage|wages|pay"]
   year: ["<money> net|gross a|per year", "<money> net|gross per annum", "annual|yearly salary|wage|wages|pay [of] [about]? <money>", "<money> annual|yearly salary|wage|wages|pay"]
   season: ["<money> net|gross a|per season", "<money> net|gross plus .. a|per season"]
-net: ["net", "after tax"]
+net: ["net", "after tax", "tax-free", "tax free"]
 gross: ["gross", "before tax"]
 # A contract that is signed or offered for so long; one with so much of it left is another thing.
 lengths: ["<length> contract", "<length> deal", "<length> agreement", "<length> extension", "contract of <length>", "deal of <length>", "<length> contract|deal offer", "contract|deal for <length>", "contract|deal worth .. over <length>", "contract|deal|stay by a? further? <length>", "{sign}|{commit} for <length>"]

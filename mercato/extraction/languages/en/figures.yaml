@@ -70,6 +70,22 @@ length_suffixes:
   year: ["-year", " year", " years", "-years", "yr"]
   month: ["-month", " month", " months"]
 half: ["-and-a-half", " and a half"]
+per_cent: ["per cent", "percent"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["or", "to"]
+  before_months: ["and"]
+  between: ["more", "further", "extra", "additional", "full"]
+  units: ["season", "seasons", "campaigns"]
+  years: {"another year": 1, "another season": 1, "a further year": 1, "an extra year": 1, "an extra season": 1, "a further season": 1, "a year": 1, "half-decade": 5, "half a decade": 5, "a 1+1": 1, "a 2+1": 2, "a 3+1": 3, "a 4+1": 4}
+  per_cent: ["pc", "per-cent"]
+  shares: {"a tenth": 10, "a fifth": 20, "a quarter": 25, "half of": 50}
+  no_pay: ["agent", "agency", "intermediar", "commission", "signing-on", "sign-on", "signing bonus", "signing fee", "loyalty", "budget", "debt"]
+  periods:
+    week: ["a week", "per week", "weekly", "every week", "each week", "p/w"]
+    month: ["a month", "per month", "monthly", "every month", "each month"]
+    year: ["a year", "per year", "per annum", "annual", "yearly", "every year", "each year", "p.a"]
+    season: ["a season", "per season", "each season", "every season", "per campaign"]
 # Lengths of time that no number begins, in years.
 length_phrases: {"a year and a half": 1.5, "half a year": 0.5}
 months:

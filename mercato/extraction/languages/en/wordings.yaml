@@ -252,6 +252,8 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
+    - "tax-free"
+    - "tax free"
     # A free exit that is feared, or that is only to come.
     - "[fear] lose|losing [him] [gratis]"
     - "than|avoid|risk|prevent|stop let|letting|see|seeing|watch|watching|have|allow? [him] to|from? [go] [gratis]"

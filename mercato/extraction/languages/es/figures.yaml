@@ -43,6 +43,21 @@ length_suffixes:
   year: [" años", " año", " temporadas", " temporada", " cursos", " campañas"]
   month: [" meses", " mes"]
 half: [" años y medio", " y media", " y medio"]
+per_cent: ["por ciento"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["o", "al"]
+  before_months: ["y"]
+  between: ["próximas", "próximos", "sola", "solo", "nuevas", "siguientes"]
+  units: ["curso", "campaña", "ejercicios"]
+  years: {"año y medio": 1.5, "temporada y media": 1.5, "otra temporada": 1, "otro año": 1, "otra campaña": 1, "un semestre": 0.5, "bienal": 2, "trienal": 3, "un lustro": 5, "un par de temporadas": 2, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
+  shares: {"una décima parte": 10, "una quinta parte": 20, "una cuarta parte": 25, "la mitad": 50}
+  no_pay: ["comisi", "agente", "prima de fichaje", "presupuesto", "deuda"]
+  periods:
+    week: ["a la semana", "por semana", "cada semana", "semanal"]
+    month: ["al mes", "por mes", "cada mes", "mensual"]
+    year: ["al año", "por año", "cada año", "anual"]
+    season: ["por temporada", "cada temporada", "por curso", "cada curso", "por campaña", "cada campaña", "por ejercicio"]
 months:
   enero: 1
   febrero: 2

@@ -260,6 +260,7 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
+    - "libre|libres de impuestos"
     - "vía libre"
     - "camino libre"
     - "tiro libre"

@@ -49,6 +49,22 @@ length_suffixes:
   year: [" ans", " an", " saisons", " saison", " années"]
   month: [" mois"]
 half: [" et demi", " et demie"]
+per_cent: ["pour cent"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["ou", "à"]
+  before_months: ["et"]
+  between: ["seule", "nouvelle", "nouvelles", "prochaines", "autres"]
+  units: ["année", "exercices"]
+  years: {"un semestre": 0.5, "triennal": 3, "quadriennal": 4, "quinquennal": 5, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
+  per_cent: ["pourcent"]
+  shares: {"un dixième": 10, "un cinquième": 20, "un quart": 25, "la moitié": 50}
+  no_pay: ["commission", "agent", "prime à la signature", "budget", "dette"]
+  periods:
+    week: ["par semaine", "chaque semaine", "hebdo"]
+    month: ["par mois", "chaque mois", "tous les mois", "mensuel"]
+    year: ["par an", "chaque année", "annuel"]
+    season: ["par saison", "chaque saison"]
 months: {janvier: 1, février: 2, mars: 3, avril: 4, mai: 5, juin: 6, juillet: 7, août: 8, septembre: 9, octobre: 10, novembre: 11, décembre: 12}
 date_links: ["de l'an"]
 times:

@@ -44,7 +44,23 @@ age_words: {sedicenne: 16, diciassettenne: 17, diciottenne: 18, diciannovenne: 1
 length_suffixes:
   year: [" anni", " anno", " stagioni", " campionati"]
   month: [" mesi", " mese"]
-half: [" e mezzo"]
+half: [" e mezzo", " e mezza"]
+per_cent: ["per cento"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["o", "al"]
+  before_months: ["e"]
+  between: ["altro", "altra", "altri", "altre", "sola", "solo", "ulteriore", "ulteriori"]
+  units: ["stagione", "annata", "annate"]
+  years: {"un annuale": 1, "rinnovo annuale": 1, "un'altra stagione": 1, "semestrale": 0.5, "biennio": 2, "triennio": 3, "quadriennio": 4, "quinquennio": 5, "lustro": 5, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
+  per_cent: ["percento"]
+  shares: {"un decimo": 10, "un quinto": 20, "un quarto": 25, "metà": 50}
+  no_pay: ["commission", "provvigion", "agent", "procurator", "alla firma", "budget", "debit"]
+  periods:
+    week: ["a settimana", "alla settimana", "ogni settimana", "settimanal"]
+    month: ["al mese", "ogni mese", "mensil"]
+    year: ["all'anno", "l'anno", "ogni anno", "annui", "annuo", "annuali"]
+    season: ["a stagione", "per stagione", "ogni stagione"]
 length_phrases: {"un anno e mezzo": 1.5, "una stagione e mezza": 1.5}
 months: {gennaio: 1, febbraio: 2, marzo: 3, aprile: 4, maggio: 5, giugno: 6, luglio: 7, agosto: 8, settembre: 9, ottobre: 10, novembre: 11, dicembre: 12}
 date_links: ["del", "dell'anno"]

@@ -7,7 +7,8 @@ currencies:
   GBP: ["£", "gbp", "pond"]
   USD: ["$", "usd", "dollar"]
 magnitudes:
-  1000: ["k", "duizend"]
+  1000: ["k", "duizend", "mille"]
+  100000: ["ton"]
   1000000: ["mln.", "mln", "miljoen", "m"]
   1000000000: ["miljard"]
 number_words: {een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8, negen: 9, tien: 10, elf: 11, twaalf: 12, vijftien: 15, achttien: 18, twintig: 20, vijfentwintig: 25, dertig: 30, vijfendertig: 35, veertig: 40, vijftig: 50, zestig: 60, zeventig: 70, tachtig: 80, honderd: 100, half: 0.5, anderhalf: 1.5}
@@ -35,6 +36,20 @@ length_suffixes:
   year: [" jaar", " jaren", " seizoenen", " seizoen", "-jarig", "jarig"]
   month: [" maanden", " maand"]
 half: [" en een half", ",5"]
+per_cent: ["procent"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["of", "tot"]
+  before_months: ["en"]
+  between: ["extra"]
+  years: {"anderhalf jaar": 1.5, "een half jaar": 0.5, "tweeënhalf jaar": 2.5, "drieënhalf jaar": 3.5, "vierenhalf jaar": 4.5, "eenjarige": 1, "tweejarige": 2, "driejarige": 3, "vierjarige": 4, "vijfjarige": 5}
+  shares: {"een tiende": 10, "een vijfde": 20, "een kwart": 25, "de helft": 50}
+  no_pay: ["tekengeld", "commissie", "zaakwaarnemer", "budget", "schuld"]
+  periods:
+    week: ["per week", "wekelijks", "weeksalaris", "weekloon"]
+    month: ["per maand", "maandelijks", "maandsalaris"]
+    year: ["per jaar", "jaarlijks", "op jaarbasis", "jaarsalaris"]
+    season: ["per seizoen"]
 months: {januari: 1, februari: 2, maart: 3, april: 4, mei: 5, juni: 6, juli: 7, augustus: 8, september: 9, oktober: 10, november: 11, december: 12}
 times:
   season_end: ["aan het einde van het seizoen", "na dit seizoen", "aan het eind van het seizoen", "na het seizoen", "op het einde van het seizoen", "eind dit seizoen", "rest van het|dit seizoen"]

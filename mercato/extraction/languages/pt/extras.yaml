@@ -36,14 +36,14 @@ costs: ["valor simbólico", "verba simbólica", "preço de saldo", "valor record
 cost_openers: ["um", "uma", "o", "a", "por", "pelo"]
 cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>", "já gastou|investiu [about]? <money> nesta|neste|em|no", "diferença|distância|lucro|mais-valia|economia|poupança .. de [about]? <money>", "<money> de diferença|lucro|mais-valia", "sobe|subiu|aumenta|aumentou|baixa|baixou|reduziu em [about]? <money>", "que|onde vai ganhar|auferir [about]? <money>", "<money> para gastar|investir|reforços|contratações", "poupa|poupar|economiza|economizar [about]? <money>", "opção|cláusula de recompra de|por <money>", "<money> pelos dois", "<money> pela dupla", "<money> pelo mecanismo de solidariedade"]
+other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>", "já gastou|investiu [about]? <money> nesta|neste|em|no", "diferença|distância|lucro|mais-valia|economia|poupança .. de [about]? <money>", "<money> de diferença|lucro|mais-valia", "sobe|subiu|aumenta|aumentou|baixa|baixou|reduziu em [about]? <money>", "que|onde vai ganhar|auferir [about]? <money>", "<money> para gastar|investir|reforços|contratações", "poupa|poupar|economiza|economizar [about]? <money>", "opção|cláusula de recompra de|por <money>", "<money> pelos dois", "<money> pela dupla", "<money> pelo mecanismo de solidariedade", "pede|pedem|exige|exigem|quer <money> a mais"]
 wages:
   week: ["<money> limpos|brutos por semana"]
   month: ["<money> mensais", "<money> por mês", "salário|ordenado|vencimento mensal [of] [about]? <money>"]
   year: ["<money> limpos|brutos por ano", "<money> por ano", "salário|ordenado|vencimento anual [of] [about]? <money>"]
   season: ["<money> limpos|brutos por época|temporada", "<money> por época|temporada"]
-net: ["limpos", "líquidos"]
-gross: ["brutos"]
+net: ["limpos", "líquidos", "livres de impostos", "líquido"]
+gross: ["brutos", "ilíquidos", "bruto"]
 lengths: ["contrato de|por|válido <length>", "assinou|assina por <length>", "acordo por|de <length>", "vínculo de|por <length>", "<length> de contrato|vínculo", "por mais <length>"]
 sell_on: ["futura venda", "futura transferência", "mais-valia", "venda futura"]
 speculation: ["poderia", "poderiam", "talvez", "possivelmente", "rumores", "especula-se", "não está descartada", "eventual"]

@@ -42,6 +42,21 @@ length_suffixes:
   year: [" anos", " ano", " temporadas", " temporada", " épocas", " época"]
   month: [" meses", " mês"]
 half: [" e meio", " e meia"]
+per_cent: ["por cento"]
+# Heeded only where a deal's terms are looked for: see docs/add-a-language.md.
+loose:
+  links: ["ou", "a"]
+  before_months: ["e"]
+  between: ["próximas", "próximos", "só"]
+  units: ["campanhas"]
+  years: {"ano e meio": 1.5, "época e meia": 1.5, "temporada e meia": 1.5, "meio ano": 0.5, "bienal": 2, "biénio": 2, "triénio": 3, "triênio": 3, "um 1+1": 1, "um 2+1": 2, "um 3+1": 3, "um 4+1": 4}
+  shares: {"um décimo": 10, "um quinto": 20, "um quarto": 25, "metade": 50}
+  no_pay: ["comiss", "empresário", "luvas", "prémio de assinatura", "orçamento", "dívida"]
+  periods:
+    week: ["por semana", "semanal", "semanais"]
+    month: ["por mês", "ao mês", "todo mês", "mensal", "mensais"]
+    year: ["por ano", "ao ano", "anual", "anuais"]
+    season: ["por época", "por temporada", "cada época", "cada temporada"]
 months: {janeiro: 1, fevereiro: 2, março: 3, abril: 4, maio: 5, junho: 6, julho: 7, agosto: 8, setembro: 9, outubro: 10, novembro: 11, dezembro: 12}
 date_links: ["de", "do"]
 times:

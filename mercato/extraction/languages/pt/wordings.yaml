@@ -258,6 +258,7 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
+    - "livre|livres de impostos"
     - "caminho|via|terreno|pista livre"
     - "livre direto"
     - "livres diretos"

@@ -1,0 +1,108 @@
+"""What is known of each figure of a text by itself and its sentence, before any claim is."""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect
+from collections.abc import Iterator
+
+from mercato.extraction.grammar.tenses import Stretch, tenses_of
+from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.learned.features import Features, named
+from mercato.extraction.learned.further.quantities import Quantity, quantities
+from mercato.extraction.learned.trace import Trace
+from mercato.extraction.terms.scene import times_of
+
+_ZONES = (
+    (0, 1), (-1, 0), (-2, 0), (-4, 0), (-8, 0), (-16, 0), (1, 2), (1, 3), (1, 6), (1, 12), (-3, 4), (-6, 7), (-40, 40),
+)  # fmt: skip
+"""Stretches of tokens, counted from the figure's, whose words count in any order."""
+_ZONE_BITS = 4
+_YEARS_AHEAD = (1, 2, 3, 4, 5, 6)
+_LIMIT_REACH = 24  # characters from "until the summer of" to its year
+_TIME_REACH = 40
+
+
+class Figures:
+    """`all` quantities of a text, and the traits of each."""
+
+    def __init__(self, trace: Trace) -> None:
+        self.trace = trace
+        self.all = quantities(trace)
+        self._starts = [start for start, _ in trace.spans]
+        self._traits: dict[int, Features] = {}
+        self._stretches: dict[int, list[Stretch]] = {}
+
+    def token(self, character: int) -> int:
+        """The place of the token that a character belongs to."""
+        return max(bisect(self._starts, character) - 1, 0)
+
+    def traits(self, at: int) -> Features:
+        """Of the figure at this place among all."""
+        if at not in self._traits:
+            figure = self.all[at]
+            own = {*self._of_figure(figure), *self._of_sentence(figure), *self._of_neighbours(at)}
+            self._traits[at] = self._around(figure) + named(*sorted(own))
+        return self._traits[at]
+
+    def tense(self, figure: Quantity) -> tuple[bool, bool]:
+        """Whether a figure's clause has a verb of the past, and one of now or later."""
+        trace, row = self.trace, self.trace.sentences[figure.sentence].row
+        if figure.sentence not in self._stretches:
+            self._stretches[figure.sentence] = tenses_of(trace.language.code).stretches(trace.text, row.start, row.end)
+        own = (one for one in self._stretches[figure.sentence] if one.start <= figure.start < one.end)
+        return next(((bool(one.past), one.present) for one in own), (False, False))
+
+    def possible_fees(self) -> list[int]:
+        """The places of the sums that the network may take for a fee or a price."""
+        return [at for at, figure in enumerate(self.all) if figure.money and not figure.pay]
+
+    def _around(self, figure: Quantity) -> Features:
+        """The words of its sentence as the network is told them, once for each zone that they stand in."""
+        tokens, ends, place = self.trace.tokens, self.trace.ends, self.token(figure.start)
+        first, last = ends[figure.sentence - 1] + 1 if figure.sentence else 0, ends[figure.sentence] + 1
+        found = {
+            feature << _ZONE_BITS | zone
+            for zone, (low, high) in enumerate(_ZONES, 1)
+            for token in tokens[max(place + low, first) : max(min(place + high, last), first)]
+            for feature in token
+        }
+        return tuple(sorted(found))
+
+    def _of_figure(self, figure: Quantity) -> Iterator[str]:
+        """Its size, and what the tables make of it."""
+        day = self.trace.resolver.day
+        yield "figure"
+        if money := figure.money:
+            yield f"pay {figure.pay}"
+            yield f"money {money.kind} {money.low < money.high}"
+            yield f"size {round(2 * math.log10(max(money.low, 1)))} {figure.pay}"
+        elif figure.date:
+            yield f"years ahead {day and bisect(_YEARS_AHEAD, figure.number - day.year)}"
+        else:
+            yield f"number {figure.number}"
+
+    def _of_sentence(self, figure: Quantity) -> Iterator[str]:
+        """The phrases, steps and times that the rules have found in it."""
+        trace = self.trace
+        reading = trace.sentences[figure.sentence]
+        yield f"block {reading.row.kind.value}"
+        for mark in reading.marks:
+            yield f"sentence has {mark.entry.category}"
+            if mark.start < figure.end and figure.start < mark.end:
+                yield f"inside {mark.entry.category}"
+        yield from (f"sentence has {event.frame} {event.background}" for event in reading.events)
+        yield f"tense {self.tense(figure)}"
+        limit, since = any_of(trace.language.words["until_words"]), max(reading.row.start, figure.start - _LIMIT_REACH)
+        yield f"is a limit {limit.search(trace.text, since, figure.end) is not None}"
+        for time in times_of(reading.row.items, reading.marks, trace.resolver.day, behind=False):
+            yield f"time {time.past} {time.start < figure.start} {abs(time.start - figure.start) <= _TIME_REACH}"
+
+    def _of_neighbours(self, at: int) -> Iterator[str]:
+        """Terms come in company: "four years at 1.5 million", "from 2 million to 3"."""
+        figure = self.all[at]
+        for side, some in (("before", self.all[max(at - 1, 0) : at]), ("after", self.all[at + 1 : at + 2])):
+            for other in (other for other in some if abs(other.sentence - figure.sentence) <= 1):
+                yield f"{side} {other.may_be} {other.sentence == figure.sentence}"
+                if other.may_be is figure.may_be:
+                    yield f"{side} greater {other.number > figure.number} {bool(other.pay)}"

@@ -1,0 +1,110 @@
+"""Whose term a figure is, if anybody's: a conditional logit (McFadden, 1974) over the claims near it and "nobody".
+
+Before any claim is made, a logistic regression over the same traits tells which sums are pay and no price.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from zipfile import BadZipFile
+
+import numpy as np
+from numpy.typing import NDArray
+
+from mercato.errors import DataFileError
+from mercato.extraction.learned.features import Features
+from mercato.extraction.learned.further.figures import Figures
+from mercato.extraction.learned.further.quantities import Term
+from mercato.extraction.learned.further.questions import Question
+from mercato.extraction.learned.layout import Ints
+
+TERMS_FILE = "terms.npz"
+_LIKELY = 0.35  # chance from which a term is told; chosen on reports kept aside in training, for four right in five
+_SURELY_PAY = 0.85  # log-odds, seven in ten: the networks are overruled, and a lost fee is worse than a stray one
+_SLOTS = {term: slot for slot, term in enumerate(Term, 1)}
+_ANY_TERM, _PAY, _SLOT_BITS = 0, len(Term) + 1, 3
+_SURE = 30.0  # log-odds
+
+Answers = dict[tuple[int, Term], Question]
+"""For a claim's place and a term the question whose figure that is."""
+
+
+def figure_keys(question: Question) -> Ints:
+    """The weights that count for all claims of a question: each term has its own."""
+    return _keys(question.traits, _SLOTS[question.quantity.may_be])
+
+
+def owner_keys(question: Question, owner: int) -> Ints:
+    """The weights that count for one claim. Who is spoken of is the same for all terms, so they share some."""
+    traits = question.owners[owner]
+    return np.concatenate([_keys(traits, _SLOTS[question.quantity.may_be]), _keys(traits, _ANY_TERM)])
+
+
+def pay_keys(traits: Features) -> Ints:
+    """The weights that count for a sum being pay, or anything else that no club gets for a player."""
+    return _keys(traits, _PAY)
+
+
+def _keys(traits: Features, slot: int) -> Ints:
+    return np.array(traits, np.int64) << _SLOT_BITS | slot
+
+
+@dataclass(frozen=True, slots=True)
+class TermModel:
+    """The `weights`, in log-odds, of some `keys`, which are in order; any other counts nothing."""
+
+    keys: Ints
+    weights: NDArray[np.float32]
+
+    def no_prices(self, figures: Figures) -> set[int]:
+        """The characters of what only looks like a price: sums that are taken for pay, and years such as "2+1"."""
+        pay = (figures.all[at] for at in figures.possible_fees() if self.is_pay(figures.traits(at)))
+        others = (figure for figure in figures.all if figure.may_be is not Term.WAGE)
+        return {place for figure in (*pay, *others) for place in range(figure.start, figure.end)}
+
+    def is_pay(self, traits: Features) -> bool:
+        """Whether a sum with these traits is taken for pay."""
+        return self._sum(pay_keys(traits)) > _SURELY_PAY
+
+    def answers(self, questions: Iterable[Question]) -> Answers:
+        """Each figure that is likely enough a term goes to its likeliest claim, which keeps the surest of each term."""
+        likely = []
+        for question in questions:
+            common = self._sum(figure_keys(question))
+            scores = np.array([common + self._sum(owner_keys(question, owner)) for owner in question.owners])
+            odds = np.exp(scores.clip(-_SURE, _SURE))
+            chances = odds / (1 + odds.sum())
+            if chances.max() >= _LIKELY:
+                likely.append((chances.max(), list(question.owners)[chances.argmax()], question))
+        likely.sort(key=lambda one: one[0])
+        return {(owner, question.quantity.may_be): question for _, owner, question in likely}
+
+    def _sum(self, keys: Ints) -> float:
+        at = self.keys.searchsorted(keys).clip(0, len(self.keys) - 1)
+        return float(self.weights[at][self.keys[at] == keys].sum())
+
+    def __or__(self, other: TermModel) -> TermModel:
+        """Both models in one; they are of different questions, and share no key."""
+        keys, weights = np.concatenate([self.keys, other.keys]), np.concatenate([self.weights, other.weights])
+        return TermModel(np.sort(keys), weights[keys.argsort()])
+
+    def save(self, path: Path) -> None:
+        """Writes the file that `load_term_model` reads."""
+        with path.open("wb") as file:
+            np.savez_compressed(file, keys=self.keys, weights=self.weights.astype(np.float16))
+
+
+def load_term_model(path: Path) -> TermModel:
+    """The model of a fitted file. Raises DataFileError where it can't be read as one."""
+    try:
+        with np.load(path, allow_pickle=False) as stored:
+            model = TermModel(stored["keys"].astype(np.int64), stored["weights"].astype(np.float32))
+        if model.keys.ndim != 1 or model.keys.shape != model.weights.shape or not len(model.keys):
+            raise ValueError("it has no weight for each key")
+    except (OSError, EOFError, ValueError, KeyError, BadZipFile) as fault:
+        raise DataFileError(
+            f"{path}: no model of terms can be read from it ({fault}). Write one with `mercato train-terms --write`."
+        ) from fault
+    return model

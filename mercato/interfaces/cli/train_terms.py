@@ -1,0 +1,64 @@
+"""`mercato train-terms`: fit which figures are a contract's length, end and wage, or a sell-on share."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from importlib.util import find_spec
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from mercato.errors import Misused
+from mercato.interfaces.cli.options import json_option
+from mercato.interfaces.cli.output import print_json, print_table, progress, say
+from mercato.interfaces.cli.train_reader import FOLDER
+
+if TYPE_CHECKING:
+    from mercato.evaluation.term_labels import LabelledText
+
+
+@click.command()
+@click.option(
+    "--gold", "golds", multiple=True, required=True, type=FOLDER,
+    help="A folder of annotated texts with a table terms.csv; may be given again.",
+)  # fmt: skip
+@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@json_option
+def train_terms(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> None:
+    """Fit which figures of a text are the length, the end and the wage of a new contract, or a sell-on, and whose.
+
+    Also which sums are pay and no price. Prints how a fifth of the stories is read by what the others teach. What is
+    written has learned from all, and reads beside the networks of its folder (MERCATO_NETWORK).
+    """
+    from mercato.evaluation.term_fitting import fit_terms
+    from mercato.evaluation.term_labels import labelled_texts
+    from mercato.extraction import RuleReader
+    from mercato.extraction.learned.further.model import TERMS_FILE
+    from mercato.register import load_register
+
+    if find_spec("scipy") is None:
+        raise Misused("Fitting needs scipy: install it with `pip install 'mercato[forecast]'`.")
+    texts = [text for folder in golds for text in labelled_texts(folder)]
+    fitted = fit_terms(texts, RuleReader(load_register(user=False)), _shown)
+    if as_json:
+        aside = {term: match.plain() for term, match in fitted.aside.items()}
+        print_json({"texts": len(texts), "weights": len(fitted.model.keys), "kept aside": aside})
+    else:
+        say(f"{len(fitted.model.keys):,} weights from {len(texts):,} texts. On the stories that were kept aside:")
+        rows = ((term, m.gold, m.system, *map(_share, (m.precision, m.recall))) for term, m in fitted.aside.items())
+        print_table(("term", "labelled", "told", "precision", "recall"), rows)
+    if target is not None:
+        fitted.model.save(target / TERMS_FILE)
+        say(f"written to {target / TERMS_FILE}")
+
+
+def _shown(name: str, texts: Sequence[LabelledText]) -> Iterator[LabelledText]:
+    with progress(name, len(texts)) as step:
+        for text in texts:
+            yield text
+            step()
+
+
+def _share(share: float | None) -> str:
+    return "" if share is None else f"{share:.2f}"
