@@ -14,7 +14,7 @@ from pathlib import Path
 
 from labelled import REGISTER, ROOT, print_shares
 
-from mercato.evaluation.term_labels import Values, is_right, labelled_texts
+from mercato.evaluation.term_labels import ON_PAY, Values, is_right, labelled_texts
 from mercato.extraction import RuleReader
 from mercato.model import PURCHASES, Claim, MoneyKind
 
@@ -41,18 +41,17 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folders", nargs="*", type=Path, default=FOLDERS, metavar="FOLDER")
     reader = RuleReader(REGISTER)
-    counts: dict[tuple[str, str], Counter[str]] = {}
+    counts: dict[str, dict[str, Counter[str]]] = defaultdict(lambda: defaultdict(Counter))
     for folder in parser.parse_args().folders:
-        own: dict[str, Counter[str]] = defaultdict(Counter)
         for text in (text for text in labelled_texts(folder) if text.terms):
+            own = counts["/".join(folder.parts[-2:]) + (f"/{ON_PAY}" if text.is_on_pay else "")]
             claims = reader.read(text.document)
             for at, wanted in text.wanted(claims).items():
                 for term, value in told(claims[at], wanted).items():
                     right = is_right(value, wanted.get(term))
                     own[term].update(labelled=term in wanted, told=value is not None, right=right)
-        own["all"] = sum(own.values(), Counter())
-        counts |= {("/".join(folder.parts[-2:]), term): count for term, count in own.items()}
-    print_shares("term", counts)
+    whole = {part: own | {"all": sum(own.values(), Counter())} for part, own in counts.items()}
+    print_shares("term", {(part, term): count for part, own in whole.items() for term, count in own.items()})
 
 
 if __name__ == "__main__":

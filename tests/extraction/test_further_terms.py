@@ -90,6 +90,7 @@ def test_a_player_has_the_position_that_he_is_called_by(language: str, text: str
         ("de", "Mainz lockt Tom Harkin mit einem Jahreslohn von zwei Millionen Euro.", None),
         ("es", "El Betis negocia con Tom Harkin, que cobraría dos millones de euros en Sevilla.", None),
         ("it", "Tom Harkin è del Torino: firma un 2+1 a 2 milioni netti.", None),
+        ("en", "Wrexham have signed Tom Harkin from Plymouth on a three-year contract for £700,000.", 7e5),
         ("it", "Il Torino ha offerto 2 milioni al Pisa per Tom Harkin.", 2e6),
     ],
 )
@@ -103,6 +104,9 @@ def test_pay_is_no_fee_and_makes_no_sale(language: str, text: str, fee: float | 
     [
         ("fr", "Tom Harkin a signé à Lille, où il touchera 2 M€ brut par an.", (2e6, "year", False)),
         ("de", "Tom Harkin wechselt zu Mainz und soll pro Woche 20.000 Euro netto verdienen.", (2e4, "week", True)),
+        ("en", "Tom Harkin has joined Fulham on £30,000-a-week in a season-long loan.", (3e4, "week", None)),
+        ("en", "Brighton have signed Pascal Gross on £60,000 a week.", (6e4, "week", None)),
+        ("fr", "Tom Harkin signe à Lille pour 40 000 euros bruts par mois, 22 000 nets.", (4e4, "month", False)),
         ("en", "Tom Harkin has signed for Fulham on a salary of £2m.", (2e6, None, None)),
     ],
 )
@@ -127,6 +131,7 @@ def test_each_suitor_has_his_own_terms_and_the_words_for_them() -> None:
     [
         ("en", "a 2.5-year deal, a 4+1 year one, 2½ seasons, three or four more years", [2.5, 4, 2.5, 3]),
         ("en", "15pc, 10 to 15%, twenty per cent, a quarter", [15, 10, 20, 25]),
+        ("en", "a 4 1/2 year deal, FİVE years", [4.5, 5]),
         ("pt", "dois anos e seis meses", [2.5]),
         ("de", "ein Vertrag, 8,33 Prozent, eine zehnprozentige Beteiligung", [8.33, 10]),
         ("it", "ne offre 18 più 20%, nel 2025 anni dopo", [20]),
@@ -139,3 +144,28 @@ def test_years_and_shares_in_loose_words(language: str, text: str, numbers: list
 def test_a_step_does_not_hang_on_itself() -> None:
     (claim,) = read("Tom Harkin is close to a new Manchester United deal that would slash his pay.")
     assert claim.condition is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Tom Harkin has signed for Burnley and will earn a salary of £4m net a year.",
+        "Burnley have signed Tom Harkin from Hull for £3m, and Hull will get half of the fee up front.",
+        "Tom Harkin has joined Burnley on a contract until March 2025.",
+    ],
+)
+def test_a_period_a_fraction_of_the_fee_and_a_day_gone_by_are_no_terms(text: str) -> None:
+    terms = move("en", text).terms
+    assert (terms.length_years, terms.sell_on_percent, terms.contract_until) == (None, None, None)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "prices"),
+    [
+        ("it", "Il Pisa chiede 3 milioni in più per Tom Harkin: l'Inter ne offre 12.", []),
+        ("es", "El Valencia pide 25 millones más variables por Tom Harkin.", [25e6]),
+    ],
+)
+def test_what_is_asked_on_top_is_no_price(language: str, text: str, prices: list[float]) -> None:
+    claims = read(text, "2025-07-10", language)
+    assert [claim.fee.low for claim in claims if claim.kind is ClaimKind.PRICE and claim.fee] == prices

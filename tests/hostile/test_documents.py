@@ -254,3 +254,15 @@ def test_the_guard_caps_memory_and_names_what_happened() -> None:
         guard.run(7)
     with Guard[int, int](_fail, 10, MEMORY) as guard, pytest.raises(RuntimeError, match="ValueError"):
         guard.run(1)
+
+
+@pytest.mark.parametrize("sum_", ["£{}", "£{}m", "£5m plus £{}m in add-ons", "£5m-{}m", "a wage of £{} a week"])
+def test_a_sum_too_great_for_a_float_leaves_the_ledger_readable(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], sum_: str
+) -> None:
+    text, ledger = tmp_path / "vast.txt", str(tmp_path / "ledger.sqlite")
+    text.write_text(f"{CLAIM}\n\nTom Harkin has joined Chelsea for {sum_.format('9' * 320)}.", encoding="utf-8")
+    assert main(["read", str(text), "--language", "en", "--ledger", ledger]) == 0
+    capsys.readouterr()
+    assert main(["claims", "--ledger", ledger]) == 0
+    assert "Perin" in capsys.readouterr().out

@@ -10,11 +10,9 @@ from typing import Any
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.loose_figures import LooseFigures
 from mercato.extraction.grammar.sums import SumReader
-from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.grammar.tokens import one_of, without_case_twins
 from mercato.extraction.grammar.word_lists import name_words
 
-# Patterns that ignore case take these for plain letters, and `lower` does not; the first it makes two of.
-_CASE_TWINS = {"İ": "I", "ı": "i", "ſ": "s"}
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d)\b")
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
 _CURRENCY_REACH = 150
@@ -110,8 +108,7 @@ class FigureReader:
         named, holds_until = usual, 0  # the currency that was named last
         found: list[Figure] = []
         reached = 0
-        for letter, plain in _CASE_TWINS.items():
-            text = text.replace(letter, plain)
+        text = without_case_twins(text)
         for candidate in self._candidate.finditer(text.lower()):
             start = candidate.start()
             if start < reached:

@@ -8,12 +8,14 @@ from typing import Any
 
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.sums import SumReader
-from mercato.extraction.grammar.tokens import Offsets, one_of
+from mercato.extraction.grammar.tokens import Offsets, one_of, without_case_twins
 
+FRACTION = "fraction"
+"""The `word` of a share that is told without per cents: "a quarter"."""
 _MOST_YEARS = 9
 _MONTHS = 12
 _BEHIND, _BEFORE = 28, 40  # characters beside a sum in which words may be said of it
-_OTHER_MATTER = re.compile(r"[,;:.()](?:\s|$)|\d")
+_OTHER_MATTER = re.compile(r"(?:[,;:]|(?<=\w{3})\.)(?:\s|$)|[()\d]")  # a clause's end, a figure; "ca." is no end
 
 
 class LooseFigures:
@@ -25,7 +27,8 @@ class LooseFigures:
         self._years: dict[str, float] = loose.get("years", {})
         self._shares: dict[str, float] = loose.get("shares", {})
         self._periods = {word: period for period, words in loose.get("periods", {}).items() for word in words}
-        self._period = re.compile(rf"\b(?:{one_of(self._periods)})", re.I)
+        stems = one_of(word for word in self._periods if " " not in word)
+        self._period = re.compile(rf"\b(?:(?:{one_of(self._periods)})\b|{stems})", re.I)
         self._no_pay = re.compile(rf"\b(?:{one_of(loose.get('no_pay', ()))})", re.I)
         self._length = self._length_pattern(data, loose)
         self._share = self._share_pattern(data, loose)
@@ -37,7 +40,7 @@ class LooseFigures:
         small = one_of(word for word, value in self._sums.number_words.items() if value <= _MOST_YEARS)
         number, units = rf"\d(?:[.,]5)?|{small}", one_of({*years, *loose.get("units", ())})
         more = rf"(?P<half>{one_of(data['half'])})| (?:{and_}) (?P<months>\d|{small}) (?:{one_of(months)})"
-        counted = rf"(?P<n>{number})(?P<sign>½)?(?:(?:[-–+]| (?:{links}) )(?:{number}))?(?: (?:{between}))?"
+        counted = rf"(?P<n>{number})(?P<sign>½|[ -]1/2)?(?:(?:[-–+]| (?:{links}) )(?:{number}))?(?: (?:{between}))?"
         counted += rf"[ -](?:{units})(?:{more})?"
         return re.compile(rf"(?<![\w.,])(?:(?P<phrase>{one_of(self._years)})|{counted})\b", re.I)
 
@@ -50,27 +53,29 @@ class LooseFigures:
 
     def read(self, text: str, start: int, end: int) -> Iterator[Figure]:
         """The lengths and the shares of a stretch of text; of a range the lower end."""
-        for match in self._length.finditer(text, start, end):
+        words = without_case_twins(text[start:end])
+        for match in self._length.finditer(words):
             years = self._value(match, self._years) + (0.5 if match["half"] or match["sign"] else 0)
             years += round(self._sums.number(match["months"] or "0") / _MONTHS, 2)
-            yield Figure(ItemKind.LENGTH, *match.span(), number=years, word="year")
-        for match in self._share.finditer(text, start, end):
-            yield Figure(ItemKind.PERCENT, *match.span(), number=self._value(match, self._shares))
+            yield Figure(ItemKind.LENGTH, start + match.start(), start + match.end(), number=years, word="year")
+        for match in self._share.finditer(words):
+            share, word = self._value(match, self._shares), FRACTION if match["phrase"] else ""
+            yield Figure(ItemKind.PERCENT, start + match.start(), start + match.end(), number=share, word=word)
 
     def _value(self, match: re.Match[str], phrases: Mapping[str, float]) -> float:
         return self._sums.number(match["n"]) if match["n"] else phrases.get(match["phrase"].lower(), 0)
 
     def period(self, text: str, words: Offsets) -> str | None:
         """For how long the sum in these words is paid: "week", "month", "year" or "season"."""
-        found = _beside(self._period, text, words)
+        found = beside(self._period, text, words)
         return self._periods.get(found[0].lower()) if found else None
 
     def is_no_pay(self, text: str, words: Offsets) -> bool:
         """Whether the sum in these words is called a commission, a signing-on fee, a budget."""
-        return _beside(self._no_pay, text, words) is not None
+        return beside(self._no_pay, text, words) is not None
 
 
-def _beside(pattern: re.Pattern[str], text: str, words: Offsets) -> re.Match[str] | None:
+def beside(pattern: re.Pattern[str], text: str, words: Offsets) -> re.Match[str] | None:
     """The first match in some words or behind them, else before; not beyond another figure or their clause."""
     start, end = words
     behind = _OTHER_MATTER.split(text[end : end + _BEHIND])[0]

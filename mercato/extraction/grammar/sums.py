@@ -12,6 +12,7 @@ from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.tokens import one_of
 from mercato.model import Money
 
+_NO_SUM = 1e15  # more than is paid in any currency; some hundred digits would be infinite, which no ledger can keep
 _NUMBER = r"\d{1,3}(?:[.,'’   ]\d{3})+(?:[.,]\d{1,2})?(?!\d)|\d+['’]\d\d?(?!\d)|\d+(?:[.,]\d{1,3})?"
 _BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
 _BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
@@ -142,7 +143,7 @@ class SumReader:
             self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
             figure.word, figure.end = self._periods[wage[1].lower()], wage.end()
-        return figure
+        return figure if figure.money and figure.money.high < _NO_SUM else None
 
     def named_currency(self, text: str, start: int) -> str | None:
         """The currency that the sum at `start` names, unless it stands in brackets, as a conversion does."""

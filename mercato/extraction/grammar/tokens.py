@@ -13,6 +13,11 @@ QUOTES = frozenset("\"„“”«»‘’'")
 _SURNAME_PREFIX = r"(?-i:(?<=[a-z,] )[DMN])"  # "D'Errico", "N'diaye": inside a sentence no elided word has a capital
 
 
+def without_case_twins(text: str) -> str:
+    """Patterns that ignore case take "İ", "ı" and "ſ" for plain letters, and `lower` does not: they become those."""
+    return text.replace("İ", "I").replace("ı", "i").replace("ſ", "s")
+
+
 def one_of(words: Iterable[str]) -> str:
     """A pattern for one of the words, the longest first; of none, one that never matches."""
     return "|".join(re.escape(word) for word in sorted(words, key=len, reverse=True)) or "(?!)"

@@ -247,8 +247,8 @@ class WordParts:
         Among the many of an imported list somebody is called like any word ("Im", "Con"): there such a word counts not.
         """
         first, hyphen, second = word.partition("-")
-        if hyphen and {fold_name(first), fold_name(second)} <= self._given:  # "Jan-Niklas"
-            return True
+        if hyphen and {fold_name(first), fold_name(second)} <= self._given:
+            return not self.is_surname(word)  # "Jan-Niklas", but "Alexander-Arnold"
         folded = fold_name(word)
         return folded in self._given or (folded in self._given_to_any and not self.is_word(word))
 

@@ -13,6 +13,7 @@ from itertools import takewhile
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.loose_figures import beside
 from mercato.extraction.grammar.times import figure_in
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
@@ -39,7 +40,6 @@ HEDGE_REACH = 30  # between a step and the words that make it uncertain
 SELL_ON_REACH = 40
 AMOUNT_AFTER = 14  # "a club-record fee of £50m" names its amount
 _EARNED_REACH = 7  # words from "earns" to the sum
-_TAX_REACH = 22  # characters around a wage in which "net" and "after tax" are said of it
 _CUES = frozenset({"costs", "lengths", "sell_on", "speculation", "reporting"})
 _FIGURES = frozenset({ItemKind.MONEY, ItemKind.PERCENT})
 _PARTS = (MoneyKind.LOAN_FEE, *PURCHASES)
@@ -73,7 +73,9 @@ class ExtrasReader:
         words = language.words
         self.openers = words.get("cost_openers", frozenset())
         self.links = words.get("cost_links", frozenset())
-        self.net, self.gross = (any_of(words.get(name, frozenset())) for name in ("net", "gross"))
+        self.net = words.get("net", frozenset())
+        self.tax = any_of(self.net | words.get("gross", frozenset()))
+        self.has_capital_nouns = "capitalised_nouns" in words["switches"]
         self.loose = language.figures.loose
         self.earning = words.get("earning", frozenset())
         self.possessives = words["person_of"]
@@ -206,11 +208,13 @@ class ExtrasReader:
             yield span, self.wage(figure.money, figure.word, (item.start, item.end))
 
     def wage(self, money: Money, period: str, words: Offsets) -> Wage:
-        """A sum as pay, with the period that its words or those beside them tell, else the `period` noted on it."""
-        start, end = words
-        around = self.text[max(start - _TAX_REACH, 0) : end + _TAX_REACH]
-        net = True if self.net.search(around) else False if self.gross.search(around) else None
-        told = self.loose.period(self.text, words) or (None if period in ("", OTHER) else period)
+        """A sum as pay. The `period` that was noted on it holds, unless it is a season: that is also the default."""
+        told = None if period in ("", OTHER) else period
+        if told in (None, "season"):
+            told = self.loose.period(self.text, words) or told
+        tax = beside(self.tax, self.text, words)
+        is_word = tax is not None and (tax[0].islower() or self.has_capital_nouns)  # and not Pascal Gross
+        net = tax[0].lower().replace("’", "'") in self.net if tax and is_word else None
         return Wage(money.low, money.high, money.currency, told, net)
 
     # Length and share

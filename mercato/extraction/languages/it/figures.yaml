@@ -54,7 +54,7 @@ loose:
   units: ["stagione", "annata", "annate"]
   years: {"un annuale": 1, "rinnovo annuale": 1, "un'altra stagione": 1, "semestrale": 0.5, "biennio": 2, "triennio": 3, "quadriennio": 4, "quinquennio": 5, "lustro": 5, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
   per_cent: ["percento"]
-  shares: {"un decimo": 10, "un quinto": 20, "un quarto": 25, "metà": 50}
+  shares: {"un decimo": 10, "un quinto": 20, "un quarto": 25, "metà di": 50, "metà del": 50, "metà della": 50, "la metà": 50}
   no_pay: ["commission", "provvigion", "agent", "procurator", "alla firma", "budget", "debit"]
   periods:
     week: ["a settimana", "alla settimana", "ogni settimana", "settimanal"]

@@ -7,6 +7,7 @@ from bisect import bisect
 from collections.abc import Iterator
 
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
+from mercato.extraction.grammar.times import Time
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.quantities import Quantity, quantities
@@ -21,6 +22,7 @@ _ZONE_BITS = 4
 _YEARS_AHEAD = (1, 2, 3, 4, 5, 6)
 _LIMIT_REACH = 24  # characters from "until the summer of" to its year
 _TIME_REACH = 40
+(_PAY,) = named("means wage")
 
 
 class Figures:
@@ -31,7 +33,7 @@ class Figures:
         self.all = quantities(trace)
         self._starts = [start for start, _ in trace.spans]
         self._traits: dict[int, Features] = {}
-        self._stretches: dict[int, list[Stretch]] = {}
+        self._dated: dict[int, tuple[list[Stretch], list[Time]]] = {}
 
     def token(self, character: int) -> int:
         """The place of the token that a character belongs to."""
@@ -47,20 +49,37 @@ class Figures:
 
     def tense(self, figure: Quantity) -> tuple[bool, bool]:
         """Whether a figure's clause has a verb of the past, and one of now or later."""
-        trace, row = self.trace, self.trace.sentences[figure.sentence].row
-        if figure.sentence not in self._stretches:
-            self._stretches[figure.sentence] = tenses_of(trace.language.code).stretches(trace.text, row.start, row.end)
-        own = (one for one in self._stretches[figure.sentence] if one.start <= figure.start < one.end)
+        own = (one for one in self._dating(figure.sentence)[0] if one.start <= figure.start < one.end)
         return next(((bool(one.past), one.present) for one in own), (False, False))
 
     def possible_fees(self) -> list[int]:
-        """The places of the sums that the network may take for a fee or a price."""
-        return [at for at, figure in enumerate(self.all) if figure.money and not figure.pay]
+        """The places of the sums that the network may take for a fee or a price, and that may be pay."""
+        return [at for at, one in enumerate(self.all) if one.money and not one.pay and not self._is_between_clubs(one)]
+
+    def _is_between_clubs(self, figure: Quantity) -> bool:
+        """Whether its sentence names a seller and has no word of pay: "signed from Hull on a two-year deal for £1m"."""
+        trace, reading = self.trace, self.trace.sentences[figure.sentence]
+        first, last = self._bounds(figure.sentence)
+        if not any(event.sellers for event in reading.events) or any(_PAY in one for one in trace.tokens[first:last]):
+            return False
+        return trace.language.figures.loose.period(trace.text, (figure.start, figure.end)) is None
+
+    def _bounds(self, sentence: int) -> tuple[int, int]:
+        """The place of its first token, and of the one behind its last."""
+        return self.trace.ends[sentence - 1] + 1 if sentence else 0, self.trace.ends[sentence] + 1
+
+    def _dating(self, sentence: int) -> tuple[list[Stretch], list[Time]]:
+        """Its stretches of one tense, and its times."""
+        if sentence not in self._dated:
+            trace, reading = self.trace, self.trace.sentences[sentence]
+            stretches = tenses_of(trace.language.code).stretches(trace.text, reading.row.start, reading.row.end)
+            times = times_of(reading.row.items, reading.marks, trace.resolver.day, behind=False)
+            self._dated[sentence] = stretches, times
+        return self._dated[sentence]
 
     def _around(self, figure: Quantity) -> Features:
         """The words of its sentence as the network is told them, once for each zone that they stand in."""
-        tokens, ends, place = self.trace.tokens, self.trace.ends, self.token(figure.start)
-        first, last = ends[figure.sentence - 1] + 1 if figure.sentence else 0, ends[figure.sentence] + 1
+        tokens, place, (first, last) = self.trace.tokens, self.token(figure.start), self._bounds(figure.sentence)
         found = {
             feature << _ZONE_BITS | zone
             for zone, (low, high) in enumerate(_ZONES, 1)
@@ -95,7 +114,7 @@ class Figures:
         yield f"tense {self.tense(figure)}"
         limit, since = any_of(trace.language.words["until_words"]), max(reading.row.start, figure.start - _LIMIT_REACH)
         yield f"is a limit {limit.search(trace.text, since, figure.end) is not None}"
-        for time in times_of(reading.row.items, reading.marks, trace.resolver.day, behind=False):
+        for time in self._dating(figure.sentence)[1]:
             yield f"time {time.past} {time.start < figure.start} {abs(time.start - figure.start) <= _TIME_REACH}"
 
     def _of_neighbours(self, at: int) -> Iterator[str]:

@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from mercato.extraction.grammar.items import Figure, ItemKind
+from mercato.extraction.grammar.loose_figures import FRACTION
 from mercato.extraction.learned.trace import Mention, Reading, Trace
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.extras import in_years, running
@@ -47,7 +48,7 @@ def quantities(trace: Trace) -> list[Quantity]:
     """All of a text, in its order; none overlaps another."""
     found = list(_sums_and_years(trace))
     for number, reading in enumerate(trace.sentences):
-        found += (one for one in _in_sentence(trace, reading, number) if not _is_running(one, trace, reading))
+        found += (one for one in _in_sentence(trace, reading, number) if not _is_known_as_other(one, trace, reading))
     apart: list[Quantity] = []
     for quantity in sorted(found, key=lambda one: (one.start, -one.end)):
         if not apart or apart[-1].end <= quantity.start:
@@ -57,12 +58,12 @@ def quantities(trace: Trace) -> list[Quantity]:
 
 def _sums_and_years(trace: Trace) -> Iterator[Quantity]:
     """Sums that may be a price too, bare numbers among them, and years that are written out and not gone by."""
-    year = str(trace.resolver.day.year) if trace.resolver.day else ""
+    today = trace.resolver.day.isoformat() if trace.resolver.day else ""
     for mention in trace.mentions:
         value, place = mention.value, (mention.start, mention.end, mention.sentence)
         if isinstance(value, Money):
             yield Quantity(Term.WAGE, *place, value.low, money=value)
-        elif isinstance(value, str) and value[:4] >= year and _is_written(trace, mention):
+        elif isinstance(value, str) and value >= today[: len(value)] and _is_written(trace, mention):
             yield Quantity(Term.ENDS, *place, int(value[:4]), date=value)
 
 
@@ -80,7 +81,8 @@ def _in_sentence(trace: Trace, reading: Reading, number: int) -> Iterator[Quanti
         if figure.kind is ItemKind.LENGTH and 0 < in_years(figure) <= _LONGEST:
             yield Quantity(Term.LENGTH, *place, in_years(figure))
         elif figure.kind is ItemKind.PERCENT and figure.number and figure.number < _WHOLE:
-            yield Quantity(Term.SELL_ON, *place, figure.number)
+            if figure.word != FRACTION or any(mark.entry.category == "sell_on" for mark in reading.marks):
+                yield Quantity(Term.SELL_ON, *place, figure.number)
         elif figure.money and figure.word and not (figure.word == OTHER and loose.is_no_pay(trace.text, place[:2])):
             yield Quantity(Term.WAGE, *place, figure.money.low, money=figure.money, pay=figure.word)
     for mark in reading.marks:
@@ -88,9 +90,10 @@ def _in_sentence(trace: Trace, reading: Reading, number: int) -> Iterator[Quanti
             yield Quantity(Term.LENGTH, mark.start, mark.end, number, float(years))
 
 
-def _is_running(figure: Quantity, trace: Trace, reading: Reading) -> bool:
-    """Whether the tables know years as those of the present contract: "two years left", "joined in 2020 for four"."""
+def _is_known_as_other(figure: Quantity, trace: Trace, reading: Reading) -> bool:
+    """Whether the tables know years as no new contract's: "two years left", "joined in 2020 for four", "£4m a year"."""
     if figure.may_be is not Term.LENGTH:
         return False
-    is_left = any(mark.start < figure.end and figure.start < mark.end for mark in running(reading.marks))
-    return is_left or is_bygone(figure.start, reading.row.items, reading.marks, trace.language, trace.resolver.day)
+    periods = (mark for mark in reading.marks if mark.entry.category == "wages" and mark.start < figure.start)
+    is_taken = any(one.start < figure.end and figure.start < one.end for one in (*running(reading.marks), *periods))
+    return is_taken or is_bygone(figure.start, reading.row.items, reading.marks, trace.language, trace.resolver.day)
