@@ -121,6 +121,7 @@ _KINDS = {
     "transfer": MoveKind.PERMANENT, "": MoveKind.UNKNOWN, "extension": MoveKind.RENEWAL,
 }  # fmt: skip
 _AGE = re.compile(r"([0-9]{1,2})(?:\.[0-9]*)?")
+_CENT = 0.01
 _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
 
@@ -230,7 +231,7 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
         day=day,
         buyer_covered=is_of_list and (seen in ("in", "both") or to_league in covers),
         seller_covered=is_of_list and (seen in ("out", "both") or cells.get("from_league", "") in covers),
-        said_by=path.name,
+        said_by=path.name.encode(errors="replace").decode(),  # a name that is no UTF-8 can't be stored
     )
 
 
@@ -258,13 +259,17 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
         raise DataFileError(f"{where}: neither a season nor a date is given. Fill one, or leave the row out.")
     if not _SEASON.match(season):
         raise DataFileError(f"{where}: the season {season!r} is not written as 2021/22.")
+    if int(season[:4]) < years.FIRST_OF_FOOTBALL:
+        raise DataFileError(
+            f"{where}: no move can have been completed in the season {season}. Correct `season` or `date`."
+        )
     return season, window_name(season, kind) if kind else None
 
 
 def _check_when(where: str, season: str, window: str | None, day: date | None) -> None:
     """Refuse a move that can't have been completed for its window, or its season: on its day, or by now."""
     today = datetime.now(UTC).date()
-    if not years.FIRST_OF_FOOTBALL <= int(season[:4]) <= today.year + 1:
+    if int(season[:4]) > today.year + 1:
         raise DataFileError(f"{where}: no move can have been completed in the season {season}. Correct `season`.")
     first, last = (window, window) if window else season_windows(season)
     earliest, latest = _calendar().reach(first)[0], _calendar().reach(last)[1]
@@ -300,7 +305,7 @@ def _fee(where: str, cell: str) -> float | None:
         fee = float(cell or "nan")
     except ValueError:
         fee = -1.0
-    if fee < 0 or math.isinf(fee):
+    if fee < 0 or 0 < fee < _CENT or math.isinf(fee):
         raise DataFileError(f"{where}: the fee {cell!r} is no number of euros; write one such as 4500000.")
     return None if math.isnan(fee) else fee
 

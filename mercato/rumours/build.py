@@ -212,8 +212,7 @@ def _rumour(
     reports = with_stand_in(_traced(entries, copies, names))
     facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
     season = names.register.calendar.window(window, country := names.country(club))
-    warmed_up = earlier.facts_before(reports[0].when.latest) if earlier else None
-    heard = news_of(reports, facts, warmed_up, season.closes)
+    heard = news_of(reports, facts, earlier.facts_before(reports[0].when.latest) if earlier else None, season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)

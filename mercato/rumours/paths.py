@@ -15,6 +15,7 @@ RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
 _BEFORE_CITED = timedelta(days=1)
 """A paper's story is passed on the same day or the next; longer than that nobody calls it news."""
+_MOST_RELAYS = 20
 
 
 @dataclass(frozen=True, slots=True)
@@ -219,8 +220,12 @@ def _may_rest_on(report: Sourced, model: Sourced) -> bool:
 
 
 def path_of(report: Sourced, by_document: Mapping[str, Sourced]) -> tuple[str, ...]:
-    """Names from the origin to the report; a copy goes through the text that it copies."""
-    return tuple(name for _, name in _line(report, by_document))
+    """Names from the origin to the report; a copy goes through the text that it copies.
+
+    Of a path of absurd length the origin and the last links are kept: it is drawn as a tree, level by level.
+    """
+    origin, *relays = (name for _, name in _line(report, by_document))
+    return origin, *relays[-_MOST_RELAYS:]
 
 
 def _line(report: Sourced, by_document: Mapping[str, Sourced]) -> list[tuple[str, str]]:

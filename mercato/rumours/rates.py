@@ -24,6 +24,7 @@ LONGEST_GAP = timedelta(days=7)
 """The central bank sets no rates at weekends and on holidays; the last rate before holds that long."""
 _CURRENT_DAYS = 30
 _MOST_BYTES = 64_000_000
+_WILDEST = 1e8  # no money is worth so many times another; beyond it a converted fee may be no number
 
 
 class Euros(NamedTuple):
@@ -174,6 +175,6 @@ def _rates(row: Mapping[str, str], where: str) -> dict[str, float]:
             found[currency] = float(text)
         except ValueError:
             raise DataFileError(f"{where}: {text!r} is no rate for {currency}.") from None
-        if not 0 < found[currency] < float("inf"):
-            raise DataFileError(f"{where}: the rate for {currency} is {text}; rates are above zero.")
+        if not 1 / _WILDEST < found[currency] < _WILDEST:
+            raise DataFileError(f"{where}: the rate for {currency} is {text}; give what one euro buys, above zero.")
     return found

@@ -85,7 +85,7 @@ def test_a_player_has_the_position_that_he_is_called_by(language: str, text: str
 @pytest.mark.parametrize(
     ("language", "text", "fee"),
     [
-        ("en", "Fulham want Celtic's Tom Harkin, who takes home £30,000 every week in Glasgow.", None),
+        ("en", "Fulham want Tom Harkin and would pay him a weekly packet of £30,000.", None),
         ("en", "Tom Harkin's £9m move from Celtic to Fulham is done, and he will bank £40,000 each week.", 9e6),
         ("de", "Mainz lockt Tom Harkin mit einem Jahreslohn von zwei Millionen Euro.", None),
         ("es", "El Betis negocia con Tom Harkin, que cobraría dos millones de euros en Sevilla.", None),
@@ -104,7 +104,7 @@ def test_pay_is_no_fee_and_makes_no_sale(language: str, text: str, fee: float | 
     [
         ("fr", "Tom Harkin a signé à Lille, où il touchera 2 M€ brut par an.", (2e6, "year", False)),
         ("de", "Tom Harkin wechselt zu Mainz und soll pro Woche 20.000 Euro netto verdienen.", (2e4, "week", True)),
-        ("en", "Tom Harkin has joined Fulham on £30,000-a-week in a season-long loan.", (3e4, "week", None)),
+        ("en", "Tom Harkin has joined Fulham and will earn £30,000-a-week for a season.", (3e4, "week", None)),
         ("en", "Brighton have signed Pascal Gross on £60,000 a week.", (6e4, "week", None)),
         ("fr", "Tom Harkin signe à Lille pour 40 000 euros bruts par mois, 22 000 nets.", (4e4, "month", False)),
         ("en", "Tom Harkin has signed for Fulham on a salary of £2m.", (2e6, None, None)),

@@ -74,6 +74,8 @@ def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, wind
         ("player,to,date,season\nAnn,Bexley,2019-07-01,2021/22\n", "csv:2: the day 2019-07-01 does not fit the season"),
         ("player,to,date,window\nAnn,Bexley,2021-07-20,winter\n", "does not fit the window 2022-winter"),
         ("player,to,season\nAnn,Bexley,2921/22\n", "no move can have been completed in the season 2921/22"),
+        ("player,to,season,kind\nAnn,Bexley,0000,loan_end\n", "no move can have been completed in the season 0000"),
+        ("player,to,season,fee\nAnn,Bexley,2021/22,1e-320\n", "the fee '1e-320' is no number"),
     ],
 )
 def test_what_is_wrong_is_named_with_its_line(tmp_path, text, complaint):
@@ -148,3 +150,8 @@ def test_a_move_from_a_youth_side_to_a_club_that_begins_alike_is_a_move(tmp_path
     ]  # fmt: skip
     text = "\n".join(["player,from,to,date", *(f"{row},2021-07-01" for row in rows)])
     assert [m.person.name for m in changes_club(read_moves(written(tmp_path, text)))] == ["B B", "D D", "E E"]
+
+
+def test_a_file_whose_name_is_no_unicode_is_still_named(tmp_path):
+    path = written(tmp_path, "player,to,season\nAnn,Bexley,2021/22\n").rename(tmp_path / "a\udcff.csv")
+    assert [move.said_by for move in read_moves(path)] == ["a?.csv"]

@@ -18,6 +18,7 @@ from mercato.interfaces.web import show, stories
 from mercato.interfaces.web.visit import last_visit
 from mercato.ledger import Ledger
 from mercato.model import Stage
+from mercato.register import load_register
 from tests.interfaces.conftest import HOSTILE_CLUB, HOSTILE_OUTLET, TOKEN, hostile_document, make_app, sent_today
 from tests.rumours.made import move, say
 
@@ -380,3 +381,11 @@ def test_what_is_dated_by_its_day_alone_is_not_new_all_day(own_client: TestClien
     sent_today(own_client, "Roma want Mattia Perin.")
     after = int(time.time()) + 1
     assert [visited(own_client, f"{ended}.{before}")[0] for ended in (before, after)] == [1, 0]
+
+
+def test_a_rumour_with_an_absurd_chain_of_sources_has_its_page(own_client: TestClient) -> None:
+    names = (outlet.name for outlet in load_register(user=False).outlets.values())
+    outlets = [name for name in names if re.fullmatch(r"[A-Z][A-Za-z ]{5,}", name)]
+    sent_today(own_client, f"Roma want Mattia Perin, according to {', citing '.join(outlets[:500])}.")
+    (path,) = {*re.findall(r'href="(/rumour/\w+)', own_client.get("/person/Mattia Perin").text)}
+    assert own_client.get(path).status_code == 200

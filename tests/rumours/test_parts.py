@@ -201,6 +201,7 @@ def test_the_banks_archive_is_read_too() -> None:
         (b"Date,USD\n2025-13-01,1\n", "is no date"),
         (b"Date,USD\n2025-06-06,x\n", "is no rate for USD"),
         (b"Date,USD\n2025-06-06,0\n", "above zero"),
+        (b"Date,USD\n2025-06-06,1e-305\n", "what one euro buys"),
         (b"Date,USD\n", "no rates in it"),
         (b"PK\x03\x04 broken", "archive is broken"),
         (b"\xff\xfe\x00", "no text in UTF-8"),

@@ -5,6 +5,7 @@ Only what lies behind or still holds is one: a step that is planned, reported as
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from datetime import date
 
@@ -23,6 +24,7 @@ from mercato.extraction.terms.scene import INSIDE, NEAR, REACH, TIME_REACH, Scen
 from mercato.model import Claim, Document, EvidenceRole, PersonFacts, ReaderVersion
 from mercato.register.tables import POSITIONS
 
+_APPEARANCES = re.compile(r"\d{1,4}")
 NUMBER_REACH = 24  # between a number and what it counts
 
 _CUES = frozenset({"careers", "when", "seasons"})
@@ -294,7 +296,7 @@ class CareerReader:
             numbers = [i for i in scene.items if i.kind is ItemKind.NUMBER and low <= i.start < mark.end]
             draft = SpellDraft(who[0], club.name, "player")
             draft.spans = _told_by((mark.start, mark.end), who[1], club)
-            if numbers and numbers[-1].key.isdigit():
+            if numbers and _APPEARANCES.fullmatch(numbers[-1].key):
                 draft.appearances = int(numbers[-1].key)
                 draft.spans.append((EvidenceRole.APPEARANCES, (numbers[-1].start, numbers[-1].end)))
             yield draft

@@ -58,7 +58,8 @@ def write_parquet(columns: Sequence[str], rows: Iterable[Mapping[str, Any]], pat
         pq.ParquetWriter(file, schema, compression="zstd") as writer,
     ):
         for group in _groups(rows):
-            writer.write_table(pa.table({name: [_plain(row[name]) for row in group] for name in columns}, schema))
+            cells = {name: [_plain(row[name], column_type(name)) for row in group] for name in columns}
+            writer.write_table(pa.table(cells, schema))
             count += len(group)
     return count
 
@@ -74,6 +75,8 @@ def _groups(rows: Iterable[Mapping[str, Any]]) -> Iterator[list[Mapping[str, Any
         yield group
 
 
-def _plain(value: object) -> object:
-    """Text that UTF-8 can hold."""
+def _plain(value: object, column: type) -> object:
+    """Text that UTF-8 can hold, and in a column of floats no whole number: Arrow refuses a vast one."""
+    if column is float and isinstance(value, int):
+        return float(value)
     return value.encode("utf-8", "replace").decode() if isinstance(value, str) else value

@@ -60,7 +60,7 @@ fee_words: ["fee", "fixed fee", "fixed", "transfer fee", "guaranteed", "up front
 fixed_words: ["guaranteed", "is guaranteed", "would be guaranteed", "will be guaranteed", "fixed", "is fixed"]
 rising_words: ["rising to", "which could rise to", "that could rise to", "potentially rising to", "which may rise to", "could rise to", "which can rise to", "and could reach"]
 periods:
-  week: ["a week", "per week", "-a-week", "p/w", "pw", "weekly", "each week", "per-week", "/week", "-per-week"]
+  week: ["a week", "per week", "-a-week", "p/w", "pw", "weekly", "each week", "every week", "per-week", "/week", "-per-week"]
   month: ["a month", "per month", "-a-month", "/month", "-per-month"]
   year: ["a year", "per year", "-a-year", "annually", "per annum", "/year", "-per-year"]
   season: ["a season", "per season", "-a-season", "/season", "-per-season"]
