@@ -17,7 +17,7 @@ from mercato.extraction.learned import Judge, Proposal
 from mercato.extraction.learned.features import Features
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TermModel, figure_keys, owner_keys, pay_keys
-from mercato.extraction.learned.further.quantities import Term
+from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
 from mercato.extraction.learned.layout import Ints
 
@@ -80,7 +80,9 @@ def fit_terms(texts: Sequence[LabelledText], reader: RuleReader, shown: Shown) -
     judge = Judge(reader.judge.ensemble, reader.judge.record, pay)
     examples = list(_examples(shown("terms", [text for text in texts if text.terms]), reader, judge))
     owners = _fitted(_of_examples(one for one in examples if one.story not in kept))
-    aside = {term.value: _match(_verdicts(owners, term, [e for e in examples if e.story in kept])) for term in Term}
+    aside = {
+        term.value: _match(_verdicts(owners, term, [e for e in examples if e.story in kept])) for term in FurtherTerm
+    }
     told = ((one.is_pay, pay.is_pay(one.traits)) for one in sums if one.story in kept)
     aside[PAY] = _match((is_pay and is_told, is_told, is_pay) for is_pay, is_told in told)
     return FittedTerms(_fitted(_of_sums(sums)) | _fitted(_of_examples(examples)), aside)
@@ -116,7 +118,7 @@ def _of_examples(examples: Iterable[_Example]) -> list[_Choice]:
     ]
 
 
-def _verdicts(model: TermModel, term: Term, examples: Iterable[_Example]) -> Iterator[tuple[bool, bool, bool]]:
+def _verdicts(model: TermModel, term: FurtherTerm, examples: Iterable[_Example]) -> Iterator[tuple[bool, bool, bool]]:
     """For each claim that is found whether its term is right, is told, and is labelled."""
     for example in examples:
         answers = model.answers(question for question in example.questions if question.quantity.may_be is term)

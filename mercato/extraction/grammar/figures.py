@@ -43,7 +43,7 @@ class FigureReader:
         self._length = self._length_pattern(data)
         self._spans: dict[str, float] = data.get("length_phrases", {})
         self._span = re.compile(rf"(?:{one_of(self._spans)})\b", re.I) if self._spans else None
-        self._percent = re.compile(rf"(\d{{1,3}}(?:[.,]\d)?)(?:\s?%|\s(?:{one_of(data['per_cent'])}))", re.I)
+        self._percent = re.compile(rf"(\d{{1,3}}(?:[.,]\d)?)(?:\s?%|\s(?:{one_of(data.get('per_cent', ()))}))", re.I)
         self.loose = LooseFigures(data, self.sums)
         self._candidate = self._candidate_pattern()
         self._date = self._date_pattern(data)

@@ -47,7 +47,7 @@ class LooseFigures:
     def _share_pattern(self, data: Mapping[str, Any], loose: Mapping[str, Any]) -> re.Pattern[str]:
         """ "twenty per cent", "10 to 15%"."""
         number, links = rf"\d{{1,2}}(?:[.,]\d{{1,2}})?|{self._sums.in_words}", one_of(loose.get("links", ()))
-        per_cent = one_of((*data["per_cent"], *loose.get("per_cent", ())))
+        per_cent = one_of((*data.get("per_cent", ()), *loose.get("per_cent", ())))
         counted = rf"(?P<n>{number})(?:(?:[-–]| (?:{links}) )(?:{number}))?[ -]?(?:%|(?:{per_cent})\b)"
         return re.compile(rf"(?<![\w.,])(?:(?P<phrase>{one_of(self._shares)})\b|{counted})", re.I)
 
@@ -63,7 +63,7 @@ class LooseFigures:
             yield Figure(ItemKind.PERCENT, start + match.start(), start + match.end(), number=share, word=word)
 
     def _value(self, match: re.Match[str], phrases: Mapping[str, float]) -> float:
-        return self._sums.number(match["n"]) if match["n"] else phrases.get(match["phrase"].lower(), 0)
+        return self._sums.number(match["n"]) if match["n"] else float(phrases.get(match["phrase"].lower(), 0))
 
     def period(self, text: str, words: Offsets) -> str | None:
         """For how long the sum in these words is paid: "week", "month", "year" or "season"."""

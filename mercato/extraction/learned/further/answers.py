@@ -6,16 +6,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from mercato.extraction.learned.further.model import Answers
-from mercato.extraction.learned.further.quantities import Quantity, Term
+from mercato.extraction.learned.further.quantities import Quantity, FurtherTerm
 from mercato.extraction.learned.further.questions import WITH_TERMS, Question
 from mercato.extraction.learned.trace import Trace
 from mercato.model import Claim, Document, Evidence, EvidenceRole, Terms
 
 _ROLES = {
-    Term.LENGTH: EvidenceRole.LENGTH,
-    Term.ENDS: EvidenceRole.END,
-    Term.WAGE: EvidenceRole.WAGE,
-    Term.SELL_ON: EvidenceRole.SELL_ON,
+    FurtherTerm.LENGTH: EvidenceRole.LENGTH,
+    FurtherTerm.ENDS: EvidenceRole.END,
+    FurtherTerm.WAGE: EvidenceRole.WAGE,
+    FurtherTerm.SELL_ON: EvidenceRole.SELL_ON,
 }
 
 
@@ -44,8 +44,8 @@ def _with(terms: Terms, figure: Quantity, trace: Trace) -> Terms:
     if figure.money is not None:
         wage = trace.extras.wage(figure.money, figure.pay, (figure.start, figure.end))
         return replace(terms, wage=wage, amounts=tuple(one for one in terms.amounts if one is not figure.money))
-    if figure.may_be is Term.ENDS:
+    if figure.may_be is FurtherTerm.ENDS:
         return replace(terms, contract_until=figure.date)
-    if figure.may_be is Term.LENGTH:
+    if figure.may_be is FurtherTerm.LENGTH:
         return replace(terms, length_years=figure.number)
     return replace(terms, sell_on_percent=figure.number)

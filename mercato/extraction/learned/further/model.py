@@ -16,18 +16,18 @@ from numpy.typing import NDArray
 from mercato.errors import DataFileError
 from mercato.extraction.learned.features import Features
 from mercato.extraction.learned.further.figures import Figures
-from mercato.extraction.learned.further.quantities import Term
+from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
 from mercato.extraction.learned.layout import Ints
 
 TERMS_FILE = "terms.npz"
 _LIKELY = 0.35  # chance from which a term is told; chosen on reports kept aside in training, for four right in five
 _SURELY_PAY = 0.85  # log-odds, seven in ten: the networks are overruled, and a lost fee is worse than a stray one
-_SLOTS = {term: slot for slot, term in enumerate(Term, 1)}
-_ANY_TERM, _PAY, _SLOT_BITS = 0, len(Term) + 1, 3
+_SLOTS = {term: slot for slot, term in enumerate(FurtherTerm, 1)}
+_ANY_TERM, _PAY, _SLOT_BITS = 0, len(FurtherTerm) + 1, 3
 _SURE = 30.0  # log-odds
 
-Answers = dict[tuple[int, Term], Question]
+Answers = dict[tuple[int, FurtherTerm], Question]
 """For a claim's place and a term the question whose figure that is."""
 
 
@@ -61,7 +61,7 @@ class TermModel:
     def no_prices(self, figures: Figures) -> set[int]:
         """The characters of what only looks like a price: sums that are taken for pay, and years such as "2+1"."""
         pay = (figures.all[at] for at in figures.possible_fees() if self.is_pay(figures.traits(at)))
-        others = (figure for figure in figures.all if figure.may_be is not Term.WAGE)
+        others = (figure for figure in figures.all if figure.may_be is not FurtherTerm.WAGE)
         return {place for figure in (*pay, *others) for place in range(figure.start, figure.end)}
 
     def is_pay(self, traits: Features) -> bool:

@@ -18,7 +18,7 @@ _LONGEST = 10  # years of a contract
 _WHOLE = 100  # per cent
 
 
-class Term(StrEnum):
+class FurtherTerm(StrEnum):
     """What a deal may have beside what the clubs pay. `ends` is when the contract with the new club does."""
 
     LENGTH = "length"
@@ -34,7 +34,7 @@ class Quantity(NamedTuple):
     language's tables make of it: the period of a wage, or that it is no price. An end has its `date`.
     """
 
-    may_be: Term
+    may_be: FurtherTerm
     start: int
     end: int
     sentence: int
@@ -62,9 +62,9 @@ def _sums_and_years(trace: Trace) -> Iterator[Quantity]:
     for mention in trace.mentions:
         value, place = mention.value, (mention.start, mention.end, mention.sentence)
         if isinstance(value, Money):
-            yield Quantity(Term.WAGE, *place, value.low, money=value)
+            yield Quantity(FurtherTerm.WAGE, *place, value.low, money=value)
         elif isinstance(value, str) and value >= today[: len(value)] and _is_written(trace, mention):
-            yield Quantity(Term.ENDS, *place, int(value[:4]), date=value)
+            yield Quantity(FurtherTerm.ENDS, *place, int(value[:4]), date=value)
 
 
 def _is_written(trace: Trace, date: Mention) -> bool:
@@ -79,20 +79,20 @@ def _in_sentence(trace: Trace, reading: Reading, number: int) -> Iterator[Quanti
     for figure in (*figures, *loose.read(trace.text, row.start, row.end)):
         place = figure.start, figure.end, number
         if figure.kind is ItemKind.LENGTH and 0 < in_years(figure) <= _LONGEST:
-            yield Quantity(Term.LENGTH, *place, in_years(figure))
+            yield Quantity(FurtherTerm.LENGTH, *place, in_years(figure))
         elif figure.kind is ItemKind.PERCENT and figure.number and figure.number < _WHOLE:
             if figure.word != FRACTION or any(mark.entry.category == "sell_on" for mark in reading.marks):
-                yield Quantity(Term.SELL_ON, *place, figure.number)
+                yield Quantity(FurtherTerm.SELL_ON, *place, figure.number)
         elif figure.money and figure.word and not (figure.word == OTHER and loose.is_no_pay(trace.text, place[:2])):
-            yield Quantity(Term.WAGE, *place, figure.money.low, money=figure.money, pay=figure.word)
+            yield Quantity(FurtherTerm.WAGE, *place, figure.money.low, money=figure.money, pay=figure.word)
     for mark in reading.marks:
         if mark.entry.category == "lengths" and (years := mark.entry.get("years")):  # "un triennale"
-            yield Quantity(Term.LENGTH, mark.start, mark.end, number, float(years))
+            yield Quantity(FurtherTerm.LENGTH, mark.start, mark.end, number, float(years))
 
 
 def _is_known_as_other(figure: Quantity, trace: Trace, reading: Reading) -> bool:
     """Whether the tables know years as no new contract's: "two years left", "joined in 2020 for four", "£4m a year"."""
-    if figure.may_be is not Term.LENGTH:
+    if figure.may_be is not FurtherTerm.LENGTH:
         return False
     periods = (mark for mark in reading.marks if mark.entry.category == "wages" and mark.start < figure.start)
     is_taken = any(one.start < figure.end and figure.start < one.end for one in (*running(reading.marks), *periods))

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.figures import Figures
-from mercato.extraction.learned.further.quantities import Quantity, Term
+from mercato.extraction.learned.further.quantities import Quantity, FurtherTerm
 from mercato.extraction.learned.layers import Scores
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
@@ -68,7 +68,7 @@ class Questions:
         for at, (figure, resting) in enumerate(zip(self._figures.all, self._resting(), strict=True)):
             if any(self._is_fee(figure, self._told[claim].claim, words) for claim, words in resting.items()):
                 continue
-            deals = (d for d in self._deals if figure.may_be is not Term.ENDS or self._told[d].claim.to)
+            deals = (d for d in self._deals if figure.may_be is not FurtherTerm.ENDS or self._told[d].claim.to)
             near = sorted(deals, key=lambda deal: -self._heeded(self._told[deal], figure))[:_MOST_OWNERS]
             owners = {d: named(*sorted({*self._of_pair(figure, d, near, resting.get(d, ()))})) for d in near}
             if owners:
