@@ -12,7 +12,7 @@ from typing import NamedTuple
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.figures import Figures
-from mercato.extraction.learned.further.quantities import Quantity, FurtherTerm
+from mercato.extraction.learned.further.quantities import FurtherTerm, Quantity
 from mercato.extraction.learned.layers import Scores
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
