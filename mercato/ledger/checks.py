@@ -11,6 +11,7 @@ from mercato.ledger.dialect import Database
 from mercato.model import Claim, Document
 
 _REPORT = "This is a fault of the reader, please report it with the text."
+_CLAIMS = msgspec.json.Decoder(list[Claim])
 _SHOWN = 5
 # Bytes. An entry of a PostgreSQL index holds some 2,700, and one of the rumours' has several names.
 _LONGEST_KEY = 2_000
@@ -18,9 +19,15 @@ _LONGEST_NAME = 500
 
 
 def check_reading(document: Document, claims: Sequence[Claim]) -> None:
-    """Raise DocumentSkipped where a claim is not of this document or its words are not in the text."""
+    """Raise DocumentSkipped where a claim is not of this document, its words are not in the text, or it can't be kept.
+
+    Nothing is ever taken out of a ledger, so a row that can't be read back would stop every later question.
+    """
     try:
-        msgspec.json.encode((document, list(claims)))
+        msgspec.json.encode(document)
+        _CLAIMS.decode(msgspec.json.encode(list(claims)))
+    except msgspec.ValidationError as fault:
+        raise DocumentSkipped(document.key, "a claim of it could not be read back", f"{fault}. {_REPORT}") from None
     except UnicodeEncodeError:
         raise DocumentSkipped(
             document.key.encode("utf-8", "backslashreplace").decode(),

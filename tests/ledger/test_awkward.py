@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import random
 from datetime import date
 
@@ -9,6 +10,7 @@ import pytest
 
 from mercato.errors import DocumentSkipped, Misused
 from mercato.ledger import Ledger
+from mercato.model import Money
 from tests.ledger.made import claim, document
 
 NOISE = random.Random(1).randbytes(4_000).hex()  # what can't be compressed to fit an index
@@ -25,6 +27,14 @@ def test_what_is_too_long_for_an_index_costs_one_document(ledger: Ledger, key: s
         ledger.append(long, [claim(long, person)])
     longest = document(key=key[:2_000], outlet=outlet[:500])
     assert ledger.append(longest, [claim(longest, person[:500])]).document_new
+
+
+@pytest.mark.parametrize("amount", [math.inf, math.nan])
+def test_a_claim_that_could_not_be_read_back_costs_one_document(ledger: Ledger, amount: float) -> None:
+    with pytest.raises(DocumentSkipped, match=r"could not be read back.*fee\.low"):
+        ledger.append(document(), [claim(document(), fee=Money(amount, amount, "EUR"))])
+    assert ledger.append(document(), [claim(document())]).document_new
+    assert len(ledger.claims()) == 1
 
 
 def test_a_skip_is_noted_though_its_name_holds_nul(ledger: Ledger) -> None:
