@@ -8,6 +8,7 @@
     ├── LedgerError              the ledger can't be opened, written or trusted
     │   ├── LedgerBusy           another writer holds the lock
     │   └── NoRight              this user may not do that to the ledger
+    ├── NotInstalled             a library that only this needs is missing; says how to install it
     ├── NotFound                 the thing asked for is not there; offers the nearest names
     └── Misused                  the call itself is off; exit code 2
 
@@ -15,6 +16,9 @@ A message holds the value, what is wrong with it, and the next step.
 """
 
 from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 
 class MercatoError(Exception):
@@ -74,6 +78,10 @@ class NoRight(LedgerError):
     """This user lacks a right on the ledger; most often it may be read and not written to."""
 
 
+class NotInstalled(MercatoError):
+    """A library is missing that a plain installation goes without."""
+
+
 class NotFound(MercatoError):
     """What was asked for is not known; `nearest` holds names that come close."""
 
@@ -86,6 +94,21 @@ class Misused(MercatoError):
     """The call is off: options that exclude each other, a value outside its range."""
 
     exit_code = 2
+
+
+@contextmanager
+def needing(what: str, packages: str = "", *, extra: str = "") -> Iterator[None]:
+    """Around the imports of `what`, which come with some `packages` or an `extra` of ours. Raises NotInstalled."""
+    try:
+        yield
+    except ImportError as fault:
+        library = (fault.name or "").partition(".")[0]
+        if library == "mercato":
+            raise
+        wanted = packages or f"'mercato[{extra}]'"
+        raise NotInstalled(
+            f"{what} needs a library that can't be loaded ({fault}). Install it with `pip install {wanted}`."
+        ) from None
 
 
 def described(fault: BaseException) -> str:

@@ -8,6 +8,8 @@ from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
+from scipy.optimize import minimize
+from scipy.sparse import csr_array
 
 from mercato.errors import Misused
 from mercato.evaluation.scoring import Match
@@ -133,9 +135,6 @@ def _match(verdicts: Iterable[tuple[bool, bool, bool]]) -> Match:
 
 def _fitted(choices: Sequence[_Choice]) -> TermModel:
     """The weights with the least penalised log loss, by L-BFGS; the right answers of a choice count as one."""
-    from scipy.optimize import minimize
-    from scipy.sparse import csr_array
-
     right = np.array([is_so for choice in choices for is_so in choice.right])
     if right.sum() < _FEWEST:
         raise Misused("These texts have too few labelled wages and terms on claims that are found. Give more labels.")

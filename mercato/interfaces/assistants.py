@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from mercato.errors import MercatoError
+from mercato.errors import MercatoError, needing
 from mercato.forecasting.kept import RECORDS, SCORES
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
@@ -46,11 +46,9 @@ _INSTRUCTIONS = (
 
 
 def make_server(desk: Desk) -> MCPServer[Any]:
-    """The server over a ledger. MercatoError where the library is missing."""
-    try:
+    """The server over a ledger. NotInstalled where the library is missing."""
+    with needing("Answering assistants", extra="assistants"):
         from mcp.types import ToolAnnotations
-    except ModuleNotFoundError:
-        raise MercatoError("Assistants need mcp: install it with `pip install 'mercato[assistants]'`.") from None
     server = _strict_server()
     reads = ToolAnnotations(read_only_hint=True, open_world_hint=False)
     for question in Questions(desk).all():

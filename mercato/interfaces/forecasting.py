@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from mercato.errors import MercatoError, NotFound
+from mercato.errors import MercatoError, NotFound, needing
 
 if TYPE_CHECKING:
     from mercato.forecasting.cases import CaseMaker, World
@@ -28,14 +28,9 @@ FORECAST_COLUMNS = ("person", "window", "outcome", "chance", "90 %", "because")
 
 
 def needs_numbers() -> None:
-    """Raise MercatoError where the libraries for numbers are not installed."""
-    try:
-        import numpy  # noqa: F401
+    """Raise NotInstalled without SciPy, which forecasts and records need."""
+    with needing("Forecasting", extra="forecast"):
         import scipy  # noqa: F401
-    except ModuleNotFoundError as error:
-        raise MercatoError(
-            f"Forecasts and records need {error.name}: install it with `pip install 'mercato[forecast]'`."
-        ) from None
 
 
 def open_store(ledger: Path | str) -> ForecastStore:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 import msgspec
 
-from mercato.errors import MercatoError, Misused
+from mercato.errors import Misused, needing
 from mercato.interfaces.claims import checked, claims_asked
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.opening import book_of
@@ -165,7 +165,5 @@ def _filter(kind: type[Filter], asked: dict[str, Any]) -> Filter:
 def _installed(name: str) -> Any:
     import importlib
 
-    try:
+    with needing(f"A frame of {name}", name):
         return importlib.import_module(name)
-    except ModuleNotFoundError:
-        raise MercatoError(f"Frames of {name} need {name}: install it with `pip install {name}`.") from None

@@ -30,6 +30,7 @@ from mercato.model.claims import (
     Terms,
     Timing,
     Wage,
+    rung,
 )
 from mercato.model.documents import Block, BlockKind, Document, Moment, Precision, Span, document_id
 from mercato.model.schema import claim_to_schema, claims_to_row
@@ -73,4 +74,5 @@ __all__ = [
     "claim_to_schema",
     "claims_to_row",
     "document_id",
+    "rung",
 ]

@@ -76,6 +76,11 @@ AT_HAND = (Stage.ADVANCED, *SETTLED)
 ENDS = frozenset({Stage.REJECTED, Stage.WITHDRAWN, Stage.DENIED})
 
 
+def rung(stage: Stage | None) -> int:
+    """The place of a stage on the `LADDER`, from 0; -1 for an end and for none."""
+    return LADDER.index(stage) if stage in LADDER else -1
+
+
 class Deal(StrEnum):
     """The form of the transfer."""
 

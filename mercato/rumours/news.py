@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import LADDER, Certainty, Claim, Money, Stage
+from mercato.model import LADDER, Certainty, Claim, Money, Stage, rung
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
@@ -166,13 +166,13 @@ def _drifts(report: Sourced, said: Mapping[Stage, datetime]) -> bool:
 
     An offer is an event and no wording, and a source that had it as close may have gone on within the hour.
     """
-    stage, furthest = report.stage, max(map(_rank, said), default=None)
-    if furthest is None or _rank(stage) <= furthest:
+    stage, furthest = report.stage, max(map(rung, said), default=None)
+    if furthest is None or rung(stage) <= furthest:
         return False
     if report.copy is not None:
         return True
     fresh = report.when.latest - max(said.values()) <= RETOLD_WITHIN
-    return report.cites and fresh and stage is not Stage.BID and furthest < _rank(Stage.ADVANCED)
+    return report.cites and fresh and stage is not Stage.BID and furthest < rung(Stage.ADVANCED)
 
 
 def _retells(report: Sourced, said: Mapping[Stage, datetime], *, adds: bool) -> bool:
@@ -210,9 +210,5 @@ def _overturns(report: Sourced, heard: Heard) -> bool:
     if stage is Stage.INTEREST and report.when.latest.date() > heard.closes:
         return False
     if stage in LADDER and heard.stage in LADDER:
-        return _rank(stage) > _rank(heard.stage)
+        return rung(stage) > rung(heard.stage)
     return stage is not heard.stage
-
-
-def _rank(stage: Stage | None) -> int:
-    return LADDER.index(stage) if stage in LADDER else -1

@@ -386,6 +386,7 @@ def test_what_is_dated_by_its_day_alone_is_not_new_all_day(own_client: TestClien
 def test_a_rumour_with_an_absurd_chain_of_sources_has_its_page(own_client: TestClient) -> None:
     names = (outlet.name for outlet in load_register(user=False).outlets.values())
     outlets = [name for name in names if re.fullmatch(r"[A-Z][A-Za-z ]{5,}", name)]
+    assert len(outlets) >= 260, "a shorter path can be drawn whole"
     sent_today(own_client, f"Roma want Mattia Perin, according to {', citing '.join(outlets[:500])}.")
     (path,) = {*re.findall(r'href="(/rumour/\w+)', own_client.get("/person/Mattia Perin").text)}
     assert own_client.get(path).status_code == 200

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from mercato.engines.archive.job import ShardResult, Task, run_task
-from mercato.errors import Misused, SourceUnusable
+from mercato.errors import SourceUnusable, needing
 
 _WAVES = 4
 """So many tasks for each core go out at a time; after each wave the manifest is written."""
@@ -17,16 +17,14 @@ _WAVES = 4
 def spark_engine(
     master: str | None = None, work: Callable[[Task], ShardResult] = run_task
 ) -> Callable[[list[Task]], Iterator[ShardResult]]:
-    """An engine on a cluster: `master` as Spark names it, else what spark-submit says. Misused without pyspark.
+    """An engine on a cluster: `master` as Spark names it, else what spark-submit says. NotInstalled without pyspark.
 
     The engine raises SourceUnusable where Spark does not start, or gives up.
     """
-    try:
+    with needing("--engine spark", extra="spark"):
         from py4j.protocol import Py4JError
         from pyspark.errors import PySparkException
         from pyspark.sql import SparkSession
-    except ImportError:
-        raise Misused("--engine spark needs pyspark: pip install 'mercato[spark]'.") from None
 
     def engine(tasks: list[Task]) -> Iterator[ShardResult]:
         if not tasks:

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from mercato.engines.batches import Pace, in_batches, usual_workers
-from mercato.errors import Misused
+from mercato.errors import Misused, needing
 from mercato.evaluation.cases import case_files, case_set
 from mercato.evaluation.matching import ClaimRow
 from mercato.evaluation.network.examples import example, feature_counts
@@ -150,18 +150,16 @@ def train_network(sets: Sequence[GoldSet], reader: RuleReader, recipe: Recipe, t
 
     `reader` is one whose rules decide alone. `tell` hears how far it is.
 
-    Raises Misused without PyTorch or texts, or for a set or an encoder that is not there; DataFileError where the
-    folder to begin from holds no network.
+    Raises NotInstalled without PyTorch; Misused without texts, or for an unknown set or encoder; DataFileError where
+    the folder to begin from holds no network.
     """
     names = [*(some.name for some in sets), *VARIANTS]
     for option, asked in (("--stress", recipe.stressed), ("--new", recipe.new)):
         if unknown := [name for name in asked if name not in names]:
             raise Misused(f"{option} {unknown[0]}: no such set. Name one of {', '.join(names)}.")
-    try:
+    with needing("Training the learned step", "torch"):
         from mercato.evaluation.network.descent import first_model, train
         from mercato.evaluation.network.model import FINE_TUNING, Settings
-    except ImportError as fault:
-        raise Misused("Training the learned step needs PyTorch. Install it with `pip install torch`.") from fault
 
     starts, history = _fitted(recipe.after) if recipe.after else ([], {})
     encoder = load_encoder(recipe.encoder) if recipe.encoder else None

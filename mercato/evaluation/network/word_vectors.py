@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from mercato.errors import Misused
+from mercato.errors import Misused, needing
 from mercato.extraction.learned.features import of_words
 from mercato.extraction.learned.layers import Array
 from mercato.extraction.learned.layout import Inputs, Ints
@@ -70,13 +70,11 @@ def _unit(vectors: Array) -> Array:
 def load_encoder(name: str) -> Encoder:
     """A sentence encoder by its folder, or by its name on the Hugging Face Hub, from where it is then downloaded.
 
-    Raises Misused without the package `transformers`, or where no such encoder can be had.
+    Raises NotInstalled without the package `transformers`, Misused where no such encoder can be had.
     """
-    try:
+    with needing("--encoder", "torch transformers"):
         import torch
         from transformers import AutoModel, AutoTokenizer
-    except ImportError as fault:
-        raise Misused("--encoder needs two packages. Install them with `pip install torch transformers`.") from fault
     try:
         model, tokenizer = AutoModel.from_pretrained(name), AutoTokenizer.from_pretrained(name)
     except (OSError, ValueError) as fault:

@@ -11,7 +11,6 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
 from mercato.model import (
-    LADDER,
     Certainty,
     ClaimKind,
     ClubRef,
@@ -24,6 +23,7 @@ from mercato.model import (
     ReaderVersion,
     Stage,
     Terms,
+    rung,
 )
 
 DraftKey = tuple[ClaimKind, int, str]
@@ -66,7 +66,7 @@ class Draft(msgspec.Struct, eq=False):
 
     def advance(self, event: Event) -> None:
         """Move on to the stage of another step of the same move, never back."""
-        if event.stage in LADDER and self.stage in LADDER and LADDER.index(event.stage) > LADDER.index(self.stage):
+        if rung(event.stage) > rung(self.stage) >= 0:
             self.stage = event.stage
             self.spans.append((EvidenceRole.STAGE, event.span))
 

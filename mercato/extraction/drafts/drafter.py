@@ -15,7 +15,7 @@ from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Row
 from mercato.extraction.steps.event import Club, Event
-from mercato.model import LADDER, ClaimKind, Deal, EvidenceRole, Stage
+from mercato.model import LADDER, ClaimKind, Deal, EvidenceRole, Stage, rung
 
 
 class Drafter(Participants, Outcomes):
@@ -295,7 +295,7 @@ def _is_club_act(event: Event) -> bool:
 
 def _is_further(stage: Stage | None, other: Stage | None) -> bool:
     """Whether a move has come further than another."""
-    return stage is not None and stage in LADDER and other in LADDER[: LADDER.index(stage)]
+    return rung(stage) > rung(other) >= 0
 
 
 def cap(drafts: list[Draft]) -> None:

@@ -14,7 +14,7 @@ from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
 from mercato.interfaces.wording.news import news_line, report_words
 from mercato.interfaces.wording.rumours import what
-from mercato.model import ENDS, LADDER, ClaimKind
+from mercato.model import ENDS, ClaimKind, rung
 from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Rumour
@@ -125,7 +125,7 @@ def _reaches(rumour: Rumour, report: Report, rule: Rule) -> bool:
     stage = report.stage or rumour.stage
     if rule.stage in ENDS:
         return stage is rule.stage
-    return stage in LADDER and rule.stage in LADDER and LADDER.index(stage) >= LADDER.index(rule.stage)
+    return rung(stage) >= rung(rule.stage) >= 0
 
 
 def from_forecasts(

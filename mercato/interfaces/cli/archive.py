@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import Misused
+from mercato.errors import Misused, needing
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, progress, say
 from mercato.interfaces.opening import open_ledger
@@ -17,8 +17,6 @@ from mercato.model.counting import counted
 if TYPE_CHECKING:
     from mercato.engines.archive.job import Engine, ShardResult, Totals
     from mercato.engines.archive.reading import Tools
-
-_NEEDS = "mercato archive needs what comes with: pip install 'mercato[archive]'"
 
 
 class ArchiveGroup(click.Group):
@@ -72,13 +70,11 @@ def run(
     READ_FROM is a file, a folder, an object-store address (s3://..., gs://...), or @LIST with an address on each line.
     A run that was stopped goes on where it was; running it again changes nothing.
     """
-    try:
+    with needing("mercato archive", extra="archive"):
         from mercato.engines.archive.job import ShardFailed, run_job, shards_of
         from mercato.engines.archive.reading import shared_tools
         from mercato.engines.archive.records import Limits
         from mercato.sources.files import max_bytes
-    except ModuleNotFoundError as missing:
-        raise Misused(f"{_NEEDS} ({missing.name} is not there).") from None
     if master and engine != "spark":
         raise Misused("--master goes with --engine spark.")
     codes = _codes(languages)
@@ -144,10 +140,8 @@ def _sum_up(totals: Totals, folder: str) -> None:
 @json_option
 def import_(results: str, ledger_file: Path | None, as_json: bool) -> None:
     """Put results (a Parquet file or a folder of them) into the ledger; what it has already is not added again."""
-    try:
+    with needing("mercato archive", extra="archive"):
         from mercato.engines.archive.importing import import_results
-    except ModuleNotFoundError as missing:
-        raise Misused(f"{_NEEDS} ({missing.name} is not there).") from None
     with open_ledger(ledger_file, create=True) as ledger, progress("rows") as step:
         report = import_results(results, ledger, step)
     if as_json:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import MercatoError
+from mercato.errors import MercatoError, needing
 from mercato.interfaces.cli.book_options import catch_up
 from mercato.interfaces.cli.options import ledger_option
 from mercato.interfaces.cli.output import say
@@ -49,14 +49,8 @@ def make_app(ledger_file: Path | str | None, host: str = "127.0.0.1") -> FastAPI
         raise MercatoError(
             f"{TOKEN.variable} is shorter than {_SHORTEST_TOKEN} characters. Make it longer, or unset it."
         )
-    try:
+    with needing("The web server", extra="web"):
         from mercato.interfaces.api.app import create_app
-    except ModuleNotFoundError as error:
-        if (error.name or "").startswith("mercato"):
-            raise
-        raise MercatoError(
-            f"The web server needs {error.name}: install it with `pip install 'mercato[web]'`."
-        ) from None
     from mercato.interfaces.desk import Desk
     from mercato.register import load_register
     from mercato.register.renewal import Renewal

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import click
 
-from mercato.errors import Misused
+from mercato.errors import needing
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import FOLDER
@@ -31,14 +30,13 @@ def train_terms(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> 
     Also which sums are pay and no price. Prints how a fifth of the stories is read by what the others teach. What is
     written has learned from all, and reads beside the networks of its folder (MERCATO_NETWORK).
     """
-    from mercato.evaluation.term_fitting import fit_terms
+    with needing("Fitting", extra="forecast"):
+        from mercato.evaluation.term_fitting import fit_terms
     from mercato.evaluation.term_labels import labelled_texts
     from mercato.extraction import RuleReader
     from mercato.extraction.learned.further.model import TERMS_FILE
     from mercato.register import load_register
 
-    if find_spec("scipy") is None:
-        raise Misused("Fitting needs scipy: install it with `pip install 'mercato[forecast]'`.")
     texts = [text for folder in golds for text in labelled_texts(folder)]
     fitted = fit_terms(texts, RuleReader(load_register(user=False)), _shown)
     if as_json:

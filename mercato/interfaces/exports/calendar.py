@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
 from typing import TYPE_CHECKING
 
-from mercato.errors import MercatoError, Misused
+from mercato.errors import Misused, needing
 
 if TYPE_CHECKING:
     from icalendar import Event
@@ -34,11 +34,9 @@ def windows_of(register: Register, countries: Iterable[str], since: date | None 
 
 
 def calendar(register: Register, windows: Iterable[Window]) -> bytes:
-    """The file. Raises MercatoError where the library is missing."""
-    try:
+    """The file. Raises NotInstalled where the library is missing."""
+    with needing("A calendar", extra="web"):
         from icalendar import Calendar
-    except ModuleNotFoundError:
-        raise MercatoError("Calendars need icalendar: install it with `pip install 'mercato[web]'`.") from None
     made = Calendar()
     made.add("prodid", "-//mercato//windows//EN")
     made.add("version", "2.0")

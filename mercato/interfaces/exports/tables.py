@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from mercato.errors import MercatoError
+from mercato.errors import needing
 from mercato.interfaces.exports.rows import column_type
 from mercato.interfaces.files import written_whole
 
@@ -42,13 +42,11 @@ def harmless(cell: object) -> object:
 def write_parquet(columns: Sequence[str], rows: Iterable[Mapping[str, Any]], path: Path) -> int:
     """Write a Parquet file, whole or not at all; how many rows. Columns that hold figures are numbers, others text.
 
-    Raises MercatoError where pyarrow is missing or the file can't be written.
+    Raises NotInstalled without pyarrow, MercatoError where the file can't be written.
     """
-    try:
+    with needing("Parquet", extra="archive"):
         import pyarrow as pa
         import pyarrow.parquet as pq
-    except ModuleNotFoundError:
-        raise MercatoError("Parquet needs pyarrow: install it with `pip install 'mercato[archive]'`.") from None
     types = {int: pa.int32(), float: pa.float64(), str: pa.string()}
     schema = pa.schema([(name, types[column_type(name)]) for name in columns])
     count = 0

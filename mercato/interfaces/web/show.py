@@ -27,6 +27,7 @@ from mercato.model import (
     PersonRef,
     Precision,
     Stage,
+    rung,
 )
 from mercato.model.reports import OriginNode, Report
 from mercato.model.rumours import ConditionLink, Rumour, RumourStatus
@@ -167,7 +168,7 @@ def tint(stage: Stage | None) -> str:
 @cache
 def steps(stage: Stage | None, named: bool = False) -> Markup:
     """The ladder of stages up to one; an end stands on no step. The same few are drawn again and again."""
-    reached = LADDER.index(stage) if stage in LADDER else -1
+    reached = rung(stage)
     drawn = Markup().join(
         Markup('<li{}{} title="{}"><span>{}</span></li>').format(
             Markup(' class="on"') if place <= reached else "",

@@ -166,9 +166,8 @@ def said_fee(fee: SaidFee) -> str:
 
 def said_terms(said: SaidTerms) -> str:
     """What a report said of the new contract and of a later sale."""
-    years = said.length_years
     words = (
-        years and f"{years:g} year{'' if years == 1 else 's'}",
+        said.length_years and counted(said.length_years, "year"),
         said.wage and f"wage {pay(said.wage)}",
         said.sell_on_percent and f"sell-on {said.sell_on_percent:g} %",
     )

@@ -17,7 +17,7 @@ from mercato.extraction.learned.layers import Scores
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import LADDER, SETTLED, Claim, ClaimKind, Evidence, EvidenceRole
+from mercato.model import SETTLED, Claim, ClaimKind, Evidence, EvidenceRole, rung
 
 WITH_TERMS = (ClaimKind.MOVE, ClaimKind.STAY)
 _MOST_OWNERS = 8  # claims that are weighed for one figure
@@ -101,8 +101,8 @@ class Questions:
         yield from (f"claim {claim.kind} {claim.stage}", f"claim {claim.kind} {claim.role}", f"claim {claim.deal}")
         yield f"tense {self._figures.tense(figure)} {claim.stage in SETTLED}"  # what is signed is told in the past
         yield f"heeded {min(near.index(deal), _SEVERAL)} of {min(len(near), _SEVERAL)}"
-        his = [self._told[other].claim for other in near if self._told[other].candidate.being is candidate.being]
-        yield f"furthest {_height(claim) == max(map(_height, his))} of {min(len(his), _SEVERAL)}"
+        his = [rung(self._told[d].claim.stage) for d in near if self._told[d].candidate.being is candidate.being]
+        yield f"furthest {rung(claim.stage) == max(his)} of {min(len(his), _SEVERAL)}"
         for words in resting:
             yield from (f"is its {words.role}", f"is its {words.role} {claim.deal}")
         for words in (words for words in claim.evidence if words.role in _TELLING and words not in resting):
@@ -141,7 +141,3 @@ class Questions:
                 yield from (f"{what} {side} {apart} {between}", f"{what} {side} past {between}")
                 if not apart:
                     yield f"{what} {side} by {bisect(_TOKENS, high - low)}"
-
-
-def _height(claim: Claim) -> int:
-    return LADDER.index(claim.stage) if claim.stage in LADDER else -1

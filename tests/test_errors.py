@@ -1,0 +1,20 @@
+"""A missing library is told with what brings it; a module of ours that is missing is a fault, and shows as one."""
+
+from __future__ import annotations
+
+from importlib import import_module
+
+import pytest
+
+from mercato.errors import NotInstalled, needing
+
+
+def test_a_missing_library_names_the_extra() -> None:
+    wanted = r"Parquet needs .*no_such_library.*`pip install 'mercato\[archive\]'`"
+    with pytest.raises(NotInstalled, match=wanted), needing("Parquet", extra="archive"):
+        import_module("no_such_library")
+
+
+def test_a_missing_module_of_ours_is_not_blamed_on_the_installation() -> None:
+    with pytest.raises(ModuleNotFoundError), needing("Parquet", extra="archive"):
+        import_module("mercato.no_such_module")
