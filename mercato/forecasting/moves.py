@@ -19,6 +19,7 @@ from mercato.errors import DataFileError, Misused
 from mercato.model import ClubRef, PersonRef, years
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove
+from mercato.model.storable import why_unstorable
 from mercato.register import WindowKind
 from mercato.register.delimited import WESTERN, Delimited, Fault, refuse_workbook
 from mercato.register.register import load_shipped
@@ -179,6 +180,8 @@ def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tup
 def one_move(said_by: str, cells: Mapping[str, str]) -> Move:
     """A move as somebody tells it, under the names of `COLUMNS`. Raises DataFileError."""
     move = _move(Path("outcome"), 1, {name: cells.get(name, "") for name in COLUMNS}, frozenset())
+    if flaw := why_unstorable(said_by):
+        raise DataFileError(f"outcome: {flaw}. Give a plain name.")
     return replace(move, said_by=said_by)
 
 
@@ -204,6 +207,8 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str]) 
     where = f"{path}:{line}"
     if not cells["player"]:
         raise DataFileError(f"{where}: the player's name is empty. Fill it or leave the row out.")
+    if flaw := why_unstorable(*cells.values()):
+        raise DataFileError(f"{where}: {flaw}. Correct it or leave the row out.")
     day, kind = _day(where, cells.get("day", "")), _kind(where, cells.get("kind", ""))
     # East of Greenwich it may be tomorrow already; and lists give the day on which a running loan will end.
     if day and day > datetime.now(UTC).date() + timedelta(days=1) and kind is not MoveKind.LOAN_END:

@@ -23,6 +23,7 @@ from mercato.register.renewal import Renewal
 from mercato.rumours.book import RumourBook
 from mercato.rumours.names import Names
 from mercato.rumours.rates import Rates
+from mercato.rumours.reading import State, state_of
 
 if TYPE_CHECKING:
     from mercato.extraction import RuleReader
@@ -35,8 +36,6 @@ _KEPT_DAYS = 4
 _BETWEEN_TRIES = 5.0
 """Seconds before joining with a changed register is tried again, where another program was writing."""
 _LOG = logging.getLogger("mercato.serve")
-
-State = tuple[object, ...]
 
 
 class Desk:
@@ -86,7 +85,7 @@ class Desk:
                 self._free.put(book)
             return
         with self.book() as today:
-            state = (*state_of(today.ledger), id(today.register))
+            state = (*state_of(today.ledger.database), id(today.register))
         book, lock = self._of_day(moment, state)
         with lock:
             yield book
@@ -187,9 +186,3 @@ class Desk:
         if lock.acquire(blocking=False):
             self._opened.remove(book.ledger)
             book.ledger.close()
-
-
-def state_of(ledger: Ledger) -> State:
-    """What changes whenever the ledger grows."""
-    counted = (f"(SELECT max(number) FROM {table})" for table in ("sighting", "reading", "verdict"))
-    return tuple(ledger.database.execute(f"SELECT {', '.join(counted)}")[0])

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from mercato.rumours.book import RumourBook
 
 _LOOKED_AT = 200
+_MOST_WORDS = 50  # no name has more, and each is a term of the query
 _LINKED = "SELECT l.name FROM attribution_link l JOIN claim c ON c.number = l.claim WHERE c.document_id = ? AND "
 _SAID_IN = {
     role: [
@@ -61,7 +62,7 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
     Only what stands in documents that were there at the moment is found.
     """
     words = fold(asked).split()
-    if not words:
+    if not 0 < len(words) <= _MOST_WORDS:
         return []
     database = book.ledger.database
     found: dict[tuple[str, str], Found] = {}

@@ -9,13 +9,12 @@ import msgspec
 from mercato.errors import DocumentSkipped
 from mercato.ledger.dialect import Database
 from mercato.model import Claim, Document
+from mercato.model.storable import LONGEST_NAME
 
 _REPORT = "This is a fault of the reader, please report it with the text."
 _CLAIMS = msgspec.json.Decoder(list[Claim])
 _SHOWN = 5
-# Bytes. An entry of a PostgreSQL index holds some 2,700, and one of the rumours' has several names.
-_LONGEST_KEY = 2_000
-_LONGEST_NAME = 500
+_LONGEST_KEY = 2_000  # bytes; a key has an entry of an index to itself
 
 
 def check_reading(document: Document, claims: Sequence[Claim]) -> None:
@@ -61,9 +60,9 @@ def _check_lengths(document: Document, claims: Sequence[Claim]) -> None:
             f"{document.key[:80]}...", "its id or address is too long", f"Give one of {_LONGEST_KEY:,} bytes at most."
         )
     for name in (document.outlet, *(name for claim in claims for name in _names(claim))):
-        if name and len(name.encode()) > _LONGEST_NAME:
+        if name and len(name.encode()) > LONGEST_NAME:
             raise DocumentSkipped(
-                document.key, "a name in it is too long", f"Shorten {name[:40]!r}... to {_LONGEST_NAME} bytes."
+                document.key, "a name in it is too long", f"Shorten {name[:40]!r}... to {LONGEST_NAME} bytes."
             )
 
 

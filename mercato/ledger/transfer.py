@@ -138,7 +138,7 @@ def _put_aside(target: Path) -> Path:
 
 def _kept(present: Ledger, replace: bool) -> Path | None:
     """A copy of what is about to be replaced; Misused where there is something and that was not asked for."""
-    if not present.counts().documents and not present.counts().skips:
+    if not _has_content(present):
         return None
     if not replace:
         raise Misused(f"{present.place} is a ledger with content. --replace puts the backup in its place and keeps it.")
@@ -146,6 +146,10 @@ def _kept(present: Ledger, replace: bool) -> Path | None:
     with _new_file(kept) as part:
         _copy_pages(present, part)
     return kept
+
+
+def _has_content(ledger: Ledger) -> bool:
+    return any(ledger.database.value(f"SELECT 1 FROM {table} LIMIT 1") for table in ("document", "skip", "verdict"))
 
 
 def _copy_pages(source: Ledger, part: Path) -> None:
@@ -175,8 +179,7 @@ def _copied_to_server(source: Ledger, address: str, step: Step) -> Copied:
 
 def _copy_rows(source: Ledger, target: Ledger, step: Step) -> None:
     with source.reading(), target.deriving() as to:
-        held = target.counts()
-        if held.documents or held.skips:
+        if _has_content(target):
             raise LedgerError(
                 f"{target.place} is a ledger with content; a copy needs an empty database or schema (createdb NAME)."
             )

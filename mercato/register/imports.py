@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any, Generic, TypeVar
 
 from mercato.errors import SourceUnusable
+from mercato.model.storable import why_unstorable
 from mercato.register.delimited import Fault
 from mercato.register.index import collecting_paused
 from mercato.register.matching import (
@@ -199,6 +200,8 @@ class _Import(Generic[R]):
 
     def _clash(self, record: R) -> str:
         """Why a row's id can't be its own, if so. Lists that count their rows from 1 would make one of strangers."""
+        if flaw := why_unstorable(record.id, record.name):
+            return flaw  # no ledger would take a text that names him
         if record.id in self.lines:
             return f"id {record.id!r} stands in line {self.lines[record.id]} already; a namesake needs an id of his own"
         if record.id.isdigit() and record.id in self.known:

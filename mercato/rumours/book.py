@@ -27,7 +27,7 @@ from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, registered_names, with_outcome
 from mercato.rumours.rates import Rates
-from mercato.rumours.reading import claims_in_force
+from mercato.rumours.reading import State, claims_in_force, state_of
 from mercato.rumours.status import Standing, standing, status_of
 from mercato.rumours.store import Due, RumourStore
 from mercato.rumours.verdicts import judged, verdicts
@@ -69,6 +69,7 @@ class RumourBook:
         self._rates = rates
         self._store = RumourStore(ledger, register)
         self._made: list[Rumour] | None = None
+        self._made_of: State = ()
         self._chains: tuple[object, dict[tuple[str | None, str | None], list[Chain]]] | None = None
         self.names = self._store.names
         self._sieve = Sieve(register, self.names)
@@ -217,7 +218,8 @@ class RumourBook:
     def _every_chain(self, window: str | None, not_before: str | None) -> list[Chain]:
         """The chains of some windows; put together anew when something was taken in, or another day has begun."""
         stored = self.moment is None and self._is_stored()
-        state = (self._store.state if stored else None, self.now.date(), self._listed and self._listed.moves_listed())
+        joined = self._store.state if stored else state_of(self.ledger.database)
+        state = (joined, self.now.date(), self._listed and self._listed.moves_listed())
         if self._chains is None or self._chains[0] != state:
             self._chains = (state, {})
         held = self._chains[1]
@@ -281,7 +283,9 @@ class RumourBook:
     def _all(self) -> list[Rumour]:
         if self.moment is None and self._is_stored():
             return self._store.rumours()
-        if self._made is None:
+        state = state_of(self.ledger.database)
+        if self._made is None or state != self._made_of:
+            self._made_of = state
             known = judged(verdicts(self.ledger.database, self.moment))
             maker = EntryMaker(self.names, known)
             rows = claims_in_force(self.ledger.database, self.moment)

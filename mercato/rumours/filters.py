@@ -17,6 +17,7 @@ from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.reading import marks
 from mercato.rumours.store import RumourStore
 
+_MOST_ORIGINS = 10**9  # a greater number fits no column
 HAS_WORDS = "r.words LIKE ? ESCAPE '\\'"
 """The SQL condition that a rumour's person is called by the words of a `words_pattern`."""
 
@@ -64,7 +65,7 @@ class Sieve:
         earliest = order(asked.not_before) if asked.not_before else None
         for column, value in (
             ("r.window_label = ?", asked.window),
-            ("r.origins >= ?", asked.min_origins or None),
+            ("r.origins >= ?", min(asked.min_origins, _MOST_ORIGINS) or None),
             ("r.last_news >= ?", asked.changed_since.isoformat() if asked.changed_since else None),
         ):
             if value is not None:

@@ -17,6 +17,7 @@ from mercato.ledger.rows import HEAD_COLUMNS, document_head
 from mercato.model import Block, Claim
 
 T = TypeVar("T")
+State = tuple[object, ...]
 
 _AT_ONCE = 500
 _HEAD = ", ".join(f"d.{column}" for column in HEAD_COLUMNS)
@@ -99,6 +100,12 @@ def last_numbers(database: Database) -> tuple[int, int]:
     values = (database.value(f"SELECT COALESCE(max(number), 0) FROM {table}") for table in ("reading", "sighting"))
     reading, sighting = (int(str(value)) for value in values)
     return reading, sighting
+
+
+def state_of(database: Database) -> State:
+    """What changes whenever the ledger grows."""
+    counted = (f"(SELECT max(number) FROM {table})" for table in ("sighting", "reading", "verdict"))
+    return tuple(database.execute(f"SELECT {', '.join(counted)}")[0])
 
 
 def parts(items: Iterable[T]) -> Iterator[list[T]]:

@@ -12,6 +12,7 @@ from mercato.errors import Misused, NotFound
 from mercato.ledger import Ledger
 from mercato.ledger.dialect import Database
 from mercato.ledger.moments import stamp, unstamp
+from mercato.model.storable import why_unstorable
 from mercato.rumours.names import PLAIN
 
 
@@ -93,7 +94,7 @@ def judged(verdicts: Iterable[Verdict]) -> Judged:
 
 
 def record(ledger: Ledger, kind: VerdictKind, one: str, other: str, author: str) -> int:
-    """Append a verdict; its number. Raises Misused where both are one key."""
+    """Append a verdict; its number. Raises Misused where both are one key, or a name can't be kept."""
     if one == other:
         raise Misused(f"{one!r} twice: a verdict is about two persons. Add a club to tell them apart: NAME @ CLUB.")
     return _append(ledger, (author, kind.value, one, other, None))
@@ -111,6 +112,9 @@ def withdraw(ledger: Ledger, number: int, author: str) -> int:
 def _append(ledger: Ledger, row: tuple[str, str, str, str, int | None]) -> int:
     now = stamp(datetime.now(UTC))
     author, kind, one, other, withdraws = row
+    # One that was given before names were checked can still be taken back.
+    if flaw := why_unstorable(author, *(() if withdraws else (one, other))):
+        raise Misused(f"The verdict can't be kept: {flaw}. Give plain names.")
     sql = (
         "INSERT INTO verdict (author, decided_at, kind, subject, object, withdraws, recorded_at) "
         "VALUES (?, ?, ?, ?, ?, ?, ?) RETURNING number"

@@ -23,6 +23,14 @@ class MaybeDelivered(Exception):
     """The message was sent and nothing came back: it may have arrived, so trying again may double it."""
 
 
+def is_postable(address: str) -> bool:
+    """Whether a request to an address can be made at all."""
+    try:
+        return bool(httpx2.URL(address).host)
+    except (httpx2.InvalidURL, UnicodeError):
+        return False
+
+
 def post_json(
     address: str,
     body: Mapping[str, Any],

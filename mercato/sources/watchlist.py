@@ -116,7 +116,7 @@ def _in_yaml(data: bytes, where: str) -> list[Source]:
 
     try:
         raw = yaml.load(data, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    except yaml.YAMLError as error:
+    except (yaml.YAMLError, ValueError) as error:  # 2026-02-30 is taken for a date
         raise DataFileError(
             f"{where}: is no YAML ({' '.join(str(error).split())}). Correct it, or give OPML."
         ) from None

@@ -68,6 +68,7 @@ def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, wind
         ("player,to,season,seen\nAnn,Bexley,2021/22,yes\n", "seen 'yes' is unknown"),
         ("player,to,date\nAnn,Bexley,\n", "neither a season nor a date"),
         ("player,season,to\nAnn,2021/22,Bexley, Kent\n", "moves.csv:2: 4 cells, but the first line has 3"),
+        pytest.param(f"player,to,season\n{'A' * 501},Bexley,2021/22\n", "csv:2: .* longer than 500 bytes", id="long"),
         ("PK\x03\x04", "is a workbook"),
         ("player,to,date\nAnn,Bexley,05/01/2022\n", "not written as YYYY-MM-DD"),
         ("player,to,date\nAnn,Bexley,yesterday\n", "not written as YYYY-MM-DD"),

@@ -10,7 +10,9 @@ import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from email import message_from_bytes
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from itertools import pairwise
 from pathlib import Path
@@ -25,7 +27,7 @@ from mercato.interfaces.alerts.finding import Alert, from_forecasts, from_rumour
 from mercato.interfaces.alerts.outbox import MOST_TRIES, Delivery, Outbox, State
 from mercato.interfaces.alerts.round import find, send_due, take_in
 from mercato.interfaces.alerts.rules import Event, Rule, load_rules, make_rule, save_rules
-from mercato.interfaces.alerts.sending import send
+from mercato.interfaces.alerts.sending import message, send
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
 from mercato.model import ENDS, Stage
@@ -89,6 +91,9 @@ def test_rules_are_written_and_read_again(tmp_path: Path) -> None:
         ("- {name: a, to: [command:x]}\n- {name: a, to: [command:y]}", "two rules are called 'a'"),
         ("a: 1", "a list"),
         ("- [", "no YAML"),
+        ("- {name: 2026-02-30, to: [command:x]}", "no YAML"),
+        pytest.param("[" * 3_000, "no YAML", id="nested"),
+        ('- {name: "a\\ud83d\\ude00", to: [command:x]}', "not in UTF-8"),
     ],
 )
 def test_a_rule_that_is_off_is_told_with_its_file_and_number(tmp_path: Path, text: str, told: str) -> None:
@@ -360,8 +365,17 @@ def test_a_mail_is_one_message_to_one_person(monkeypatch: pytest.MonkeyPatch) ->
         send(delivery("mail:fan@example.org"))
 
 
+def test_a_strangers_words_in_the_title_write_no_header() -> None:
+    title = "Roma want Perin, via =?utf-8?q?x=0D=0AReply-To:_e@evil.example?="
+    sent = message_from_bytes(message(replace(delivery("mail:a@example.org"), title=title), "a@example.org").as_bytes())
+    assert (sent["Reply-To"], sent["To"]) == (None, "a@example.org")
+
+
 def test_a_receiver_that_is_none_is_refused_at_once() -> None:
-    for receiver in ("mail:a@b, c@d", "webhook:javascript:1", "command:", "carrier pigeon"):
+    for receiver in (
+        "mail:a@b, c@d", "mail:a@[", "webhook:javascript:1", "webhook:http://999.1.1.1/", "webhook:http://a.example/\n",
+        "command:", "carrier pigeon",
+    ):  # fmt: skip
         with pytest.raises(Misused, match="no receiver"):
             make_rule(name="r", events=["news"], to=[receiver])
 

@@ -179,6 +179,7 @@ def test_windows_are_a_calendar(tmp_path: Path, capsys: pytest.CaptureFixture[st
         (["rumours", "--format", "ics"], 2),
         (["claims", "--format", "parquet"], 2),
         (["windows", "--country", "XYZ"], 2),
+        (["windows", "--format", "ics", "--country", "AND"], 1),
         (["windows", "--as-of", "2020-01-01"], 2),
         (["windows", "--out", "/no/such/folder/w.xlsx"], 2),
         (["windows", "--out", "/no/such/folder/w.csv"], 1),

@@ -135,8 +135,9 @@ def test_too_many_listeners_and_a_false_id_are_refused(
     path = tmp_path / "ledger.sqlite"
     tell(path, reader, 0, "Roma want Mattia Perin.")
     with serving(path) as base:
-        wrong = httpx2.get(f"{base}/api/v1/events", headers={"Last-Event-ID": "yesterday"})
-        assert (wrong.status_code, wrong.json()["ok"]) == (400, False)
+        for last in ("yesterday", "0001-01-01"):
+            wrong = httpx2.get(f"{base}/api/v1/events", headers={"Last-Event-ID": last})
+            assert (wrong.status_code, wrong.json()["ok"]) == (400, False)
         Listening(base)
         refused = httpx2.get(f"{base}/api/v1/events")
         assert (refused.status_code, refused.headers["retry-after"]) == (503, "30")

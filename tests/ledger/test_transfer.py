@@ -16,6 +16,7 @@ from mercato.errors import DocumentSkipped, LedgerError, Misused, NotFound
 from mercato.interfaces.cli.ledger import ledger as command
 from mercato.ledger import Ledger, transfer
 from mercato.ledger.sqlite import Sqlite
+from mercato.rumours.verdicts import VerdictKind, record
 from tests.ledger.cluster import Cluster
 from tests.ledger.made import RULES_2, at, claim, document, full_claim
 
@@ -264,3 +265,11 @@ def test_a_backup_does_not_begin_again_when_another_program_writes(file_ledger: 
     target.close()
     with Ledger.open(tmp_path / "backup.sqlite") as made:
         assert (len(written), made.counts()) == (5, before)
+
+
+def test_a_verdict_alone_is_content_that_a_backup_does_not_replace(tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "backup.sqlite") as saved, Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        fill(saved)
+        record(ledger, VerdictKind.SAME, "n:a", "n:b", "me")
+    with pytest.raises(Misused, match="--replace"):
+        transfer.restore(tmp_path / "backup.sqlite", tmp_path / "ledger.sqlite")

@@ -139,6 +139,7 @@ BROKEN = (
     "n:new,Given Twice,,,,,,,,,,,,,",
     "n:7,Future Child,,2999-01-01,,,,,,,,,,,",
     "n:8,Robot,,,,,,machine,,,,,,,",
+    f"n:{'9' * 500},Long Id,,,,,,,,,,,,,",
 )
 
 
@@ -146,7 +147,7 @@ def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, writ
     last = UNKNOWN.replace("n:new", "n:last").replace("Zzyzx", "Other").replace("tm:99999991", "")
     report, register = read(store, write("people.csv", PEOPLE, UNKNOWN, *BROKEN, "", last), place)
     reasons = {fault.line: fault.reason for fault in report.unreadable}
-    assert (report.rows, report.added) == (11, 3)
+    assert (report.rows, report.added) == (12, 3)
     assert {"n:new", "n:last", "n:8"} <= register.people.keys()
     assert reasons == {
         3: "no name",
@@ -157,6 +158,7 @@ def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, writ
         8: "no CSV: unexpected end of data",
         9: "id 'n:new' stands in line 2 already; a namesake needs an id of his own",
         10: "date of birth '2999-01-01' can't be",
+        12: f"'n:{'9' * 38}'... is longer than 500 bytes",
     }
 
 

@@ -12,7 +12,7 @@ from threading import Lock
 
 import pytest
 
-from mercato.errors import LedgerError
+from mercato.errors import LedgerError, Misused
 from mercato.extraction import RuleReader
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, ReaderVersion, Stage
@@ -308,3 +308,29 @@ def test_what_is_due_is_told_and_counted_as_it_is_done(ledger: Ledger, register:
     say(ledger, "2025-09-01", "Marca", move("Ada Novello", "Arsenal"))
     assert store.due() == Due(1)
     assert RumourStore(ledger, replace(register, outlets={})).due() == Due(9, "the register has changed")
+
+
+@pytest.mark.parametrize(("one", "author"), [("n:" + "a" * 500, "me"), ("n:a", "m\0e")], ids=["long", "nul"])
+def test_a_verdict_that_a_server_could_not_hold_is_refused_everywhere(ledger: Ledger, one: str, author: str) -> None:
+    with pytest.raises(Misused, match="can't be kept"):
+        record(ledger, VerdictKind.SAME, one, "n:b", author)
+    assert not verdicts(ledger.database)
+
+
+def test_a_book_that_cannot_write_its_tables_still_sees_what_is_new(
+    ledger: Ledger, register: Register, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def refuse(*_: object) -> int:
+        raise LedgerError("may only be read")
+
+    monkeypatch.setattr(RumourStore, "update", refuse)
+    reading = book(ledger, register)
+    fill(ledger, register, ("perin-1",))
+    before = sum(len(rumour.reports) for rumour in reading.rumours())
+    fill(ledger, register)
+    assert 0 < before < sum(len(rumour.reports) for rumour in reading.rumours())
+
+
+def test_no_rumour_has_more_origins_than_a_column_holds(ledger: Ledger, register: Register) -> None:
+    fill(ledger, register)
+    assert not book(ledger, register).rumours(RumourFilter(min_origins=2**63))

@@ -241,6 +241,7 @@ def test_headers_that_say_when_to_come_back() -> None:
     assert retry_after("Mon, 09 Jun 2025 11:00:00 GMT", now) == 0
     assert retry_after("9" * 400, now) == 7 * 24 * 3600
     assert [retry_after(value, now) for value in (None, "", "soon", "-5", "1e9")] == [None] * 5
+    assert retry_after("1 Jan 99999999999 00:00 GMT", now) is None
     assert max_age("public, max-age=300") == 300
     assert [max_age(value) for value in (None, "no-store", "max-age=x")] == [None] * 3
 

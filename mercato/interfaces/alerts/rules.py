@@ -14,6 +14,7 @@ import yaml
 from mercato.errors import DataFileError, Misused
 from mercato.interfaces.files import written_whole
 from mercato.model import STEP_KINDS, ClaimKind, Stage
+from mercato.model.storable import why_unstorable
 
 Word = TypeVar("Word", bound=StrEnum)
 
@@ -39,6 +40,7 @@ _MEANINGS = {
     Event.PROBABILITY: "a kept forecast that rose above, or fell below, the figure of `probability`",
 }
 
+_LONGEST_RECEIVER = 10_000  # bytes; a command may be a whole script
 MOST_RULES = 1_000
 
 
@@ -77,7 +79,7 @@ def load_rules(path: Path) -> list[Rule]:
         raise DataFileError(f"{path}: can't be read ({fault}).") from None
     try:
         rows = yaml.safe_load(text) or []
-    except yaml.YAMLError as fault:
+    except (yaml.YAMLError, ValueError, RecursionError) as fault:  # 2026-02-30 is taken for a date
         raise DataFileError(f"{path}: is no YAML ({' '.join(str(fault).split())[:200]}).") from None
     if not isinstance(rows, list) or len(rows) > MOST_RULES:
         raise DataFileError(f"{path}: a list of at most {MOST_RULES:,} rules is wanted.")
@@ -158,6 +160,8 @@ def make_rule(
     receivers = tuple(dict.fromkeys(to))
     if not receivers:
         raise Misused("a rule needs a receiver: webhook:ADDRESS, mail:ADDRESS or command:PROGRAM.")
+    if flaw := why_unstorable(name, club, person, outlet) or why_unstorable(*receivers, longest=_LONGEST_RECEIVER):
+        raise Misused(f"{flaw}; write it in plain characters.")
     for receiver in receivers:
         check_receiver(receiver)
     return Rule(

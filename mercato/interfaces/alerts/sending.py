@@ -22,9 +22,9 @@ from mercato.interfaces.alerts.outbox import Delivery
 from mercato.interfaces.wording.harmless import one_line
 from mercato.sources.canonical import canonical_address
 from mercato.sources.fetch import user_agent
-from mercato.sources.post import MaybeDelivered, NotDelivered, post_json
+from mercato.sources.post import MaybeDelivered, NotDelivered, is_postable, post_json
 
-_MAIL = re.compile(r"[^@\s,;<>\"]+@[^@\s,;<>\"]+\Z")
+_MAIL = re.compile(r"[\w.!#$%&'*+/^`{|}~=-]+@[\w.-]+\Z")
 _PATIENCE = 30.0
 _TLS_FROM_THE_START = 465
 _THIS_MACHINE = ("localhost", "127.0.0.1")
@@ -35,7 +35,7 @@ Send = Callable[[Delivery], None]
 def check_receiver(receiver: str) -> None:
     """Misused where a receiver is none: webhook:ADDRESS, mail:ADDRESS, command:PROGRAM with its arguments."""
     kind, _, rest = receiver.partition(":")
-    if kind == "webhook" and canonical_address(rest):
+    if kind == "webhook" and canonical_address(rest) and is_postable(rest):
         return
     if kind == "mail" and _MAIL.match(rest):
         return
@@ -87,8 +87,8 @@ def _webhook(delivery: Delivery, address: str) -> None:
 def message(delivery: Delivery, address: str) -> EmailMessage:
     """The mail: the line as subject, what is known below; its id is the alert's, so that a mailbox knows it again."""
     mail = EmailMessage()
-    title = " ".join(delivery.title.split())
-    mail["Subject"] = title[:200]
+    # The library decodes what looks like an encoded word (RFC 2047), line breaks too: a stranger could write headers.
+    mail["Subject"] = " ".join(delivery.title.split()).replace("=?", "= ?")[:200]
     mail["From"] = settings.MAIL_FROM.value
     mail["To"] = address
     mail["Date"] = format_datetime(datetime.now(UTC))

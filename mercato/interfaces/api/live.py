@@ -20,10 +20,11 @@ from mercato.errors import MercatoError, Misused
 from mercato.interfaces.api.answers import change_record
 from mercato.interfaces.api.envelope import failure
 from mercato.interfaces.api.reading import AtDesk, Name
-from mercato.interfaces.desk import Desk, State, state_of
+from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
 from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.reading import State, state_of
 
 LISTENERS = 50
 """At a time; a further one is asked to come back."""
@@ -72,10 +73,9 @@ def _since(last: str | None) -> datetime:
     if not last:
         return datetime.now(UTC)
     try:
-        found = datetime.fromisoformat(last.partition(" ")[0])
-    except ValueError:
+        return as_moment(last.partition(" ")[0], start=True) - _OVERLAP
+    except Misused:
         raise Misused("`Last-Event-ID` is none that was sent; leave it out to begin now.") from None
-    return (found if found.tzinfo else found.replace(tzinfo=UTC)) - _OVERLAP
 
 
 class Listener:
@@ -89,7 +89,7 @@ class Listener:
     def news(self) -> list[tuple[str, Change]]:
         """What is new since it was last asked, the oldest first, each with its id."""
         with self._desk.book() as book:
-            state = state_of(book.ledger)
+            state = state_of(book.ledger.database)
             if state == self._state:
                 return []
             begun, self._state = datetime.now(UTC), state

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from mercato.register import Register
 
 _SHOWN = 100
+_WEEK = 7 * 24 * 3600
 _SHORT = 8
 
 
@@ -161,7 +162,9 @@ def check(ledger_file: Path | str | None, as_json: bool, since: datetime, name: 
 @ledger_option
 @json_option
 @click.option("--since", metavar="MOMENT", type=since_moment, help="Where new rules begin; else when they were added.")
-@click.option("--every", type=click.IntRange(5), metavar="SECONDS", help="Go on, with so many seconds between rounds.")
+@click.option(
+    "--every", type=click.IntRange(5, _WEEK), metavar="SECONDS", help="Go on, with so many seconds between rounds."
+)
 @click.pass_context
 def send(
     ctx: click.Context, ledger_file: Path | str | None, as_json: bool, since: datetime | None, every: int | None
@@ -242,8 +245,8 @@ def again(alert: str) -> None:
     """Send an alert again that is unsure or failed: its id, or the beginning of it."""
     from mercato.interfaces.alerts.outbox import Outbox
 
-    if len(alert) < _SHORT:
-        raise Misused(f"{alert!r} is too short: give {_SHORT} characters of the alert's id or more.")
+    if len(alert) < _SHORT or not alert.isascii():
+        raise Misused(f"{alert!r} is too short, or no id: give {_SHORT} characters of the alert's id or more.")
     with Outbox(outbox_path()) as outbox:
         count = outbox.again(alert, datetime.now(UTC))
     if not count:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import Misused
+from mercato.errors import Misused, NotFound
 from mercato.interfaces.cli.book_options import as_of_option, open_book
 from mercato.interfaces.cli.options import day, ledger_option
 from mercato.interfaces.cli.output import print_json, say
@@ -139,6 +139,8 @@ def _windows(form: str, out: Path | None, countries: tuple[str, ...], since: dat
 
     register = load_register()
     found = windows_of(register, countries, since)
+    if form == "ics" and not found:  # RFC 5545 knows no calendar without entries
+        raise NotFound("No window is known for that, so no calendar is written. Leave out --country or --since.")
     if form == "ics":
         _write_text([calendar(register, found).decode()], out)
     elif form == "jsonl":
