@@ -130,7 +130,7 @@ class RuleReader:
         document = plainly(document, rows, namer.parts)
         text = document.text
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
-        namer.name(text, rows)
+        namer.name(text, rows, self.register.club_behind(document.outlet))
         outlets.name(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:
             document = replace(document, text=text)
@@ -189,7 +189,8 @@ class RuleReader:
         elliptic = "dropped_subjects" in language.words["switches"]
         resolver = Resolver(self.register, day, elliptic, frozenset(language.preposition_roles))
         resolver.objects = language.words.get("object_forms", frozenset())
-        resolver.publisher = _publisher(document, rows)
+        own = self.register.club_behind(document.outlet)
+        resolver.publisher = ClubName(own.name, own) if own else _publisher(document, rows)
         resolver.main = resolver.publisher or _main_club(rows)
         resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver

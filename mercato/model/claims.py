@@ -186,6 +186,12 @@ class Link:
     id: str | None = None
     span: Span | None = None
 
+    @property
+    def employer(self) -> str:
+        """The outlet that a journalist is cited with, as in "Phil Hay (The Athletic)"; else empty."""
+        is_placed = self.kind is LinkKind.JOURNALIST and self.name.endswith(")")
+        return self.name.partition(" (")[2][:-1] if is_placed else ""
+
 
 @dataclass(frozen=True, slots=True)
 class Attribution:

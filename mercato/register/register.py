@@ -9,7 +9,7 @@ from functools import cache, cached_property
 from mercato.model.folding import fold
 from mercato.register import tables
 from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name, spellings
-from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, Person, Window
+from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, OutletKind, Person, Window
 from mercato.register.seasons import Calendar
 
 
@@ -62,6 +62,22 @@ class Register:
                 return found
             host = host.partition(".")[2]
         return None
+
+    def outlets_called(self, name: str) -> list[Outlet]:
+        """The outlet of a domain, else those that have a name in some language: "Sky" is three."""
+        at = self.outlet_at(name.casefold())
+        return [at] if at else [self.outlets[id_] for id_ in self.index.ids(name, NameKind.OUTLET)]
+
+    def club_behind(self, outlet: str | None) -> Club | None:
+        """The club that publishes under a name or a domain; None for any other outlet, and for a name of several."""
+        if not outlet:
+            return None
+        known = self.outlets_called(outlet)
+        if any(one.kind is not OutletKind.CLUB for one in known):
+            return None  # "Sport" is the paper, and not the club of Recife
+        ids = [id_ for one in known for id_ in one.clubs] or self.club_names.get(fold(outlet), ())
+        mens = [club for club in map(self.clubs.__getitem__, ids) if len(ids) == 1 or club.gender == "m"]
+        return mens[0] if len(mens) == 1 and not mens[0].national else None
 
     @cached_property
     def by_handle(self) -> dict[str, Club | Outlet | Journalist]:
@@ -153,7 +169,7 @@ class Register:
             if club.national:
                 yield from _named(NameKind.CLUB_NICKNAME, club.id, club.nicknames)
                 continue
-            for name in (Name(club.name), Name(club.official), *club.names):
+            for name in (Name(club.name), Name(club.official), *club.names, *_translated(club)):
                 if name.text and (club.shipped or (len(name.text) > 2 and fold_name(name.text) not in taken)):
                     yield from (NameEntry(NameKind.CLUB, club.id, s, name.language) for s in spellings(name.text))
             yield from (NameEntry(NameKind.CLUB, club.id, code) for code in club.codes if not code.startswith("@"))
@@ -187,6 +203,18 @@ class Register:
         for journalist in self.journalists.values():
             yield NameEntry(NameKind.JOURNALIST, journalist.id, journalist.name)
             yield from _named(NameKind.JOURNALIST, journalist.id, journalist.names)
+
+
+def _translated(club: Club) -> list[Name]:
+    """ "SC Fribourg": a name of initials and a town, with the town as another language calls it and the club."""
+    abroad = [name for name in club.city if name.language and name in club.names]
+    if not abroad:
+        return []
+    towns = {name.text for name in club.city if not name.language}
+    parts = (text.partition(" ") for text in (club.name, *(name.text for name in club.names if not name.language)))
+    initials = [first for first, _, rest in parts if rest in towns and sum(map(str.isupper, first)) > 1]
+    made = (Name(f"{first} {town.text}", town.language) for first in initials for town in abroad)
+    return [name for name in dict.fromkeys(made) if name not in club.names]
 
 
 def _named(kind: NameKind, id_: str, names: Iterable[Name]) -> Iterator[NameEntry]:

@@ -16,6 +16,7 @@ from mercato.register.seasons import order
 from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
+from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, name_words, person_plain
 from mercato.rumours.news import certainty_of, facts_of, news_of
@@ -114,6 +115,7 @@ def build_file(
     lasts = [before.last for before in earlier.values()]
     as_said = {entry.number: entry for entry in sorted(entries, key=lambda e: e.order)}
     ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
+    ordered = with_directions(ordered, lasts)
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, names)
     found = []

@@ -67,4 +67,5 @@ def _renamed(entry: Entry, meant: Callable[[ClubRef], ClubRef], names: Names) ->
     to, from_, own = (club and meant(club) for club in (entry.claim.to, entry.claim.from_, entry.claim.club))
     claim = replace(entry.claim, to=to, from_=from_, club=own)
     goal, keys = claim.goal, frozenset(names.club_key(club) for club in (to, from_, own) if club)
-    return replace(entry, claim=claim, club=names.club_key(goal) if goal else "", clubs=keys)
+    club, home = (names.club_key(one) if one else "" for one in (goal, from_ or own))
+    return replace(entry, claim=claim, club=club, clubs=keys, home=home)

@@ -131,9 +131,7 @@ def fees_said(
             rounds[report.document_id],
             report.when.latest.date(),
         )
-        for paid, id_ in {
-            amount: one for one in report.claims if one in claims for amount in _paid(claims[one])
-        }.items():
+        for paid, id_ in {fee: one for one in report.claims if one in claims and (fee := _paid(claims[one]))}.items():
             before = found.get((origin, paid))
             if before and report.rests_on and (before[0] == now or report.stage not in SETTLED):
                 continue  # passed on again, not said again
@@ -163,8 +161,10 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
     return found
 
 
-def _paid(claim: Claim) -> Iterable[Money]:
-    return dict.fromkeys(a for a in (claim.fee, *claim.terms.amounts) if a and a.kind in _PAID)
+def _paid(claim: Claim) -> Money | None:
+    """A claim's own fee. The other sums of its text are mostly an earlier bid, a raise or a rival's offer."""
+    sums = (claim.fee, *claim.terms.amounts) if claim.fee else ()
+    return next((one for one in sums if one and one.kind in _PAID), None)
 
 
 def _is_renewal(claim: Claim) -> bool:

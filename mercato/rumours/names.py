@@ -11,6 +11,7 @@ from mercato.errors import Misused
 from mercato.model import ClubRef, Link, LinkKind, PersonRef
 from mercato.model.folding import fold
 from mercato.register import Club, OutletKind, Register
+from mercato.register.titles import title_words
 
 PLAIN = "n:"
 """Begins the key of whoever or whatever the register does not know; the folded name follows."""
@@ -113,7 +114,8 @@ class Names:
         if link.id:
             return link.id
         if link.kind is LinkKind.JOURNALIST:
-            return self._journalists.get(fold(link.name), PLAIN + fold(link.name))
+            name = fold(link.name.removesuffix(f" ({link.employer})"))
+            return self._journalists.get(name, PLAIN + name)
         return self.outlet_key(link.name, None)
 
     def writes_for(self, journalist: str) -> tuple[str, ...]:
@@ -153,11 +155,11 @@ class Names:
             poster = self.register.by_handle.get(account[1:].casefold())
             return poster.id if poster and not isinstance(poster, Club) else PLAIN + account.casefold()
         for place in (address, name if name and "." in name else None):
-            known = self.register.outlet_at(*_site(place))
-            if known:
-                return known.id
+            if there := self.register.outlet_at(*_site(place)):
+                return there.id
         if name:
-            return self._outlets.get(fold(name)) or self._journalists.get(fold(name), PLAIN + fold(name))
+            known = self._outlets.get(fold(name)) or self._titles.get(title_words(name))
+            return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
 
     @cached_property
@@ -166,6 +168,12 @@ class Names:
             (outlet.id, [outlet.name, *(n.text for n in outlet.names)]) for outlet in self.register.outlets.values()
         )
         return {fold(name): id_ for id_, spelt in names for name in spelt}
+
+    @cached_property
+    def _titles(self) -> dict[tuple[str, ...], str]:
+        """Outlets by their words without an article. One word is too little: Roma is not Il Roma."""
+        titles = ((title_words(outlet.name), outlet.id) for outlet in self.register.outlets.values())
+        return {words: id_ for words, id_ in titles if len(words) > 1}
 
     @cached_property
     def _newsrooms(self) -> dict[str, list[str]]:

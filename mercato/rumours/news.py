@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import LADDER, Certainty, Claim, Money, Stage, rung
+from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage, rung
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
@@ -130,7 +130,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     # Who writes just after an end may not have heard of it: what his source said before is then as if just said.
     lately = {step: max(when, heard.ended or when) for step, when in said.items()}
     drifts = _drifts(report, said)
-    is_word = not drifts and not _retells(report, lately, adds=adds)
+    is_word = not (drifts or _retells(report, lately, adds=adds) or (not adds and _is_behind(report, heard)))
     if is_word and _goes_on(report, heard):
         heard.going_on.add(origin)
     turns = stage is not None and (heard.stage is None or (is_word and _overturns(report, heard)))
@@ -183,6 +183,12 @@ def _retells(report: Sourced, said: Mapping[Stage, datetime], *, adds: bool) -> 
     if not report.cites or stage is None or stage not in said:
         return False
     return stage is Stage.INTEREST or (not adds and report.when.latest - said[stage] <= RETOLD_WITHIN)
+
+
+def _is_behind(report: Sourced, heard: Heard) -> bool:
+    """Whether a report at second hand tells of a step that had been reached before the deal was told to be off."""
+    reached = max((rung(stage) for said in heard.said.values() for stage in said), default=-1)
+    return report.gathered and heard.stage in ENDS and 0 <= rung(report.stage) <= reached
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
-from mercato.model import Certainty, Claim, ClubRef, LinkKind, Stage
+from mercato.model import Certainty, Claim, ClubRef, Link, LinkKind, Stage
+from mercato.model.folding import fold
 from mercato.model.reports import Lead, OriginNode, Report, TimeRange
+from mercato.register.titles import bare_title, title_words
+from mercato.rumours.clubs import is_short_for
 from mercato.rumours.entries import Entry, published
-from mercato.rumours.names import Names, block_of, is_own_site
+from mercato.rumours.names import PLAIN, Names, block_of, is_own_site
 
 RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
@@ -80,6 +83,12 @@ class Sourced:
         """Who is quoted in person."""
         return tuple(dict.fromkeys(name for entry in self.entries for name in entry.claim.attribution.voices))
 
+    @property
+    def is_clubs_word(self) -> bool:
+        """Whether a club of the deal has published it, or is quoted for it."""
+        clubs = (club for e in self.entries for club in (e.claim.to, e.claim.from_, e.claim.club) if club)
+        return self.official or any(club.name in self.voices for club in clubs)
+
 
 def traced(
     documents: Iterable[Sequence[Entry]], likeness: Mapping[tuple[str, str], float], names: Names
@@ -96,11 +105,18 @@ def sourced(entries: Sequence[Entry], names: Names) -> Sourced:
     chains = [_chain(entry.claim, names) for entry in entries]
     chain = [(key, name) for key, name in max(chains, key=len) if key != own]
     keys = (*(key for key, _ in chain), own)
-    clubs = (ClubRef(names.club_name(key, key), key) for key in entries[0].clubs)
-    official = not chain and any(is_own_site(club, own, names.register) for club in clubs)
+    official = not chain and any(_is_published_by(club, own, own_name, names) for club in entries[0].clubs)
     gathered = not chain and not official and (names.only_gathers(own) or all(map(_is_hearsay, entries)))
     called = (*(name for _, name in chain), own_name)
     return Sourced(tuple(entries), own, own_name, keys, called, gathered=gathered, official=official)
+
+
+def _is_published_by(club: str, outlet: str, called: str, names: Names) -> bool:
+    """Whether an outlet is a club's site by the register, or is unknown there and called as the club is."""
+    name = names.club_name(club, club.removeprefix(PLAIN))
+    if not outlet.startswith(PLAIN):
+        return is_own_site(ClubRef(name, club), outlet, names.register)
+    return names.club_key(ClubRef(called)) == club or is_short_for(PLAIN + fold(name), PLAIN + fold(called))
 
 
 def _is_hearsay(entry: Entry) -> bool:
@@ -123,16 +139,41 @@ def _chain(claim: Claim, names: Names) -> list[tuple[str, str]]:
 
 
 def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
-    """A journalist and his outlet, or the papers of one newsroom, under one key: that of the first to be heard."""
-    heard = dict.fromkeys(key for report in reports for key in report.keys)
+    """A journalist and his outlet, the papers of a newsroom, two spellings: under the key of the first to be heard."""
+    keys = dict.fromkeys(key for report in reports for key in report.keys)
+    heard = {key: _however_spelt(_in_full(key, keys)) for key in keys}
+    staff = dict(pair for report in reversed(reports) for pair in _staff(report, names))
     first: dict[str, str] = {}
     one: dict[str, str] = {}
-    for key in heard:
-        house = next((house for house in names.houses_of(key) if house in heard), key)
-        one[key] = first.setdefault(house, key)
+    spelt = set(heard.values())
+    for key, own in heard.items():
+        houses = (*names.houses_of(staff[key]), *names.houses_of(key)) if key in staff else names.houses_of(key)
+        one[key] = first.setdefault(next((h for h in map(_however_spelt, houses) if h in spelt), own), key)
     if len(first) == len(one):
         return list(reports)
     return [replace(report, own=one[report.own], keys=tuple(one[key] for key in report.keys)) for report in reports]
+
+
+def _in_full(source: str, others: Iterable[str]) -> str:
+    """ "Evening News" beside "Edinburgh Evening News": an unknown name is the only longer one that has its words."""
+    if not source.startswith(PLAIN):
+        return source
+    words = set(title_words(source.removeprefix(PLAIN)))
+    longer = [one for one in others if words < set(title_words(one.removeprefix(PLAIN)))]
+    return longer[0] if len(longer) == 1 else source
+
+
+def _however_spelt(source: str) -> str:
+    return PLAIN + bare_title(source.removeprefix(PLAIN)) if source.startswith(PLAIN) else source
+
+
+def _staff(report: Sourced, names: Names) -> Iterator[tuple[str, str]]:
+    """Journalists with their outlets, as a report has them: its author, and "Phil Hay (The Athletic)"."""
+    if author := report.entries[0].source.author:
+        yield names.link_key(Link(LinkKind.JOURNALIST, author)), report.own
+    for link in (link for entry in report.entries for link in entry.claim.attribution.chain):
+        if link.employer:
+            yield names.link_key(link), names.outlet_key(link.employer, None)
 
 
 def with_copies(reports: Sequence[Sourced], likeness: Mapping[tuple[str, str], float]) -> list[Sourced]:
@@ -172,17 +213,22 @@ def with_relays(reports: Sequence[Sourced]) -> list[Sourced]:
 
 
 def with_voices(reports: Sequence[Sourced]) -> list[Sourced]:
-    """Who quotes the same person for the same step as another outlet just has is no origin: one press conference."""
+    """Who quotes the same person for the same step as another outlet just has is no origin: one press conference.
+
+    Nor is who tells of a signing that a club has announced.
+    """
     first: dict[tuple[str, Stage | None], Sourced] = {}
-    found = []
+    found, announced = [], False
     for report in reports:
         words = [(block_of(voice), report.stage) for voice in report.voices]
         recent = [first[one] for one in words if one in first]
         recent = [one for one in recent if report.when.latest - one.when.latest <= RETOLD_WITHIN]
         if not recent:
             first |= dict.fromkeys(words, report)
-        retells = any(one.origin != report.own for one in recent) and not (report.cites or report.official)
-        found.append(replace(report, gathered=True) if retells else report)
+        is_done = report.stage is Stage.DONE
+        retells = any(one.origin != report.own for one in recent) or (is_done and announced)
+        found.append(replace(report, gathered=True) if retells and not (report.cites or report.official) else report)
+        announced = announced or (is_done and report.is_clubs_word)
     return found
 
 

@@ -132,7 +132,10 @@ def _join_equal_names(groups: _Groups, mentions: Sequence[Mention]) -> None:
 
 
 def _join_variants(groups: _Groups, mentions: Sequence[Mention]) -> None:
-    """Two full names a slip apart are one person; a short form is the one person's whom it can mean."""
+    """Two full names a slip apart are one person; a short form is the one person's whom it can mean.
+
+    So is a name without the first of two given names.
+    """
     full = [m for m in mentions if _words(m) >= 2]
     longer: dict[str, list[Mention]] = {}
     for one, other in permutations(full, 2):
@@ -142,7 +145,7 @@ def _join_variants(groups: _Groups, mentions: Sequence[Mention]) -> None:
         pairs = [(a, b) for a, b in pairs if len(a) > 1 and len(b) > 1]
         if any(_is_slip(a, b) for a, b in pairs):
             groups.join(one.node, other.node)
-        elif any(a[-1] == b[-1] and _is_short(a[0], b[0]) for a, b in pairs):
+        elif any(b[1:] == a or (a[-1] == b[-1] and _is_short(a[0], b[0])) for a, b in pairs):
             longer.setdefault(one.node, []).append(other)
     # "Tam" goes to Tammy before it is asked whether "T" can mean two.
     for short in sorted(full, key=lambda m: -min(map(len, m.names))):

@@ -9,6 +9,7 @@ from itertools import pairwise
 import msgspec
 
 from mercato.extraction.citations.chains import Chains
+from mercato.extraction.citations.publisher import Publisher
 from mercato.extraction.citations.source_names import (
     LEADING,
     is_persons_name,
@@ -27,6 +28,7 @@ from mercato.extraction.phrases.nodes import Mark
 from mercato.model import Link, LinkKind, Span
 from mercato.model.folding import fold
 from mercato.register import Journalist, NameKind, Outlet, Register
+from mercato.register.titles import outlet_articles
 
 _RANKS = {"origin": -1, "before": 0, "told": 0, "relay": 1}  # by the cue before a name: "A, citing B", "B, via A"
 POST_LENGTH = 700  # characters; a text this short is one post or one item, and what it cites covers all of it
@@ -45,7 +47,8 @@ class AttributionReader:
         self.language = language
         self.register = register
         self.text = text
-        self.publisher = publisher
+        self._publisher = Publisher(publisher, register)
+        self.publisher_named: list[int] = []  # where the text cites its own outlet
         self.chains = Chains(language, register, text)
         self.citations: dict[int, Citation] = {}
         self.covered: list[tuple[Draft, Citation]] = []
@@ -74,7 +77,7 @@ class AttributionReader:
                     rank = SUBJECT
                 if rank is not None:
                     link = self._link(item)
-                    if link is not None and not self._is_publisher(link):
+                    if link is not None and not self._publisher.is_meant(link):
                         ordered.append((rank, item.start, link))
         ordered.sort(key=lambda entry: (entry[0], entry[1]))
         citation.links = self.chains.of([link for _, _, link in ordered])
@@ -116,7 +119,9 @@ class AttributionReader:
         links = [link for item in (*known, *map(self._as_outlet, others)) if (link := self._link(item))]
         links += self._staff([item for item in items if item not in inside and item not in known], links)
         self.chains.meet(links)
-        return [link for link in links if not self._is_publisher(link)]
+        own = [link for link in links if self._publisher.is_meant(link)]
+        self.publisher_named += [link.span.start for link in own if link.span]
+        return [link for link in links if link not in own]
 
     def _staff(self, items: list[Item], links: list[Link]) -> list[Link]:
         """ "David Anderson of the Mirror": strangers who stand with an outlet as its journalists do."""
@@ -242,9 +247,6 @@ class AttributionReader:
         person = item.kind is ItemKind.PERSON or is_persons_name(name)
         return Link(LinkKind.JOURNALIST if person else LinkKind.OUTLET, name, None, span)
 
-    def _is_publisher(self, link: Link) -> bool:
-        return self.publisher is not None and link.name.casefold() == self.publisher.casefold()
-
     def _by_town(self, items: list[Item]) -> bool:
         """ "the Roman newspaper": an outlet cited before, named by its town."""
         for first, second in pairwise(items):
@@ -331,7 +333,7 @@ def _as_cited(outlet: Outlet, written: str) -> str:
     declined = len(own) >= len(cited) and all(map(str.startswith, cited, own))
     if declined or set(own) <= set(cited) or set(cited) <= set(own):
         return outlet.name
-    telling = set(cited) - name_words()["outlet_articles"] - name_words()["outlet_kinds"]
+    telling = set(cited) - outlet_articles() - name_words()["outlet_kinds"]
     sister = not telling.isdisjoint(own) and not telling.issubset(own)
     return written if sister or own[:1] == cited[:1] else outlet.name
 

@@ -50,13 +50,11 @@ class Chains:
         outlets = [link for link in links if link.kind is LinkKind.OUTLET]
         employers = {one.name: o for one in journalists for o in outlets if self._writes_for(one, o)}
         employers |= {one.name: o for one in journalists for o in outlets if self.stands_with(one, o)}
-        staffed = {_key(outlet) for outlet in employers.values()}
+        staff = {_key(employers[one.name]): one for one in reversed(journalists) if one.name in employers}
         chain: dict[str, Link] = {}
-        for link in links:
-            if link.name in employers:
-                chain.setdefault(_key(link), replace(link, name=f"{link.name} ({employers[link.name].name})"))
-            elif _key(link) not in staffed:
-                chain.setdefault(_key(link), link)
+        for link in (staff.get(_key(link), link) for link in links):  # the two stand where the first of them did
+            name = f"{link.name} ({employers[link.name].name})" if link.name in employers else link.name
+            chain.setdefault(_key(link), replace(link, name=name))
         return list(chain.values())
 
     def _writes_for(self, one: Link, outlet: Link) -> bool:

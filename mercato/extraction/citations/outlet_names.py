@@ -17,6 +17,7 @@ from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.nodes import Mark
 from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
+from mercato.register.titles import outlet_articles
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
 _SHORTEST = 3  # letters of a strange name: "U21" is none
@@ -45,7 +46,7 @@ class OutletNamer:
         like_nouns = outlet.language == self.language.code and "capitalised_nouns" in self.language.words["switches"]
         for name in (outlet.name, *(name.text for name in outlet.names)):
             words = fold_name(name).split()
-            if len(words) > 1 and words[0].decode() in name_words()["outlet_articles"]:
+            if len(words) > 1 and words[0].decode() in outlet_articles():
                 words = words[1:]
                 if not (like_nouns and len(words) == 1):
                     self._bent.setdefault(b" ".join(words), outlet)

@@ -336,6 +336,8 @@ class Resolver(Fitting):
     def _club(self, mention: ClubMention) -> ClubName | None:
         if mention.name is not None:
             return mention.name
+        if mention.relation == "publisher":
+            return self.publisher
         if mention.plural or mention.relation is not None:
             return None
         if mention.pronoun:

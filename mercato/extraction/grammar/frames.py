@@ -57,3 +57,5 @@ FRAMES: dict[str, Frame] = {
     "settled": Frame(),
     "collapse": Frame(),
 }
+STAYING = frozenset({"renew", "stay", "keep"})
+"""The frames of somebody's staying with his club."""

@@ -29,6 +29,7 @@ class Act(StrEnum):
     ACCORDING = "according"
     PRESS = "press"
     INSIDERS = "insiders"
+    OWN = "own"
 
 
 class Cue(NamedTuple):

@@ -62,6 +62,7 @@ MEANINGS = {
     "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED)),
     "unanswered": _qualifying(_DEALS, (_S.INTEREST, *_OVER), (_S.BID,)),
     "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID)),
+    "untouched": _qualifying(_MOVES, (_S.TALKS, _S.DENIED), (_S.INTEREST,)),
     "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), Trait.AFFIRMS),
     "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS),
     "refused_before": _qualifying(_MOVES, (_S.INTEREST,), (_S.REJECTED,), Trait.OVERTAKES),

@@ -23,6 +23,7 @@ from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
+from mercato.extraction.learned.no_sources import is_no_source
 from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.qualifiers import Qualifiers
 from mercato.extraction.learned.stage_words import StageWords
@@ -89,11 +90,11 @@ class Decisions:
         self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         wordings = wordings_of(found.trace)
         self._vetoes = Vetoes(found, wordings)
-        self._citing = Citing(found)
         self._other_expiries = expiries_of_others(found.trace, wordings)
         self._home: list[float] = scores.home.tolist()
         self._parts = Parts(found, wordings, self._claimed, self._home)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
+        self._citing = Citing(found, likely)
         self._qualifiers = Qualifiers(found, wordings, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
@@ -260,7 +261,7 @@ class Decisions:
     def _is_void(self, mention: Mention) -> bool:
         """Whether a source is none, a condition an aim or a lone word, or a year gone by: no news ends then."""
         if isinstance(mention.value, Link):
-            return self._parts.is_no_source(mention)
+            return self._parts.is_no_source(mention) or is_no_source(mention, self.candidates.trace)
         if isinstance(mention.value, Clause):
             return mention.value.is_aim or " " not in self.document.text[slice(*mention.value.span)]
         day = self.candidates.trace.resolver.day

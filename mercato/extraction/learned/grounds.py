@@ -6,6 +6,7 @@ from bisect import bisect_left
 from collections.abc import Iterator
 from dataclasses import replace
 
+from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.stage_words import Phrase
 from mercato.extraction.learned.trace import Mention, Reading
@@ -22,7 +23,7 @@ Words = Mention | Mark | Node | Sentence | Phrase
 _MANNER = frozenset({EvidenceRole.CONDITION, EvidenceRole.HEDGE})
 # The frames that tell nothing of a kind of claim; "none" is that of "will", "could" and their like.
 _UNFIT = {
-    ClaimKind.MOVE: ("none", "keep", "stay", "renew"),
+    ClaimKind.MOVE: ("none", *STAYING),
     ClaimKind.EXIT: ("none", "succeed"),
     ClaimKind.STAY: ("none", "succeed", "rival", "swap"),
 }
@@ -109,6 +110,7 @@ class Grounds:
         if party is None:
             return None
         mentions = self.candidates.mentions.get(party.key if isinstance(party, ClubName) else party, ())
+        mentions = [mention for mention in mentions if mention.start < mention.end]  # a publisher has no words
         return min(mentions, key=lambda m: (m.sentence != self.number, abs(m.place - self.token)), default=None)
 
     def _step(self, token: int) -> Words:

@@ -12,6 +12,7 @@ from collections.abc import Collection, Sequence
 
 import numpy as np
 
+from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.wordings import Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention
@@ -24,7 +25,6 @@ _SURE = 2.0  # log-odds of what the words say outright
 _LIKELY = -0.5  # about where a claim is told
 _BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 _BRIEF = 2  # sentences; in a longer text who goes abroad in one of them is mostly no news
-_STAYING = frozenset({"renew", "stay", "keep"})
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 
 
@@ -193,7 +193,7 @@ class Parts:
     def _may_stay(self, being: Being) -> bool:
         """Whether the rules have words of staying that no wording explains, of him or of nobody."""
         events = (event for sentence in self._trace.sentences for event in sentence.events)
-        his = (e for e in events if e.frame in _STAYING and (not e.people or being in dict(e.people)))
+        his = (e for e in events if e.frame in STAYING and (not e.people or being in dict(e.people)))
         return not all(_meets(*event.span, self._explaining) for event in his)
 
     def _has_step(self, being: Being) -> bool:

@@ -100,12 +100,22 @@ class Trace:
         size = f"sentences {min(len(read).bit_length(), 4)}"
         for number, reading in enumerate(read):
             row = reading.row
+            if number == 0 and self.resolver.publisher and self.resolver.publisher.key not in self._by_name:
+                self._add_publisher(self.resolver.publisher, row.start)
             self._add(reading)
             self.ends.append(len(self.tokens))
             opens = number == 0 or read[number - 1].row.block != row.block
             notes = f"opens {opens}", f"opinion {reading.is_opinion}", f"sentence {min(number, 3)}"
             self.tokens.append(named(f"end of {row.kind.value}", size, *notes))
             self.spans.append((row.end, row.end))
+
+    def _add_publisher(self, club: ClubName, start: int) -> None:
+        """A club's own news goes without its name. It is read as if that stood before it: "Anderlecht: ..."."""
+        self._by_name.add(club.key)
+        features = self._of_club(club, "named") + named("role None False")
+        self._add_mention(Mention(start, start, start, club, features), {})
+        self.tokens.append(self._word(":"))
+        self.spans.append((start, start))
 
     def _add(self, reading: Reading) -> None:
         """The words of a sentence in order, with mentions in the place of their own."""
@@ -268,6 +278,8 @@ class Trace:
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
                 yield self._date(self._dates.dated_among(value, reading.nodes), item.start, item.end, hides=item.end)
+            elif self.text[item.end : item.end + 1].isalpha():
+                continue  # "11pm" is no sum
             elif kind is ItemKind.NUMBER and self._currency and (millions := bare_number(item.key)) is not None:
                 yield self._bare_sum(millions, item.start, item.end)
 

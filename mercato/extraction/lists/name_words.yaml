@@ -32,8 +32,6 @@ given_names: [odd, alexandra, aslan, charlotte, donny, larissa, rosario, salvado
 articles: [les, los, las, die, der, os, gli, il, la, le, el]
 # Names of outlets in which those of many others end.
 outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian, standard, observer]
-# Articles that open the name of an outlet, and give way to those of a sentence: "dalla Stampa".
-outlet_articles: [the, il, la, le, l, el, las, o, a, der, die, de, het]
 # Words that are put beside an outlet's name, and name no second one: "DSports Radio".
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Known for their figures on players more than for their news.

@@ -24,7 +24,7 @@ from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.small_clubs import with_small_clubs
 from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_tags
 from mercato.extraction.mentions.whole_names import with_whole_names
-from mercato.register import Journalist, NameEntry, NameKind, Outlet, Register
+from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Register
 
 _CLUB_KINDS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME})
 _PERSON_KINDS = frozenset({NameKind.PERSON, NameKind.PERSON_NICKNAME})
@@ -54,8 +54,8 @@ class Namer(BorrowedNames):
         # By the identity of a name's entries, which live as long as the index, the words as written, and the article.
         self._known: dict[tuple[int, str, bool], Meanings] = {}
 
-    def name(self, text: str, rows: list[Sentence]) -> None:
-        """Gives every name item of the sentences its kind and its value."""
+    def name(self, text: str, rows: list[Sentence], publisher: Club | None = None) -> None:
+        """Gives every name item of the sentences its kind and its value; a `publisher` counts as named."""
         if "#" in text:
             for row in rows:
                 row.items = self._without_hashes(text, row.items)
@@ -63,7 +63,7 @@ class Namer(BorrowedNames):
             for row in rows:
                 row.items = self.parts.split(row.items, text)
         places = [(row.items, at) for row in rows for at, item in enumerate(row.items) if item.names]
-        named = self._clubs_named([items[at] for items, at in places])
+        named = self._clubs_named([items[at] for items, at in places], publisher)
         for items, at in places:
             if items[at].kind is ItemKind.NAME:
                 self._settle(text, items, at, named)
@@ -158,9 +158,9 @@ class Namer(BorrowedNames):
         item.end = end
         return True
 
-    def _clubs_named(self, items: list[Item]) -> Counter[str]:
+    def _clubs_named(self, items: list[Item], publisher: Club | None) -> Counter[str]:
         """Clubs that some hit names beyond doubt, with how often."""
-        named: Counter[str] = Counter()
+        named = Counter([publisher.id] if publisher else ())
         for item in items:
             sure = self._sure.get(id(item.names))
             if sure is None:

@@ -19,6 +19,7 @@ _OWNERS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.PERSON, Nam
 _COMPOUND = 4  # items before the last of a compound, at most: two words and their hyphens
 _TIME_WORDS = 2  # before the noun: "im kommenden Sommer"
 _NEAR = 2000  # characters
+_LONGEST_VERB = 30  # letters
 _SHORTEST = 4  # letters of a name that takes a genitive's ending
 _NAMES = frozenset(
     {ItemKind.CLUB, ItemKind.PERSON, ItemKind.OUTLET, ItemKind.COUNTRY, ItemKind.COMPETITION, ItemKind.NAME}
@@ -170,7 +171,9 @@ class WordParts:
             " " in stem and self.nouns and text[after : after + 1] == " " and text[after + 1 : after + 2].isupper()
         )
         known = any(knows(last) and not knows(name.rsplit(" ", 1)[-1]) for knows in (self.is_borne, self.is_surname))
-        stands_alone = text[after : after + 1] in ",." and text.count(last) == 1
+        following = text[after : after + _LONGEST_VERB].split(maxsplit=1)[:1]
+        owns_nothing = text[after : after + 1] in ",." or any(map(self.is_verb, following))
+        stands_alone = owns_nothing and text.count(last) == text.count(last + end)
         if firsts and stands_alone and not self.register.people_called(stem):
             return None  # "Péter Kovács," owns nothing, though others are called Kovač
         return stem if known or before_noun or f"{last} " in text or f"{last}," in text or f"{last}." in text else None

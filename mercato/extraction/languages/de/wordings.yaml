@@ -137,6 +137,13 @@ qualifiers:
     - "das|gerücht|meldung|bericht ist|sei [aber]? eine ente"
     - "gerücht|gerüchte|meldung|bericht|berichte ist|sind|sei|seien [aber]? völlig? aus der luft gegriffen"
     - "gerüchte|berichte|meldungen treffen .. nicht zu"
+  untouched:
+    - "kontakt|kontakte|gespräche|verhandlungen gab|gibt es [noch] nicht|keine|keinen"
+    - "kontakt|kontakte|gespräche|verhandlungen .. gab|gibt es .. [noch] nicht|keine|keinen"
+    - "kontakt|kontakte|gespräche|verhandlungen zu|mit .. <club>|<person>|<demonym> gab|gibt es .. [noch] nicht|keine|keinen"
+    - "kontakt|kontakte|gespräche|verhandlungen zu|zwischen|mit den|dem|der .. gab|gibt es .. [noch] nicht|keine|keinen"
+    - "[noch] keine|keinen|kein konkreten|direkten? kontakt|kontakte|gespräche|verhandlungen"
+    - "gespräche|verhandlungen .. [noch] nicht stattgefunden|geführt|aufgenommen|begonnen"
   planned:
     - "ein|eine [angebot] [mitte] für <person> wird|werde in kürze erwartet"
     - "ein|eine [angebot] [mitte] für <person> steht kurz|unmittelbar bevor"

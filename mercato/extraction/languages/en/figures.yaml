@@ -9,6 +9,15 @@ currencies:
   BRL: ["r$", "reais"]
   CHF: ["chf", "swiss francs"]
   TRY: ["lira"]
+  DKK: ["danish kroner", "dkk"]
+  SEK: ["swedish kronor", "kronor", "sek"]
+  NOK: ["norwegian kroner", "nok"]
+  PLN: ["zloty"]
+  JPY: ["yen"]
+  CNY: ["yuan"]
+  RUB: ["roubles", "rubles"]
+  # Money of several countries: no sum is read, as it must not be taken for euros.
+  XXX: ["kroner"]
 magnitudes:
   1000: ["k", "thousand"]
   1000000: ["m", "mn", "mln", "mil", "million", "millions", "mill"]

@@ -120,6 +120,16 @@ qualifiers:
     - "[is_not] a target .|,|(|for|at|despite"
     - "[is_not] on|among [whose] [radar]|targets"
     - "does|do not feature|figure on [whose] [radar]"
+  untouched:
+    - "no contact|contacts|approach|talks|negotiations .. yet"
+    - "no contact|contacts|approach|talks|negotiations .. so far"
+    - "no contact|contacts|approach|talks|negotiations .. at this stage|point"
+    - "no formal|official|direct? approach has|had been made"
+    - "yet to make contact"
+    - "yet to make an|any approach|enquiry"
+    - "yet to open|hold|start|begin talks|negotiations"
+    - "not yet made contact"
+    - "not yet opened|held talks|negotiations"
   planned:
     - "[offer] .. will|should arrive|land|come"
     - "[offer] .. will|should be made|sent|submitted|lodged"

@@ -152,6 +152,10 @@ qualifiers:
     - "<person> ha? dejó|dejado de ser jugador|jugadora|futbolista de|del <club>"
     - "<person> deja de ser jugador|jugadora|futbolista de|del <club> [fin]"
     - "<person>|<club> han puesto punto? fin|final a su relación|vinculación"
+  untouched:
+    - "[aún] no ha? habido|hay|hubo|existen|existe contactos|contacto|negociaciones|negociación|conversaciones"
+    - "ahora|momento ,? no ha? habido|hay|hubo|existen|existe contactos|contacto|negociaciones|negociación|conversaciones"
+    - "[aún] no ha|han contactado|llamado"
   planned:
     - "[oferta] de|del <club> por <person> llegará .. [pronto]"
     - "[oferta] de|del <club> por <person> llegará [fin]|el|<date>"

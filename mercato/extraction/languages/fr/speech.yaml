@@ -6,3 +6,4 @@ mute: ["dit oui|non|adieu", "s' annonce|ajoute|assure|explique", "se confirme|pr
 according: ["selon", "d' après", "aux dires de|du", "dixit"]
 press: ["selon|après|croire .. presse|médias|rumeurs|rumeur|journaux|tabloïds", "la presse", "les|plusieurs|certains|des médias|journaux|tabloïds", "se murmure|dit", "on murmure|parle|dit", "on a parlé|dit", "dit - on", "paraît - il", "murmure - t - on", "une|la rumeur .. envoie|annonce|évoque|veut|court"]
 insiders: ["source|sources proche|proches|interne|internes|concordantes", "de source|sources", "selon|après .. source|sources|proches"]
+own: ["nos informations|infos|sources|indiscrétions|renseignements", "notre rédaction", "nous avons appris", "nous sommes en mesure", "nous pouvons vous? révéler|confirmer|affirmer"]

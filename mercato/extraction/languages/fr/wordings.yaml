@@ -127,6 +127,12 @@ qualifiers:
   denied:
     - "<person> n' a|aurait jamais été une cible|piste pour|[de] <club>"
     - "rumeur|intérêt .. n' est que du vent"
+  untouched:
+    - "[pas_encore] eu? de contact|contacts|discussions|négociations"
+    - "aucun contact .. encore"
+    - "aucun contact .. pour l' instant|heure"
+    - "aucun contact .. à ce stade"
+    - "stade|instant|heure|moment , pas|aucun|aucune de? contact|contacts|discussion|discussions|négociation|négociations"
   planned:
     - "[offre] [de_pour]? partira|parviendra"
     - "[offre] [de_pour]? arrivera .|bientôt|prochainement|dans|[jour]|demain|cette"

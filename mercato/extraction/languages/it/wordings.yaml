@@ -124,6 +124,14 @@ qualifiers:
     - "non è|figura [nei_radar] [di] <club> [fine]"
     - "voce|voci|indiscrezione|indiscrezioni non trova|trovano riscontro|riscontri"
     - "nome non è mai stato preso in considerazione"
+  untouched:
+    - "ancora nessun|nessuna contatto|trattativa"
+    - "nessun|nessuna contatto|trattativa .. per ora"
+    - "nessun|nessuna contatto|trattativa .. finora|ancora"
+    - "non ci? sono|è|c'è ancora stati|stato|stata? un|una? contatti|contatto|trattativa"
+    - "finora|ora|momento non ci? sono|è stati|stato? contatti|contatto"
+    - "trattativa .. non è ancora partita|iniziata|cominciata|avviata"
+    - "trattativa [con] <club> non è ancora partita|iniziata|cominciata|avviata"
   planned:
     - "[offerta] ufficiale? [per_chi]? [futura]"
     - "[offerta] da <money> [per_chi]? [futura]"

@@ -6,6 +6,10 @@ currencies:
   EUR: ["€", "eur", "euro", "euro's"]
   GBP: ["£", "gbp", "pond"]
   USD: ["$", "usd", "dollar"]
+  DKK: ["deense kronen"]
+  SEK: ["zweedse kronen"]
+  NOK: ["noorse kronen"]
+  XXX: ["kronen"]
 magnitudes:
   1000: ["k", "duizend", "mille"]
   100000: ["ton"]

@@ -10,6 +10,13 @@ currencies:
   BRL: ["r$", "r $", "brl", "reais", "real"]
   CHF: ["chf", "francos suíços"]
   SAR: ["riais", "riyals"]
+  DKK: ["coroas dinamarquesas"]
+  SEK: ["coroas suecas"]
+  NOK: ["coroas norueguesas"]
+  JPY: ["ienes"]
+  CNY: ["yuans"]
+  RUB: ["rublos"]
+  XXX: ["coroas", "pesos"]
 magnitudes:
   1000: ["mil", "k"]
   1000000: ["m", "me", "mi", "milhões", "milhão", "M", "de milhões"]

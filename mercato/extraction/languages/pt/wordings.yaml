@@ -142,6 +142,10 @@ qualifiers:
     - "<person>|<demonym>|[posicao] deixou de ser jogador|jogadora|atleta do|da|dos|das <club>|clube"
     - "não faz mais parte do elenco do|da <club>"
     - "<person> não resiste|resistiu aos maus resultados"
+  untouched:
+    - "ainda não houve|há|existem|existiram contactos|contatos|contacto|contato|negociações|conversas"
+    - "não houve|há|existem ainda contactos|contatos|contacto|contato|negociações|conversas"
+    - "agora|momento|enquanto|já ,? não houve|há|existem contactos|contatos|contacto|contato|negociações|conversas"
   planned:
     - "a|primeira [oferta] [partes]? será enviada|feita"
     - "a|primeira [oferta] [partes]? vai|deve|deverá ser enviada|feita"

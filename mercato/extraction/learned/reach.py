@@ -1,0 +1,128 @@
+"""How far a source reaches in a text that tells of several suitors: who is cited for one has not told of the other.
+
+The network gives a text's only source to all of its claims, also to the outlet's own scoop beside "meanwhile Marca have
+him close to Betis". That would credit the scoop to Marca.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from mercato.extraction.citations.utterances import PARTING
+from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.grammar.speech import Act, speech_of
+from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.trace import Mention, Reading
+from mercato.model import BlockKind, ClaimKind, Link
+
+_STAY = ""  # a stay's story, beside the keys of suitors
+
+
+class _Place(NamedTuple):
+    """Where a story is spoken of."""
+
+    story: str
+    sentence: int
+    start: int
+
+
+class Reach:
+    """The stories of a document, each a suitor's or a stay, and which of them each source is cited for."""
+
+    def __init__(self, candidates: Candidates, likely: Sequence[Candidate]) -> None:
+        self._candidates, self._trace, self._likely = candidates, candidates.trace, likely
+
+    def within(self, candidate: Candidate, sources: list[Mention], possible: Sequence[Mention]) -> list[Mention]:
+        """Those of its likely `sources` that may be a candidate's; else the `possible` ones that stand with its story.
+
+        What the outlet has on its own word has no source but one that is cited for just that. Who is cited for other
+        stories alone doesn't take the place of this one's own source; nor does he reach back over it, where the outlet
+        reports at first hand. (An article that retells another's often names it only late, and for all of it.)
+        """
+        story = _story(candidate)
+        if story is None or not possible:
+            return sources
+        own = [source for source in sources if story in self._cited_for[source.start]]
+        if any(self._vouches(at, start, story) for at, start in self._own_words):
+            return own
+        others = [source for source in sources if self._cited_for[source.start] and source not in own]
+        if not own:
+            others = [one for one in others if self._own_words and self._is_told_before(story, one.sentence)]
+        left = [source for source in sources if source not in others]
+        return left or [source for source in possible if story in self._cited_for[source.start]]
+
+    def _vouches(self, sentence: int, start: int, story: str) -> bool:
+        """Whether an own word is of a story: one that it stands with, else the only one that is told before it."""
+        told = self._cited_for[start] or {place.story for place in self._places if place.sentence < sentence}
+        return story in told and (len(told) == 1 or bool(self._cited_for[start]))
+
+    def _is_told_before(self, story: str, sentence: int) -> bool:
+        """Whether a story stands in the body of the text before a sentence, and not in that one."""
+        told = {place.sentence for place in self._places if place.story == story}
+        body = (at for at in told if self._trace.sentences[at].row.kind is not BlockKind.HEADLINE)
+        return sentence not in told and any(at < sentence for at in body)
+
+    @cached_property
+    def _places(self) -> list[_Place]:
+        stories = {story for one in self._likely if (story := _story(one)) is not None}
+        mentions = self._candidates.mentions
+        places = [_Place(key, m.sentence, m.start) for key in stories - {_STAY} for m in mentions[key]]
+        for at, sentence in enumerate(self._trace.sentences) if _STAY in stories else ():
+            places += (_Place(_STAY, at, event.span[0]) for event in sentence.events if event.frame in STAYING)
+        return places
+
+    @cached_property
+    def _own_words(self) -> list[tuple[int, int]]:
+        """In which sentence and at which character the outlet vouches for something itself."""
+        trace, found = self._trace, []
+        for at, sentence in enumerate(trace.sentences):
+            row = sentence.row
+            cues = speech_of(trace.language.code).cues(trace.text, row.start, row.end)
+            found += [(at, cue.start) for cue in cues if cue.act is Act.OWN]
+            found += [(at, start) for start in trace.attribution.publisher_named if row.start <= start < row.end]
+        return found
+
+    @cached_property
+    def _cited_for(self) -> dict[int, set[str]]:
+        """By the character at which a source or an own word begins, the stories that stand with it; often none."""
+        starts: dict[int, list[int]] = {}
+        sources = ((m.sentence, m.start) for m in self._trace.mentions if isinstance(m.value, Link))
+        for sentence, start in (*sources, *self._own_words):
+            starts.setdefault(sentence, []).append(start)
+        places: dict[int, list[_Place]] = {}
+        for place in self._places:
+            places.setdefault(place.sentence, []).append(place)
+        found = (_dealt_out(self._trace.sentences[at], some, places.get(at, ())) for at, some in starts.items())
+        return dict(pair for pairs in found for pair in pairs)
+
+
+def _story(candidate: Candidate) -> str | None:
+    if candidate.kind is ClaimKind.STAY:
+        return _STAY
+    return candidate.club.key if candidate.club else None
+
+
+def _dealt_out(sentence: Reading, sources: list[int], places: Iterable[_Place]) -> Iterator[tuple[int, set[str]]]:
+    """A sentence's stories go to its sources clause by clause; one that is a clause by itself takes the one before."""
+    breaks = [node.start for node in sentence.nodes if node.key in PARTING or node.has("contrasts")]
+    clauses: dict[int, list[str]] = {}
+    for place in sorted(places, key=lambda place: place.start):
+        clauses.setdefault(bisect(breaks, place.start), []).append(place.story)
+
+    def nearest(clause: int) -> int | None:
+        return max((one for one in clauses if one <= clause), default=min(clauses, default=None))
+
+    taken = {start: nearest(bisect(breaks, start)) for start in sources}
+    opening = {bisect(breaks, node.start): node for node in reversed(sentence.nodes) if node.key not in PARTING}
+    relative = {clause for clause, first in opening.items() if first.has("relatives")}
+    for start, clause in taken.items():
+        own = bisect(breaks, start)
+        if clause is not None and clause < own and own in relative:  # it tells of whom it stands behind
+            yield start, {clauses[clause][-1]}
+        elif clause is not None and (clause == own or len(set(taken.values())) > 1):
+            yield start, set(clauses[clause])
+        else:
+            yield start, set().union(*clauses.values())
