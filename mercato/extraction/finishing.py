@@ -1,14 +1,19 @@
-"""What is read last, and in the same way whichever reader has found the claims: their windows and who speaks."""
+"""What is read last, and in the same way whichever reader has found the claims: their windows, who speaks, sums."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from typing import TypeVar
 
 from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.terms.dating import Dating
-from mercato.model import Claim, Document
+from mercato.model import Claim, ClaimKind, Document, Money, Wage
+
+_Sum = TypeVar("_Sum", Money, Wage)
+_NO_CURRENCY = "XXX"  # ISO 4217
 
 
 def finished(
@@ -20,4 +25,19 @@ def finished(
     """
     dating = Dating(document, language, [(one.row, one.marks) for one in read], by_calendar_year)
     speakers = Speakers(document, language, [(one.row, one.nodes) for one in read])
-    return speakers.credited(dating.dated(claims))
+    return speakers.credited(dating.dated(list(_in_known_money(claims))))
+
+
+def _in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
+    """Without sums in crowns of no country. They are read as sums up to here, else they would be taken for euros."""
+    for claim in claims:
+        terms = claim.terms
+        if all(sum_ is None or sum_.currency != _NO_CURRENCY for sum_ in (claim.fee, terms.wage, *terms.amounts)):
+            yield claim
+        elif claim.kind is not ClaimKind.PRICE or _known(claim.fee):
+            terms = replace(terms, wage=_known(terms.wage), amounts=tuple(filter(_known, terms.amounts)))
+            yield replace(claim, fee=_known(claim.fee), terms=terms)
+
+
+def _known(sum_: _Sum | None) -> _Sum | None:
+    return sum_ if sum_ and sum_.currency != _NO_CURRENCY else None

@@ -190,8 +190,8 @@ class RuleReader:
         resolver = Resolver(self.register, day, elliptic, frozenset(language.preposition_roles))
         resolver.objects = language.words.get("object_forms", frozenset())
         own = self.register.club_behind(document.outlet)
-        resolver.publisher = ClubName(own.name, own) if own else _publisher(document, rows)
-        resolver.main = resolver.publisher or _main_club(rows)
+        resolver.publisher = ClubName(own.name, own) if own else None
+        resolver.main = _publisher(document, rows) or _main_club(rows)
         resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver
 

@@ -180,7 +180,7 @@ class Rumour:
     it had been told ahead for this window, or is told again late. `contract` ends with `contract_club`,
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
     `terms` have the length and wage of the new contract and the sell-on share, each as last said, the latest first.
-    `doubtful`: that it is done rests on one unsure reading, or is outvoted.
+    `doubtful`: that it is done rests on one unsure reading, or is outvoted; `announced`: a club has told it as done.
     `post` is "coach" or "director", empty for a player;
     `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
     would have, by the names of single reports: before a merge, an import, or a fuller name.
@@ -232,6 +232,7 @@ class Rumour:
     continued_by: str | None = None
     inferred_from: str | None = None
     terms: tuple[SaidTerms, ...] = ()
+    announced: bool = False
 
     @property
     def home(self) -> str:

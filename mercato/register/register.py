@@ -75,7 +75,8 @@ class Register:
         known = self.outlets_called(outlet)
         if any(one.kind is not OutletKind.CLUB for one in known):
             return None  # "Sport" is the paper, and not the club of Recife
-        ids = [id_ for one in known for id_ in one.clubs] or self.club_names.get(fold(outlet), ())
+        called = self.club_names.get(fold(outlet), ()) if " " in outlet.strip() else ()  # Levante is a paper, too
+        ids = [id_ for one in known for id_ in one.clubs] or called
         mens = [club for club in map(self.clubs.__getitem__, ids) if len(ids) == 1 or club.gender == "m"]
         return mens[0] if len(mens) == 1 and not mens[0].national else None
 

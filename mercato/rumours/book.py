@@ -218,7 +218,7 @@ class RumourBook:
     def _every_chain(self, window: str | None, not_before: str | None) -> list[Chain]:
         """The chains of some windows; put together anew when something was taken in, or another day has begun."""
         stored = self.moment is None and self._is_stored()
-        joined = self._store.state if stored else state_of(self.ledger.database)
+        joined = self._store.state if stored else self.moment or state_of(self.ledger.database)
         state = (joined, self.now.date(), self._listed and self._listed.moves_listed())
         if self._chains is None or self._chains[0] != state:
             self._chains = (state, {})
@@ -284,7 +284,7 @@ class RumourBook:
         if self.moment is None and self._is_stored():
             return self._store.rumours()
         state = state_of(self.ledger.database)
-        if self._made is None or state != self._made_of:
+        if self._made is None or (self.moment is None and state != self._made_of):
             self._made_of = state
             known = judged(verdicts(self.ledger.database, self.moment))
             maker = EntryMaker(self.names, known)

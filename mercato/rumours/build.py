@@ -115,7 +115,7 @@ def build_file(
     lasts = [before.last for before in earlier.values()]
     as_said = {entry.number: entry for entry in sorted(entries, key=lambda e: e.order)}
     ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
-    ordered = with_directions(ordered, lasts)
+    ordered = with_directions(ordered, lasts, names)
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, names)
     found = []
@@ -222,8 +222,7 @@ def _rumour(
     id_, timeline = rumour_id(person, kind, club, window), _timeline(told, heard.turns)
     current = of_this_attempt(entries, timeline)
     fees = conflicts.fees_said(entries, told, timeline, nodes, since=current[0].when.latest.date())
-    new_contract = conflicts.new_contract(entries, person_facts.origins)
-    return Rumour(
+    rumour = Rumour(
         id=id_,
         kind=kind,
         person=person,
@@ -245,11 +244,6 @@ def _rumour(
         country=country,
         deals=deals_of(current),
         conflicts=(*person_facts.conflicts, *filter(None, [conflicts.fee_conflict(fees)])),
-        contract=person_facts.contract.value if person_facts.contract else None,
-        contract_origins=person_facts.contract.origins if person_facts.contract else (),
-        contract_club=_contract_club(person_facts.contract, everything, names),
-        new_contract=new_contract.value if new_contract else None,
-        new_contract_origins=new_contract.origins if new_contract else (),
         fees=fees,
         purchase=purchase_price(current, told),
         terms=terms_of(current, told),
@@ -258,7 +252,11 @@ def _rumour(
         doubtful=heard.doubtful,
         was_sooner=is_retold,
         post=_post(person, entries, names),
+        announced=any(report.announces for report in reports),
     )
+    running, new = person_facts.contract, conflicts.new_contract(entries, person_facts.origins)
+    rumour = replace(rumour, new_contract=new.value, new_contract_origins=new.origins) if new else rumour
+    return _with_contract(rumour, running, everything, names) if running else rumour
 
 
 def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
@@ -274,9 +272,10 @@ def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rum
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
 
 
-def _contract_club(contract: ConflictValue | None, entries: Sequence[Entry], names: Names) -> str:
-    told = [entry for entry in entries if contract and entry.claim.id in contract.claims and entry.club]
-    return _club_name(told[-1].club, told, names) if told else ""
+def _with_contract(rumour: Rumour, contract: ConflictValue, entries: Sequence[Entry], names: Names) -> Rumour:
+    told = [entry for entry in entries if entry.claim.id in contract.claims and entry.club]
+    club = _club_name(told[-1].club, told, names) if told else ""
+    return replace(rumour, contract=contract.value, contract_origins=contract.origins, contract_club=club)
 
 
 def _post(person: str, entries: Sequence[Entry], names: Names) -> str:

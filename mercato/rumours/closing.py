@@ -21,10 +21,14 @@ def with_one_signing(window: Sequence[Rumour]) -> list[Rumour]:
     for rumour in window:
         rivals = [other for other in signings if _excludes(other, rumour)] if rumour in signings else []
         if rivals:
-            sides = sorted((rumour, *rivals), key=lambda r: (len(r.independent_origins), _since(r), r.id), reverse=True)
+            sides = sorted((rumour, *rivals), key=_weight, reverse=True)
             rumour = replace(rumour, conflicts=(*rumour.conflicts, _clash(sides)), doubtful=rumour is not sides[0])
         found.append(rumour)
     return found
+
+
+def _weight(signing: Rumour) -> tuple[bool, int, datetime, str]:
+    return signing.announced, len(signing.independent_origins), _since(signing), signing.id
 
 
 def _excludes(one: Rumour, other: Rumour) -> bool:
@@ -43,7 +47,9 @@ def _clash(sides: Sequence[Rumour]) -> Conflict:
         for r in sides
     )
     taken, next_ = sides[:2]
-    if len(taken.independent_origins) > len(next_.independent_origins):
+    if taken.announced and not next_.announced:
+        rule = "a club has announced it"
+    elif len(taken.independent_origins) > len(next_.independent_origins):
         rule = "most independent origins tell of it"
     else:
         rule = "it is the latest" if _since(taken) > _since(next_) else "a tie: neither origins nor dates decide"

@@ -12,7 +12,7 @@ from mercato.register.seasons import is_name, order
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged
 
-_TRIED = (Stage.BID, Stage.REJECTED, Stage.WITHDRAWN)
+_FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
 _AUTUMN = (9, 10)
 
 
@@ -133,7 +133,7 @@ class EntryMaker:
 
 def _lag(claim: Claim, day: date) -> timedelta:
     """For how long after a deadline such a claim is still of the window that has closed."""
-    if claim.kind is not ClaimKind.STAY and claim.role is Role.PLAYER and claim.stage in _TRIED:
+    if claim.kind is not ClaimKind.STAY and claim.role is Role.PLAYER and claim.stage in _FAILED:
         return timedelta(days=7)  # what has fallen through is told for days, and nobody bids for the next window yet
     if claim.kind is not ClaimKind.STAY and claim.stage is Stage.INTEREST:
         return timedelta()  # who only watches on the morning after looks to the next window

@@ -158,7 +158,8 @@ class Names:
             if there := self.register.outlet_at(*_site(place)):
                 return there.id
         if name:
-            known = self._outlets.get(fold(name)) or self._titles.get(title_words(name))
+            is_placed = "(" in name or "." in name  # "TNT Sports (Mexico)" is not the register's
+            known = self._outlets.get(fold(name)) or (None if is_placed else self._titles.get(title_words(name)))
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
 

@@ -9,7 +9,7 @@ from datetime import date, datetime, timedelta
 from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage, rung
 from mercato.model.reports import Newness
 from mercato.rumours.names import Names
-from mercato.rumours.paths import RETOLD_WITHIN, Sourced, origin_of
+from mercato.rumours.paths import RETOLD_WITHIN, UNDOING, Sourced, origin_of
 from mercato.rumours.rates import is_conversion
 
 STALE_AFTER = timedelta(days=14)
@@ -17,7 +17,7 @@ STALE_AFTER = timedelta(days=14)
 SURELY_READ = 0.7
 """The reader's confidence from which one report of a completed move is believed by itself."""
 
-_UNDOING = (Stage.WITHDRAWN, Stage.DENIED)
+_OLD_NEWS = timedelta(days=7)  # for so long after an end, sites still pass on what was told before it
 _BARGAINING = (Stage.TALKS, Stage.BID, Stage.ADVANCED)
 _OUTVOTES = 2  # origins that tell of bargaining, against a single one that had it done
 _SURENESS = (Certainty.DENIED, Certainty.ASKED, Certainty.SPECULATED, Certainty.REPORTED, Certainty.FACT)
@@ -150,7 +150,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     heard.sums |= sums
     heard.said[origin] = said | {stage: at} if stage and is_word else said
     if turns:
-        heard.stage, heard.ended = stage, at if stage in _UNDOING else None
+        heard.stage, heard.ended = stage, at if stage in UNDOING else None
         heard.turns.add(report.document_id)
         heard.announced, heard.done, heard.going_on = False, set(), set()  # they hold for the stage that stood
     if stage is Stage.DONE:
@@ -186,9 +186,12 @@ def _retells(report: Sourced, said: Mapping[Stage, datetime], *, adds: bool) -> 
 
 
 def _is_behind(report: Sourced, heard: Heard) -> bool:
-    """Whether a report at second hand tells of a step that had been reached before the deal was told to be off."""
-    reached = max((rung(stage) for said in heard.said.values() for stage in said), default=-1)
-    return report.gathered and heard.stage in ENDS and 0 <= rung(report.stage) <= reached
+    """Whether a report at second hand tells of a step that had been reached, just after the deal was told off."""
+    if not report.gathered or heard.stage not in ENDS:
+        return False
+    told = [(stage, at) for said in heard.said.values() for stage, at in said.items()]
+    is_soon = any(stage in ENDS and report.when.latest - at <= _OLD_NEWS for stage, at in told)
+    return is_soon and any(0 <= rung(report.stage) <= rung(stage) for stage, _ in told)
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:
@@ -208,11 +211,11 @@ def _overturns(report: Sourced, heard: Heard) -> bool:
     stage = report.stage
     if heard.stage is Stage.DONE:
         if heard.announced:
-            return stage in _UNDOING and report.official
+            return stage in UNDOING and report.official
         if stage in _BARGAINING and len(heard.going_on) >= _OUTVOTES:
             return True
         if not heard.doubtful:
-            return stage in _UNDOING
+            return stage in UNDOING
     if stage is Stage.INTEREST and report.when.latest.date() > heard.closes:
         return False
     if stage in LADDER and heard.stage in LADDER:

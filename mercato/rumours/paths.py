@@ -7,10 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from mercato.model import Certainty, Claim, ClubRef, Link, LinkKind, Stage
-from mercato.model.folding import fold
 from mercato.model.reports import Lead, OriginNode, Report, TimeRange
-from mercato.register.titles import bare_title, title_words
-from mercato.rumours.clubs import is_short_for
+from mercato.register.titles import title_words
 from mercato.rumours.entries import Entry, published
 from mercato.rumours.names import PLAIN, Names, block_of, is_own_site
 
@@ -18,6 +16,8 @@ RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
 _BEFORE_CITED = timedelta(days=1)
 """A paper's story is passed on the same day or the next; longer than that nobody calls it news."""
+UNDOING = (Stage.WITHDRAWN, Stage.DENIED)
+"""The stages that take a signing back."""
 _MOST_RELAYS = 20
 
 
@@ -89,13 +89,18 @@ class Sourced:
         clubs = (club for e in self.entries for club in (e.claim.to, e.claim.from_, e.claim.club) if club)
         return self.official or any(club.name in self.voices for club in clubs)
 
+    @property
+    def announces(self) -> bool:
+        """Whether it is a club's word that the step is done."""
+        return self.stage is Stage.DONE and self.is_clubs_word
+
 
 def traced(
     documents: Iterable[Sequence[Entry]], likeness: Mapping[tuple[str, str], float], names: Names
 ) -> list[Sourced]:
     """For each document's entries, in their order, a report with whom it rests on; `likeness` as for `with_copies`."""
     reports = with_houses([sourced(entries, names) for entries in documents], names)
-    return with_voices(with_relays(with_copies(reports, likeness)))
+    return with_announcements(with_voices(with_relays(with_copies(reports, likeness))))
 
 
 def sourced(entries: Sequence[Entry], names: Names) -> Sourced:
@@ -112,11 +117,10 @@ def sourced(entries: Sequence[Entry], names: Names) -> Sourced:
 
 
 def _is_published_by(club: str, outlet: str, called: str, names: Names) -> bool:
-    """Whether an outlet is a club's site by the register, or is unknown there and called as the club is."""
-    name = names.club_name(club, club.removeprefix(PLAIN))
-    if not outlet.startswith(PLAIN):
-        return is_own_site(ClubRef(name, club), outlet, names.register)
-    return names.club_key(ClubRef(called)) == club or is_short_for(PLAIN + fold(name), PLAIN + fold(called))
+    """Whether an outlet is a club's site by the register, or is unknown there and has one of the club's names."""
+    if outlet.startswith(PLAIN):
+        return (own := names.register.club_behind(called)) is not None and own.id == club
+    return is_own_site(ClubRef(names.club_name(club, club), club), outlet, names.register)
 
 
 def _is_hearsay(entry: Entry) -> bool:
@@ -140,31 +144,43 @@ def _chain(claim: Claim, names: Names) -> list[tuple[str, str]]:
 
 def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
     """A journalist and his outlet, the papers of a newsroom, two spellings: under the key of the first to be heard."""
-    keys = dict.fromkeys(key for report in reports for key in report.keys)
-    heard = {key: _however_spelt(_in_full(key, keys)) for key in keys}
+    heard = dict.fromkeys(key for report in reports for key in report.keys)
+    publishers = dict.fromkeys(report.own for report in reports)
     staff = dict(pair for report in reversed(reports) for pair in _staff(report, names))
     first: dict[str, str] = {}
     one: dict[str, str] = {}
-    spelt = set(heard.values())
-    for key, own in heard.items():
-        houses = (*names.houses_of(staff[key]), *names.houses_of(key)) if key in staff else names.houses_of(key)
-        one[key] = first.setdefault(next((h for h in map(_however_spelt, houses) if h in spelt), own), key)
-    if len(first) == len(one):
-        return list(reports)
-    return [replace(report, own=one[report.own], keys=tuple(one[key] for key in report.keys)) for report in reports]
+    for key in heard:
+        meant = key if key in publishers else _in_full(key, (*publishers, *heard), names)
+        # A reprint has its author under another outlet: the register knows better.
+        houses = (
+            *(names.houses_of(meant) if names.writes_for(meant) else ()),
+            *names.houses_of(staff.get(meant, meant)),
+        )
+        one[key] = first.setdefault(next((house for house in houses if house in heard), meant), key)
+    return list(reports) if len(first) == len(one) else [_under(report, one) for report in reports]
 
 
-def _in_full(source: str, others: Iterable[str]) -> str:
-    """ "Evening News" beside "Edinburgh Evening News": an unknown name is the only longer one that has its words."""
-    if not source.startswith(PLAIN):
-        return source
-    words = set(title_words(source.removeprefix(PLAIN)))
-    longer = [one for one in others if words < set(title_words(one.removeprefix(PLAIN)))]
-    return longer[0] if len(longer) == 1 else source
+def _under(report: Sourced, keys: Mapping[str, str]) -> Sourced:
+    """A report with other keys for its sources. Who cites his own house has it from nobody else."""
+    own = keys[report.own]
+    cited = [(keys[key], name) for key, name in zip(report.keys[:-1], report.names, strict=False) if keys[key] != own]
+    return replace(
+        report, own=own, keys=(*(key for key, _ in cited), own), names=(*(n for _, n in cited), report.own_name)
+    )
 
 
-def _however_spelt(source: str) -> str:
-    return PLAIN + bare_title(source.removeprefix(PLAIN)) if source.startswith(PLAIN) else source
+def _in_full(cited: str, heard: Iterable[str], names: Names) -> str:
+    """ "Evening News" beside "Edinburgh Evening News": an unknown name is the first alike, or the only longer one.
+
+    A club that is cited is not the site of its fans.
+    """
+    name = cited.removeprefix(PLAIN)
+    if name == cited or name in names.register.club_names:
+        return cited
+    words, titles = title_words(name), {one: title_words(one.removeprefix(PLAIN)) for one in heard}
+    alike = [one for one, title in titles.items() if title == words]
+    longer = [one for one, title in titles.items() if set(words) < set(title)]
+    return longer[0] if len(longer) == len(alike) == 1 else alike[0]
 
 
 def _staff(report: Sourced, names: Names) -> Iterator[tuple[str, str]]:
@@ -213,23 +229,33 @@ def with_relays(reports: Sequence[Sourced]) -> list[Sourced]:
 
 
 def with_voices(reports: Sequence[Sourced]) -> list[Sourced]:
-    """Who quotes the same person for the same step as another outlet just has is no origin: one press conference.
-
-    Nor is who tells of a signing that a club has announced.
-    """
+    """Who quotes the same person for the same step as another outlet just has is no origin: one press conference."""
     first: dict[tuple[str, Stage | None], Sourced] = {}
-    found, announced = [], False
+    found = []
     for report in reports:
         words = [(block_of(voice), report.stage) for voice in report.voices]
         recent = [first[one] for one in words if one in first]
         recent = [one for one in recent if report.when.latest - one.when.latest <= RETOLD_WITHIN]
         if not recent:
             first |= dict.fromkeys(words, report)
-        is_done = report.stage is Stage.DONE
-        retells = any(one.origin != report.own for one in recent) or (is_done and announced)
-        found.append(replace(report, gathered=True) if retells and not (report.cites or report.official) else report)
-        announced = announced or (is_done and report.is_clubs_word)
+        found.append(_at_second_hand(report) if any(one.origin != report.own for one in recent) else report)
     return found
+
+
+def with_announcements(reports: Sequence[Sourced]) -> list[Sourced]:
+    """Nor is who tells of a signing that a club has announced, before him or at the same time, and not taken back."""
+    words = [report for report in reports if report.announces]
+    found, stands = [], False
+    for report in reports:
+        beside = (one for one in words if one.official or not report.announces)
+        is_known = stands or any(one.when.overlaps(report.when) for one in beside)
+        found.append(_at_second_hand(report) if report.stage is Stage.DONE and is_known else report)
+        stands = report.announces or (stands and report.stage not in UNDOING)
+    return found
+
+
+def _at_second_hand(report: Sourced) -> Sourced:
+    return report if report.cites or report.official else replace(report, gathered=True)
 
 
 def _retold(report: Sourced, cited: Sequence[Sourced]) -> Sourced | None:

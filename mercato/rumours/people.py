@@ -35,6 +35,10 @@ class Mention:
             return bool(self.homes & other.clubs or other.homes & self.clubs)
         return bool(self.clubs & other.clubs)
 
+    def is_with(self, other: Mention) -> bool:
+        """Whether two strangers are said to be at one club."""
+        return not (self.is_known or other.is_known or self.homes.isdisjoint(other.homes))
+
     @property
     def is_known(self) -> bool:
         """Whether the key stands for a person by itself: the register's, or one that a verdict has set."""
@@ -134,7 +138,7 @@ def _join_equal_names(groups: _Groups, mentions: Sequence[Mention]) -> None:
 def _join_variants(groups: _Groups, mentions: Sequence[Mention]) -> None:
     """Two full names a slip apart are one person; a short form is the one person's whom it can mean.
 
-    So is a name without the first of two given names.
+    So is a name without the first of two given names, of a stranger at the same club.
     """
     full = [m for m in mentions if _words(m) >= 2]
     longer: dict[str, list[Mention]] = {}
@@ -145,7 +149,7 @@ def _join_variants(groups: _Groups, mentions: Sequence[Mention]) -> None:
         pairs = [(a, b) for a, b in pairs if len(a) > 1 and len(b) > 1]
         if any(_is_slip(a, b) for a, b in pairs):
             groups.join(one.node, other.node)
-        elif any(b[1:] == a or (a[-1] == b[-1] and _is_short(a[0], b[0])) for a, b in pairs):
+        elif any((a[-1] == b[-1] and _is_short(a[0], b[0])) or (b[1:] == a and one.is_with(other)) for a, b in pairs):
             longer.setdefault(one.node, []).append(other)
     # "Tam" goes to Tammy before it is asked whether "T" can mean two.
     for short in sorted(full, key=lambda m: -min(map(len, m.names))):

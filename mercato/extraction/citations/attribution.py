@@ -47,7 +47,7 @@ class AttributionReader:
         self.language = language
         self.register = register
         self.text = text
-        self._publisher = Publisher(publisher, register)
+        self._publisher = Publisher(publisher, language.code, register)
         self.publisher_named: list[int] = []  # where the text cites its own outlet
         self.chains = Chains(language, register, text)
         self.citations: dict[int, Citation] = {}

@@ -103,6 +103,8 @@ class OutletNamer:
         """ "à l'Equipe": a common word has a capital only as a title, or as a part of one: "l'Equipe de France"."""
         if items[at].kind is not ItemKind.WORD or "capitalised_nouns" in self.language.words["switches"]:
             return False
+        if items[at].key in name_words()["organisation"]:
+            return False  # "na Arena"
         return not any(item.kind in NATIONS or item.kind is ItemKind.CITY for item in items[at + 1 : at + 3])
 
     def _is_no_club(self, club: ClubName, following: list[Item]) -> bool:

@@ -8,29 +8,29 @@ from mercato.register.titles import bare_title, title_words
 
 
 class Publisher:
-    """An outlet by the name or the domain that a document gives."""
+    """An outlet by the name or the domain that a document in some `language` gives."""
 
-    def __init__(self, outlet: str | None, register: Register) -> None:
-        self._given = outlet or ""
-        self._known = {known.id: known for known in register.outlets_called(self._given)}
+    def __init__(self, outlet: str | None, language: str, register: Register) -> None:
+        self._given, self._language, self._outlets = outlet or "", language, register.outlets
+        called = register.outlets_called(self._given)
+        self._known = {one.id: one for one in called if one.language == language or one.name == self._given}
 
     def is_meant(self, link: Link) -> bool:
         """Whether a cited name is the outlet's own: in full, by its initials ("Info FM"), or by a part of it.
 
-        A part that is another outlet's name is that one: Sport Witness cites Sport.
+        Another outlet of the register is that one: Sport Witness and Sport.de cite Sport, Arsenal Station cites AS.
         """
-        if link.id in self._known:
+        if link.id in self._known or link.name.casefold() == self._given.casefold():
             return True
-        if link.id and "." in self._given:
-            return False  # Sport.de cites Sport
+        other = self._outlets.get(link.id or "")
+        if other is not None and (other.language != self._language or "." in self._given):
+            return False
         written = link.span.text if link.span else link.name
         words = title_words(written)
-        for name in (self._given, *(outlet.name for outlet in self._known.values())):
+        for name in filter(title_words, (self._given, *(outlet.name for outlet in self._known.values()))):
             own = title_words(name)
-            if own and bare_title(name) in (bare_title(link.name), bare_title(written)):
-                return True
-            if link.kind is LinkKind.OUTLET and link.id is None and words and set(words) < set(own):
-                return True
-            if written.isupper() and len(own) > 1 and words == ("".join(word[0] for word in own),):
+            is_part = link.kind is LinkKind.OUTLET and link.id is None and bool(words) and set(words) < set(own)
+            is_initials = written.isupper() and len(own) > 1 and words == ("".join(word[0] for word in own),)
+            if is_part or is_initials or bare_title(name) in (bare_title(link.name), bare_title(written)):
                 return True
         return False

@@ -83,7 +83,7 @@ class Resolver(Fitting):
         # The club that earlier sentences were about: their first subject.
         self.club_spoken_of: ClubName | None = None
         self.spoken_of: Being | None = None
-        # The club that the whole text is about, and the one that publishes it.
+        # The club that the whole text is about, and the one that publishes it, by the register.
         self.main: ClubName | None = None
         self.publisher: ClubName | None = None
         # Pronouns that are objects only, in the language of the text.
@@ -336,8 +336,6 @@ class Resolver(Fitting):
     def _club(self, mention: ClubMention) -> ClubName | None:
         if mention.name is not None:
             return mention.name
-        if mention.relation == "publisher":
-            return self.publisher
         if mention.plural or mention.relation is not None:
             return None
         if mention.pronoun:

@@ -30,6 +30,8 @@ class Act(StrEnum):
     PRESS = "press"
     INSIDERS = "insiders"
     OWN = "own"
+    WELCOMES = "welcomes"
+    PARTS = "parts"
 
 
 class Cue(NamedTuple):

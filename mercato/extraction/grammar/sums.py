@@ -17,7 +17,6 @@ _NUMBER = r"\d{1,3}(?:[.,'’   ]\d{3})+(?:[.,]\d{1,2})?(?!\d)|\d+['’]\d\d?(?!
 _BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
 _BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
 _MILLION = 1_000_000
-_NO_CURRENCY = "XXX"  # ISO 4217
 _ABBREVIATION = 3  # letters: "mln"
 _OPENER_REACH = 30  # characters from "between" or a bracket to its sum
 _CHANGE_REACH = 90  # and from a verb: "has raised its offer for the Brazilian winger from"
@@ -144,15 +143,14 @@ class SumReader:
             self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
             figure.word, figure.end = self._periods[wage[1].lower()], wage.end()
-        is_sum = figure.money and figure.money.high < _NO_SUM and figure.money.currency != _NO_CURRENCY
-        return figure if is_sum else None
+        return figure if figure.money and figure.money.high < _NO_SUM else None
 
     def named_currency(self, text: str, start: int) -> str | None:
         """The currency that the sum at `start` names, unless it stands in brackets, as a conversion does."""
         match = self._amount.match(text, start)
         if match is None or _IN_BRACKETS.search(text, max(start - _OPENER_REACH, 0), start):
             return None
-        return currency if (currency := self._currency_of(match)) != _NO_CURRENCY else None
+        return self._currency_of(match)
 
     def bare_sum(self, millions: float, currency: str, text: str, end: int) -> Money | None:
         """The sum that a bare number stands for, with what follows it at `end`; None where it counts something else."""

@@ -211,7 +211,7 @@ class Decisions:
         kind, being, known = candidate.kind, candidate.being, candidate.proposed
         leaves = kind in (ClaimKind.MOVE, ClaimKind.EXIT)
         if home is None and kind is not ClaimKind.MOVE:
-            home = being.club
+            home = being.club or (self.candidates.trace.resolver.publisher if kind is ClaimKind.STAY else None)
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
         not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)
@@ -261,7 +261,7 @@ class Decisions:
     def _is_void(self, mention: Mention) -> bool:
         """Whether a source is none, a condition an aim or a lone word, or a year gone by: no news ends then."""
         if isinstance(mention.value, Link):
-            return self._parts.is_no_source(mention) or is_no_source(mention, self.candidates.trace)
+            return self._parts.is_no_source(mention) or is_no_source(mention, self.candidates)
         if isinstance(mention.value, Clause):
             return mention.value.is_aim or " " not in self.document.text[slice(*mention.value.span)]
         day = self.candidates.trace.resolver.day

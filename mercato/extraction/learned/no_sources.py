@@ -5,35 +5,42 @@ The network is offered every capital near a word of citing, and takes some. Each
 
 from __future__ import annotations
 
-from mercato.extraction.citations.source_names import beside_report, is_persons_name
+from itertools import pairwise
+
+from mercato.extraction.citations.source_names import is_persons_name
 from mercato.extraction.grammar.speech import Act, speech_of
+from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.model import Link, LinkKind
 
 _NAMELESS = (Act.PRESS, Act.INSIDERS, Act.OWN)
+_SEAT = 3  # tokens from an outlet to its town: ", de Sevilha"
 _BEHIND = 30  # characters: room for "news site"
 
 
-def is_no_source(source: Mention, trace: Trace) -> bool:
+def is_no_source(source: Mention, candidates: Candidates) -> bool:
     """Whether the words of a possible source are something else. An outlet of the register is always one."""
-    link = source.value
+    link, trace = source.value, candidates.trace
     if not isinstance(link, Link) or link.id is not None or link.kind is not LinkKind.OUTLET:
         return False
     row = trace.sentences[source.sentence].row
     cues = speech_of(trace.language.code).cues(trace.text, row.start, row.end)
-    if any(cue.act in _NAMELESS and cue.start < source.end and source.start < cue.end for cue in cues):
+    if any(cue.act in _NAMELESS and source.start <= cue.start < source.end <= cue.end for cue in cues):
         return True  # "Portugiesischen Medienberichten zufolge"
-    people = (m for m in trace.mentions if m.sentence == source.sentence and isinstance(m.value, Being))
-    if any(source.start < one.start < one.hides and one.end <= source.end and _is_full(one, trace) for one in people):
-        return True  # "nach Stürmer Tom Berg erkundigt"
-    return _only_describes(source, trace) or (not _is_title(link.name) and _is_place(source, trace))
+    if _only_describes(source, trace):
+        return True
+    is_plain = not _is_title(link.name)
+    return is_plain and (_names_somebody(source, trace) or _is_place(source, trace) or is_seat(source, candidates))
 
 
-def _is_full(person: Mention, trace: Trace) -> bool:
-    return is_persons_name(trace.text[person.start : person.end])
+def _names_somebody(source: Mention, trace: Trace) -> bool:
+    """ "nach Stürmer Tom Berg erkundigt": a noun, and somebody's full name behind it."""
+    people = (m for m in trace.mentions if isinstance(m.value, Being) and source.start < m.start < m.end <= source.end)
+    return any(is_persons_name(trace.text[one.start : one.end]) for one in people)
 
 
 def _only_describes(source: Mention, trace: Trace) -> bool:
@@ -43,7 +50,8 @@ def _only_describes(source: Mention, trace: Trace) -> bool:
     written = text[source.start : source.end].lower()
     if behind[:1] in QUOTES and behind[1:2].isalnum():
         return written.endswith(tuple(nouns))
-    return " " not in written and written.isalpha() and not nouns.isdisjoint(behind.split()[:2])
+    pairs = pairwise(behind.split()[:3] if behind[:1].isalpha() else ())
+    return written.isalpha() and any(noun in nouns and not name[0].islower() for noun, name in pairs)
 
 
 def _is_title(name: str) -> bool:
@@ -53,11 +61,30 @@ def _is_title(name: str) -> bool:
 
 
 def _is_place(source: Mention, trace: Trace) -> bool:
-    """ "nacida en Quibdó", "Ovación, de Montevideo": behind a preposition, and no word of reporting near."""
-    language, row = trace.language, trace.sentences[source.sentence].row
-    *earlier, before = ["", *trace.text[row.start : source.start].lower().split()]
-    role = language.preposition_roles.get(before)
-    sources = [m.value for m in trace.mentions if m.sentence == source.sentence and m.end < source.start]
-    is_behind_outlet = bool(sources) and isinstance(sources[-1], Link) and sources[-1].kind is LinkKind.OUTLET
-    is_home = role == "of" and earlier[-1].endswith(",") and is_behind_outlet
-    return is_home or (role == "place" and not beside_report(trace.text, source.start, source.end, language))
+    """ "nacida en Quibdó": behind a preposition of place, in a clause without a word of reporting."""
+    language, thesaurus = trace.language, load_thesaurus(trace.language.code)
+    words = trace.text[trace.sentences[source.sentence].row.start : source.start].rpartition(",")[2].lower().split()
+    if not words or thesaurus is None or language.preposition_roles.get(words[-1]) != "place":
+        return False
+    behind = trace.text[source.end : source.end + _BEHIND].split()[:1]
+    return not any("report" in thesaurus.classes(word) for word in (*words, *behind))
+
+
+def is_seat(name: Mention, candidates: Candidates) -> bool:
+    """Whether a name only tells where an outlet is at home: "o jornal ABC, de Sevilha, noticiou". It is no club then.
+
+    Not so where the citation is put into a clause: "se rapproche, selon L'Équipe, de Marseille, qui ...".
+    """
+    trace, outlet = candidates.trace, candidates.at.get(name.place - _SEAT)
+    if outlet is None or not isinstance(outlet.value, Link) or outlet.value.kind is not LinkKind.OUTLET:
+        return False
+    sentence, language = trace.sentences[name.sentence], trace.language
+    comma, _, word = trace.text[outlet.end : name.start].strip().partition(" ")
+    is_of = language.preposition_roles.get(word) == "of" and word not in language.words.get("joined_articles", ())
+    following = [node for node in sentence.nodes if node.start >= name.end][:2]
+    if not (is_of and comma == "," == trace.text[name.end : name.end + 1]) or any(
+        n.has("relatives") for n in following
+    ):
+        return False
+    opens = max(sentence.row.start, trace.text.rfind(":", sentence.row.start, outlet.start))
+    return not any(opens <= event.span[0] < outlet.start for event in sentence.events)

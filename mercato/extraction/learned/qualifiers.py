@@ -47,6 +47,8 @@ class Qualifiers:
         is_close = any(one.being is candidate.being and one.stage is stage is Stage.ADVANCED for one in earlier)
         if wording.name == "planned" and is_close:
             return (stage,)  # he may have agreed, and the offer be still to come
+        if wording.name == "untouched" and _is_borne_out(stage, wording, sentences):
+            return (stage,)
         return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
 
     def _deal_of(self, wording: Wording) -> Candidate | None:
@@ -56,6 +58,15 @@ class Qualifiers:
         named = [one for one in his if one.club and self._candidates.is_named_in(one.club.key, wording.sentence)]
         found = his if len(his) == 1 else named
         return found[0] if len(found) == 1 else None
+
+
+def _is_borne_out(stage: Stage, wording: Wording, sentences: Sequence[Reading]) -> bool:
+    """Whether a step before "no contact yet" is a denial, or talks, which may be with the agent."""
+    _, start, _ = _clause(wording, sentences[wording.sentence])
+    before = (event for sentence in sentences for event in sentence.events if event.span[1] <= start)
+    if stage is Stage.DENIED:
+        return any(event.negated or event.stage is stage or event.frame == "deny" for event in before)
+    return any(event.stage is stage and not (event.negated or event.unreached) for event in before)
 
 
 def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:

@@ -38,26 +38,21 @@ class Reach:
     def within(self, candidate: Candidate, sources: list[Mention], possible: Sequence[Mention]) -> list[Mention]:
         """Those of its likely `sources` that may be a candidate's; else the `possible` ones that stand with its story.
 
-        What the outlet has on its own word has no source but one that is cited for just that. Who is cited for other
-        stories alone doesn't take the place of this one's own source; nor does he reach back over it, where the outlet
-        reports at first hand. (An article that retells another's often names it only late, and for all of it.)
+        Who is cited for other stories alone doesn't take the place of this one's own source or of the outlet's own
+        word, and behind that word nobody does who isn't cited for just this story. Nor does he reach back over it,
+        where the outlet reports at first hand: an article that retells another's often names that late, for all of it.
         """
         story = _story(candidate)
-        if story is None or not possible:
+        if story is None or not (sources or possible):
             return sources
-        own = [source for source in sources if story in self._cited_for[source.start]]
-        if any(self._vouches(at, start, story) for at, start in self._own_words):
-            return own
-        others = [source for source in sources if self._cited_for[source.start] and source not in own]
-        if not own:
+        vouched = next((at for at, start in self._own_words if story in self._cited_for[start]), None)
+        others = [one for one in sources if self._cited_for[one.start] and story not in self._cited_for[one.start]]
+        if vouched is not None:
+            others += [one for one in sources if one.sentence > vouched and not self._cited_for[one.start]]
+        elif not any(story in self._cited_for[source.start] for source in sources):
             others = [one for one in others if self._own_words and self._is_told_before(story, one.sentence)]
         left = [source for source in sources if source not in others]
-        return left or [source for source in possible if story in self._cited_for[source.start]]
-
-    def _vouches(self, sentence: int, start: int, story: str) -> bool:
-        """Whether an own word is of a story: one that it stands with, else the only one that is told before it."""
-        told = self._cited_for[start] or {place.story for place in self._places if place.sentence < sentence}
-        return story in told and (len(told) == 1 or bool(self._cited_for[start]))
+        return left or [one for one in possible if vouched is None and story in self._cited_for[one.start]]
 
     def _is_told_before(self, story: str, sentence: int) -> bool:
         """Whether a story stands in the body of the text before a sentence, and not in that one."""
@@ -96,7 +91,12 @@ class Reach:
         for place in self._places:
             places.setdefault(place.sentence, []).append(place)
         found = (_dealt_out(self._trace.sentences[at], some, places.get(at, ())) for at, some in starts.items())
-        return dict(pair for pairs in found for pair in pairs)
+        cited = dict(pair for pairs in found for pair in pairs)
+        for at, citation in self._trace.attribution.citations.items():  # "the same outlet says"
+            again = (link.span.start for link in citation.links if link.span and at not in starts)
+            for start in cited.keys() & again:
+                cited[start].update(place.story for place in places.get(at, ()) if cited[start])
+        return cited
 
 
 def _story(candidate: Candidate) -> str | None:

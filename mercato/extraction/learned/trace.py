@@ -10,10 +10,12 @@ from collections.abc import Iterator
 import msgspec
 
 from mercato.extraction.assembly import Assembler
+from mercato.extraction.citations.quotations import quotations
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
+from mercato.extraction.grammar.speech import Act, speech_of
 from mercato.extraction.grammar.sums import bare_number
 from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import bystanders, name_words
@@ -98,10 +100,10 @@ class Trace:
         self._last_sum = -2  # the last sentence with a sum: behind one, "five more" is one too
         self._figures = rules.language.figures
         size = f"sentences {min(len(read).bit_length(), 4)}"
+        if self.resolver.publisher and self.resolver.publisher.key not in self._by_name and self._welcomes():
+            self._add_publisher(self.resolver.publisher, read[0].row.start)
         for number, reading in enumerate(read):
             row = reading.row
-            if number == 0 and self.resolver.publisher and self.resolver.publisher.key not in self._by_name:
-                self._add_publisher(self.resolver.publisher, row.start)
             self._add(reading)
             self.ends.append(len(self.tokens))
             opens = number == 0 or read[number - 1].row.block != row.block
@@ -109,8 +111,15 @@ class Trace:
             self.tokens.append(named(f"end of {row.kind.value}", size, *notes))
             self.spans.append((row.end, row.end))
 
+    def _welcomes(self) -> bool:
+        """Whether the writer greets somebody, and bids nobody farewell: a club's site tells of sales and rivals too."""
+        quoted = list(quotations(self.text, 0, len(self.text)))
+        cues = speech_of(self.language.code).cues(self.text, 0, len(self.text))
+        acts = {cue.act for cue in cues if not any(one.start <= cue.start < one.end for one in quoted)}
+        return Act.WELCOMES in acts and Act.PARTS not in acts
+
     def _add_publisher(self, club: ClubName, start: int) -> None:
-        """A club's own news goes without its name. It is read as if that stood before it: "Anderlecht: ..."."""
+        """A club's own signing goes without its name. It is read as if that stood before it: "Anderlecht: ..."."""
         self._by_name.add(club.key)
         features = self._of_club(club, "named") + named("role None False")
         self._add_mention(Mention(start, start, start, club, features), {})

@@ -11,6 +11,7 @@ from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.no_sources import is_seat
 from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.learned.wordings import Wording
@@ -19,10 +20,9 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import NodeKind, aside_around
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.deals import deals_in_idioms, denied_deals
-from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Deal, Link, LinkKind, Money, MoneyKind, Span, Stage
+from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
 
 _BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
-_SEAT = 3  # tokens from an outlet to its town: ", de Sevilha"
 _RELATIVE = 3  # the nodes of "who have sacked"
 
 
@@ -262,18 +262,7 @@ class Vetoes:
         mentions = self._candidates.mentions[club.key]
         if club.club is None:
             return any(source.start <= mention.start < source.end for source in cited for mention in mentions)
-        return all(any(_is_part_of(m, source) for source in cited) or self._is_seat(m) for m in mentions)
-
-    def _is_seat(self, club: Mention) -> bool:
-        """Whether a club's name only tells where an outlet is at home: "o jornal ABC, de Sevilha, noticiou"."""
-        trace = self._candidates.trace
-        source = self._candidates.at.get(club.place - _SEAT)
-        if source is None or not isinstance(source.value, Link) or source.value.kind is not LinkKind.OUTLET:
-            return False
-        comma, _, word = trace.text[source.end : club.start].strip().partition(" ")
-        return (
-            comma == "," == trace.text[club.end : club.end + 1] and trace.language.preposition_roles.get(word) == "of"
-        )
+        return all(any(_is_part_of(m, source) for source in cited) or is_seat(m, self._candidates) for m in mentions)
 
     def is_mispaired(self, candidate: Candidate) -> bool:
         """Whether its club is one of those."""

@@ -172,7 +172,8 @@ class WordParts:
         )
         known = any(knows(last) and not knows(name.rsplit(" ", 1)[-1]) for knows in (self.is_borne, self.is_surname))
         following = text[after : after + _LONGEST_VERB].split(maxsplit=1)[:1]
-        owns_nothing = text[after : after + 1] in ",." or any(map(self.is_verb, following))
+        opens = not text[max(after - len(name) - 2, 0) : after - len(name)].strip(" \n.:")  # no "Wechsel" before it
+        owns_nothing = text[after : after + 1] in ",." or (opens and any(map(self.is_verb, following)))
         stands_alone = owns_nothing and text.count(last) == text.count(last + end)
         if firsts and stands_alone and not self.register.people_called(stem):
             return None  # "Péter Kovács," owns nothing, though others are called Kovač

@@ -10,6 +10,7 @@ currencies:
   BRL: ["r$", "reais"]
   TRY: ["türkische lira", "lira"]
   SAR: ["riyal"]
+  CZK: ["tschechische kronen", "tschechischen kronen"]
   DKK: ["dänische kronen", "dänischen kronen"]
   SEK: ["schwedische kronen", "schwedischen kronen"]
   NOK: ["norwegische kronen", "norwegischen kronen"]

@@ -16,7 +16,7 @@ currencies:
   JPY: ["yen"]
   CNY: ["yuan"]
   RUB: ["roubles", "rubles"]
-  # Money of several countries: no sum is read, as it must not be taken for euros.
+  # Money of several countries: such a sum is left out in the end.
   XXX: ["kroner"]
 magnitudes:
   1000: ["k", "thousand"]

@@ -124,7 +124,7 @@ qualifiers:
     - "no contact|contacts|approach|talks|negotiations .. yet"
     - "no contact|contacts|approach|talks|negotiations .. so far"
     - "no contact|contacts|approach|talks|negotiations .. at this stage|point"
-    - "no formal|official|direct? approach has|had been made"
+    - "no formal|official|direct approach has|had been made"
     - "yet to make contact"
     - "yet to make an|any approach|enquiry"
     - "yet to open|hold|start|begin talks|negotiations"

@@ -13,6 +13,7 @@ currencies:
   MXN: ["pesos", "pesos mexicanos"]
   CLP: ["pesos chilenos"]
   COP: ["pesos colombianos"]
+  CZK: ["coronas checas"]
   DKK: ["coronas danesas"]
   SEK: ["coronas suecas"]
   NOK: ["coronas noruegas"]

@@ -15,6 +15,7 @@ currencies:
   XOF: ["fcfa", "f cfa", "francs cfa"]
   BRL: ["r$", "reais", "réaux"]
   SAR: ["riyals"]
+  CZK: ["couronnes tchèques"]
   DKK: ["couronnes danoises"]
   SEK: ["couronnes suédoises"]
   NOK: ["couronnes norvégiennes"]

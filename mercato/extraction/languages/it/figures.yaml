@@ -10,6 +10,7 @@ currencies:
   TRY: ["lire turche"]
   BRL: ["r$", "reais", "real"]
   SAR: ["riyal", "rial"]
+  CZK: ["corone ceche"]
   DKK: ["corone danesi"]
   SEK: ["corone svedesi"]
   NOK: ["corone norvegesi"]

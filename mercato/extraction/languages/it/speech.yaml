@@ -6,4 +6,6 @@ mute: ["dice|disse sì|no|addio", "dice|disse di sì|no", "ha|aveva .. detto sì
 according: ["secondo", "a detta di|del|dell'|dello", "parole|parola di|del|dell'|dello"]
 press: ["secondo|stando|per .. indiscrezioni|voci|rumors|rumours|media|stampa|giornali|tabloid", "si vocifera|mormora|dice", "voci|indiscrezioni che|provenienti|dalla|dall'|insistenti", "dalle voci", "la|dalla|sulla stampa", "i|dai|sui|alcuni|diversi media|giornali|tabloid|quotidiani", "rimbalza|rimbalzano"]
 insiders: ["fonti vicine|interne|del|della|di", "secondo|stando .. fonti", "ambienti vicini", "filtra|trapela"]
-own: ["quanto ci risulta", "ci risulta", "nostra redazione|emittente|testata", "nostro giornale|portale|sito|quotidiano", "nostre informazioni|fonti|indiscrezioni|verifiche", "quanto abbiamo appreso|raccolto|ricostruito", "da noi raccolte|raccolto|raccolta|appreso|verificato", "siamo in grado di"]
+own: ["quanto ci risulta", "ci risulta", "nostra redazione|emittente|testata", "nostro giornale|quotidiano", "nostre informazioni|fonti|indiscrezioni|verifiche", "quanto abbiamo appreso|raccolto|ricostruito", "da noi raccolte|raccolto|raccolta|appreso|verificato", "siamo in grado di confermare|rivelare|anticipare"]
+welcomes: ["benvenuto|benvenuta|bentornato|bentornata", "nostro|nostra nuovo|nuova"]
+parts: ["in bocca al lupo", "augura|auguriamo", "ringrazia|ringraziamo|saluta"]

@@ -10,6 +10,7 @@ currencies:
   BRL: ["r$", "r $", "brl", "reais", "real"]
   CHF: ["chf", "francos suíços"]
   SAR: ["riais", "riyals"]
+  CZK: ["coroas checas"]
   DKK: ["coroas dinamarquesas"]
   SEK: ["coroas suecas"]
   NOK: ["coroas norueguesas"]

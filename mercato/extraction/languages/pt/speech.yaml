@@ -6,4 +6,6 @@ mute: ["diz|disse sim|adeus", "diz|disse não a|ao|à", "conta|contou com", "por
 according: ["segundo", "de acordo com", "nas palavras de|do|da"]
 press: ["segundo|acordo .. imprensa|mídia|jornais|rumores|relatos|notícias", "a|pela|na imprensa|mídia", "os|vários|alguns|pelos|nos jornais|veículos|tabloides", "especula|fala|diz|comenta - se", "rumores .. apontam|indicam|dão|ligam", "o rumor de"]
 insiders: ["fonte|fontes próxima|próximas|ligada|ligadas|do|da", "segundo|acordo .. fontes", "pessoas próximas|ligadas"]
-own: ["nosso jornal|portal|site", "nossa reportagem|redação", "a coluna|reportagem apurou|soube|confirmou", "apurou|soube a coluna|reportagem", "apuração da coluna|reportagem", "apurámos|apuramos", "conseguimos apurar", "foi possível apurar", "nossas fontes|informações"]
+own: ["nosso jornal", "nossa reportagem|redação", "a coluna|reportagem apurou|soube|confirmou", "apurou|soube a coluna|reportagem", "apuração da coluna|reportagem", "apurámos|apuramos", "conseguimos apurar", "foi possível apurar", "nossas fontes|informações"]
+welcomes: ["bem - vindo|vinda", "nosso|nossa novo|nova", "nosso|nossa .. reforço"]
+parts: ["deseja|desejamos", "obrigado|obrigada|agradece", "boa sorte"]
