@@ -22,12 +22,13 @@ from tests.rumours.stories import KEPT_ASIDE, STORIES, Score, judged
 def main() -> None:
     """Print for each question the share of right answers, and how often it was asked."""
     errors, reader = wants_errors(__doc__), RuleReader(REGISTER)
-    dev, aside = (judged(folder, reader, REGISTER) for folder in (STORIES, KEPT_ASIDE))
-    if errors:
-        print(*dev.errors, sep="\n")
-    print("| | dev | kept aside |\n|---|---:|---:|")
-    for question in sorted(dev.asked):
-        print(f"| {question} | {_cell(dev, question)} | {_cell(aside, question)} |")
+    for title, folder in (("stories", ""), ("clubs' own news, text by text", "clubs")):
+        dev, aside = (judged(part / folder, reader, REGISTER) for part in (STORIES, KEPT_ASIDE))
+        if errors:
+            print(*dev.errors, sep="\n")
+        print(f"\n| {title} | dev | kept aside |\n|---|---:|---:|")
+        for question in sorted(dev.asked):
+            print(f"| {question} | {_cell(dev, question)} | {_cell(aside, question)} |")
 
 
 def _cell(score: Score, question: str) -> str:

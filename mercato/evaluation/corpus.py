@@ -23,7 +23,7 @@ from typing import Any
 
 from mercato.errors import DataFileError
 from mercato.evaluation.matching import ClaimRow, fold
-from mercato.model import ClaimKind, Deal, Role, Stage
+from mercato.model import LOANS, ClaimKind, Deal, Role, Stage
 
 BRIEF = "brief"
 """The form of a text that is one line."""
@@ -157,6 +157,8 @@ def _claim(path: Path, number: int, line: str) -> ClaimRow:
         raise wrong(f"a {kind} without its {'fee' if kind is ClaimKind.PRICE else 'until'}")
     if claim["fee"] and not claim["deal"] and kind is not ClaimKind.PRICE:
         raise wrong("a fee without a deal: a move with a fee is permanent, unless a loan or a swap is told")
+    if claim["until"] and kind is ClaimKind.MOVE and claim["deal"] not in LOANS:
+        raise wrong("`until` without a loan: the end of a new club's contract is a further term")
     return claim
 
 

@@ -63,6 +63,7 @@ def test_a_text_of_one_line_takes_its_language_from_the_folder(tmp_path: Path) -
         ("price | Perin | Juventus", "a price without its fee"),
         ("move | Perin | ? > AC Milan | interest | talks", "two values for stage"),
         ("move | Perin | ? > AC Milan | bid | fee 5m EUR", "a fee without a deal"),
+        ("move | Perin | ? > AC Milan | done | until 2028", "`until` without a loan"),
         ("wish | Perin | AC Milan", r"expected `move\|exit"),
     ],
 )

@@ -6,7 +6,7 @@ import pytest
 
 from mercato.extraction.grammar.language import load_language
 from mercato.model import Claim, ClaimKind, Deal, MoneyKind
-from tests.extraction.reading import read
+from tests.extraction.reading import read, steps
 
 DAY = "2025-07-01"
 
@@ -361,3 +361,17 @@ def test_the_ends_of_a_fee(language: str, text: str, millions: tuple[float, floa
 )
 def test_an_old_move_or_an_idiom_tells_no_form_of_deal(language: str, text: str) -> None:
     assert move(language, text).deal is None
+
+
+@pytest.mark.parametrize(("money", "currency"), [("Kronen", None), ("dänische Kronen", "DKK")])
+def test_crowns_are_no_euros(money: str, currency: str | None) -> None:
+    (claim,) = steps(f"Werder Bremen bietet 30 Millionen {money} für Tom Harkin vom FC Kopenhagen.", language="de")
+    assert (claim.fee and claim.fee.currency) == currency
+
+
+def test_the_hour_of_the_deadline_is_no_fee() -> None:
+    text = (
+        "Bolton have been linked with Tom Harkin of Hull. Barnsley have already offered £350,000.\n\n"
+        "He has been used mainly from the bench. Bolton have until 11pm on Friday to complete their business."
+    )
+    assert {claim.fee.low for claim in steps(text) if claim.fee} == {350_000}

@@ -237,3 +237,26 @@ def test_an_initial_tells_brothers_apart() -> None:
 )
 def test_a_club_that_the_text_names_has_its_nickname_though_another_is_called_so(text: str, club: str) -> None:
     assert [claim.to.name for claim in reader().read(document(text, language="fr")) if claim.to] == [club]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "club"),
+    [
+        ("fr", "Le SC Fribourg veut Tom Harkin.", "Freiburg"),
+        ("fr", "Le FC Fribourg veut Tom Harkin.", "FC Fribourg"),
+        ("es", "El VfL Wolfsburgo quiere a Tom Harkin.", "Wolfsburg"),
+    ],
+)
+def test_a_clubs_initials_stand_before_its_town_in_another_language(language: str, text: str, club: str) -> None:
+    assert [claim.to and claim.to.name for claim in steps(text, language=language)] == [club]
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("Tom Brandners hat seinen Vertrag bei Werder Bremen verlängert.", "Tom Brandners"),
+        ("Der Wechsel Tom Brandners ist perfekt: Er geht zum SC Paderborn.", "Tom Brandner"),
+    ],
+)
+def test_a_subject_keeps_its_last_letter_and_an_owner_does_not(text: str, name: str) -> None:
+    assert [claim.person.name for claim in steps(text, language="de")] == [name]

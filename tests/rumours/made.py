@@ -42,11 +42,14 @@ def say(
     key: str | None = None,
     language: str = "en",
     address: str | None = None,
+    author: str | None = None,
 ) -> Document:
     """Append a document with its claims, seen when it was surely out."""
     body = text or f"{outlet} on {day}, number {next(_counter)}"
     name = key or f"{outlet} {day} {hashlib.sha256(body.encode()).hexdigest()[:6]}"
-    document = document_from_text(body, key=name, date=day, outlet=outlet, language=language, address=address)
+    document = document_from_text(
+        body, key=name, date=day, outlet=outlet, language=language, address=address, author=author
+    )
     assert document.published is not None
     made = [_claim(document, place, fields) for place, fields in enumerate(claims)]
     seen = document.published.latest + timedelta(seconds=1)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import Attribution, Link, LinkKind
+from mercato.model import Attribution, Link, LinkKind, Money, Terms
 from mercato.register import Register
 from tests.rumours.made import book, move, say
 
@@ -71,3 +71,71 @@ def test_who_tells_that_it_is_off_confirms_nothing(ledger: Ledger, register: Reg
     for day, outlet in (("2024-07-02", "Bild"), ("2024-07-03", "AS")):
         say(ledger, day, outlet, move("Ada Novello", "Arsenal", stage="withdrawn"))
     assert heard(ledger, register)[1] == ["origin", "update", "confirmation"]
+
+
+def signed(club: str = "Arsenal", stage: str = "done", **more: Any) -> dict[str, Any]:
+    return move("Ada Novello", club, "Genk", stage, **more)
+
+
+@pytest.mark.parametrize("order", [("arsenal.com", "BBC Sport"), ("BBC Sport", "arsenal.com")])
+def test_who_tells_what_a_club_has_announced_is_no_origin(
+    ledger: Ledger, register: Register, order: tuple[str, ...]
+) -> None:
+    for outlet in order:
+        say(ledger, "2025-07-02", outlet, signed())
+    say(ledger, "2025-07-09", "Sky Sports", signed())
+    assert heard(ledger, register)[0] == ["arsenal.com"]
+
+
+def test_an_announced_signing_outweighs_one_with_more_origins(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2025-07-01", "The Sun", signed("Chelsea"))
+    say(ledger, "2025-07-02", "Daily Mail", signed("Chelsea"))
+    say(ledger, "2025-07-02", "arsenal.com", signed())
+    (believed,) = (rumour for rumour in book(ledger, register).rumours() if rumour.came_true)
+    assert (believed.club_name, believed.conflicts[-1].rule) == ("Arsenal", "a club has announced it")
+
+
+@pytest.mark.parametrize(("day", "stage"), [("2025-07-04", "withdrawn"), ("2025-08-01", "agreed")])
+def test_old_news_at_second_hand_revives_no_deal(ledger: Ledger, register: Register, day: str, stage: str) -> None:
+    say(ledger, "2025-07-01", "BBC Sport", move("Ada Novello", "Arsenal", stage="agreed"))
+    say(ledger, "2025-07-03", "BBC Sport", move("Ada Novello", "Arsenal", stage="withdrawn"))
+    say(ledger, day, "Metro", resting_on(LinkKind.PRESS, "unnamed media", "agreed"))
+    assert [rumour.stage for rumour in book(ledger, register).rumours()] == [stage]
+
+
+@pytest.mark.parametrize(
+    ("outlet", "cited", "origins"),
+    [
+        ("Il Corriere di Lugo", {"cites": ["Corriere di Lugo"]}, 1),
+        ("Lugo Evening News", {"cites": ["Evening News"]}, 1),
+        ("Lugo Post", {"journalists": ["Tom Bellamy (Lugo Post)"]}, 1),
+        ("Just Arsenal", {"cites": ["Arsenal"]}, 2),
+    ],
+)
+def test_a_source_under_two_names_is_one_origin(
+    ledger: Ledger, register: Register, outlet: str, cited: dict[str, Any], origins: int
+) -> None:
+    say(ledger, "2025-07-01", outlet, signed(stage="talks"))
+    say(ledger, "2025-07-02", "Metro", signed(stage="talks", **cited))
+    assert len(heard(ledger, register)[0]) == origins
+
+
+def test_an_author_is_one_with_his_outlet(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2025-07-01", "Lugo Post", signed(stage="talks"), author="Tom Bellamy")
+    say(ledger, "2025-07-02", "Metro", signed(stage="talks", journalists=["Tom Bellamy"]))
+    say(ledger, "2025-07-03", "Lugo Post", signed(stage="agreed", journalists=["Tom Bellamy"]))
+    assert heard(ledger, register) == (["Lugo Post"], ["origin", "relay", "update"])
+
+
+def test_another_sum_of_a_text_is_not_the_fee(ledger: Ledger, register: Register) -> None:
+    fee, raised_by = Money(21e6, 21e6, "EUR"), Money(6e6, 6e6, "EUR")
+    say(ledger, "2025-07-01", "BBC Sport", signed(stage="agreed", fee=fee, terms=Terms(amounts=(raised_by,))))
+    (rumour,) = book(ledger, register).rumours()
+    assert [said.low for said in rumour.fees] == [fee.low]
+
+
+@pytest.mark.parametrize(("club", "people"), [("Genk", 1), ("Hull City", 2)])
+def test_a_first_given_name_may_be_left_out(ledger: Ledger, register: Register, club: str, people: int) -> None:
+    say(ledger, "2025-07-01", "BBC Sport", signed())
+    say(ledger, "2025-07-02", "Metro", move("Maria Ada Novello", "Genk" if people > 1 else "Arsenal", club))
+    assert len({rumour.person for rumour in book(ledger, register).rumours()}) == people

@@ -97,7 +97,7 @@ class SumReader:
         self._later = self._after_pattern(data, apart=True)
         self._wage = re.compile(rf"\s?({one_of(self._periods)})\b", re.I)
         self._change, self._no_change = (_before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
-        self._counted = re.compile(rf"\s(?:{one_of(data.get('counted', ()))})\b", re.I)
+        self._counted = re.compile(rf"\s?(?:{one_of(data.get('counted', ()))})\b", re.I)
         self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s{_IN_FIGURES}", re.I)
         self._add_on_tail = re.compile(
             rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I

@@ -287,8 +287,6 @@ class Trace:
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
                 yield self._date(self._dates.dated_among(value, reading.nodes), item.start, item.end, hides=item.end)
-            elif self.text[item.end : item.end + 1].isalpha():
-                continue  # "11pm" is no sum
             elif kind is ItemKind.NUMBER and self._currency and (millions := bare_number(item.key)) is not None:
                 yield self._bare_sum(millions, item.start, item.end)
 

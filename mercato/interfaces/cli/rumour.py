@@ -68,6 +68,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
         yield f"no report has a move completed; the new club is inferred from {found.inferred_from[:SHORT_ID]}"
     if found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
         yield "that it is done rests on one origin, in words that may be misread"
+    if found.announced and found.came_true:
+        yield "a club has announced it"
     if found.renewed and not found.came_true:
         yield f"a new contract was signed after its last report: {found.renewed[:SHORT_ID]}"
     if found.taken:

@@ -30,7 +30,7 @@ compound_numbers: "{unit}und{tens}"
 range_words: ["bis", "und", "oder", "bis zu"]
 range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
-counted: ["tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent"]
+counted: ["tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent", "uhr"]
 changes: ["erhöht|erhöhte|erhöhen|steigt|stieg|senkt|senkte|sinkt|sank .. von"]
 change_links: ["auf"]
 plus_words: ["plus", "+"]

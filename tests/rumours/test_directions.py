@@ -1,0 +1,52 @@
+"""A move to the club that most reports have the person at is misread, unless something speaks for it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.model import ClaimKind, Deal
+from mercato.register import Register
+from tests.rumours.made import book, move, say
+
+HER = "Ada Novello"
+SALE = move(HER, "Leeds United", "Genk", "talks")
+
+
+def told(ledger: Ledger, register: Register, *reports: tuple[str, dict[str, Any]]) -> dict[str, int]:
+    """By each destination how many reports its rumour has, once some outlets have spoken on these days of 2025."""
+    for number, (day, claim) in enumerate(reports):
+        say(ledger, f"2025-{day}", f"Paper {number}", claim)
+    return {one.club_name: len(one.reports) for one in book(ledger, register).rumours() if one.kind is ClaimKind.MOVE}
+
+
+def test_a_deal_that_others_tell_the_other_way_round_is_that_deal(ledger: Ledger, register: Register) -> None:
+    misread = move(HER, "Genk", "Leeds United", "agreed")
+    assert told(ledger, register, ("07-01", SALE), ("07-02", SALE), ("07-03", misread)) == {"Leeds United": 3}
+
+
+def test_talk_of_a_move_to_ones_own_club_is_left_out(ledger: Ledger, register: Register) -> None:
+    assert told(ledger, register, ("07-01", move(HER, "Genk")), ("07-02", SALE), ("07-03", SALE)) == {"Leeds United": 2}
+
+
+@pytest.mark.parametrize(
+    "reports",
+    [
+        [("07-01", SALE), ("07-02", move(HER, "Genk", "Leeds United"))],
+        [("07-01", SALE), ("07-02", SALE), ("07-03", move(HER, "Genk", "Chelsea", "bid"))],
+        [("06-01", move(HER, "Genk")), ("08-01", SALE), ("08-02", SALE)],
+        [*[("06-01", move(HER, "Leeds United", "Genk", "done"))] * 2, ("08-01", move(HER, "Genk", "Leeds United"))],
+        [*[("06-01", SALE | {"deal": Deal.LOAN})] * 2, ("06-02", move(HER, "Genk", "Leeds United"))],
+    ],
+    ids=["one against one", "a bid for a loanee", "signed since", "bought back", "back from a loan"],
+)
+def test_what_may_be_true_stays(ledger: Ledger, register: Register, reports: list[tuple[str, dict[str, Any]]]) -> None:
+    assert told(ledger, register, *reports)["Genk"] == 1
+
+
+def test_a_clubs_own_word_is_not_turned_round(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2025-07-03", "arsenal.com", move(HER, "Arsenal", "Genk", "done"))
+    misread = move(HER, "Genk", "Arsenal", "agreed")
+    assert told(ledger, register, ("07-01", misread), ("07-02", misread))["Arsenal"] == 1
