@@ -27,7 +27,7 @@ def main() -> None:
         if errors:
             print(*dev.errors, sep="\n")
         print(f"\n| {title} | dev | kept aside |\n|---|---:|---:|")
-        for question in sorted(dev.asked):
+        for question in dev.shares():
             print(f"| {question} | {_cell(dev, question)} | {_cell(aside, question)} |")
 
 

@@ -9,6 +9,9 @@ from enum import StrEnum
 from mercato.model.claims import LOANS, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage, Wage
 from mercato.model.reports import Lead, OriginNode, Report, ReportRole, TimeRange
 
+SURELY_READ = 0.7
+"""The reader's confidence from which a claim is believed to be what its text says, with no other to bear it out."""
+
 
 class RumourStatus(StrEnum):
     """Where a rumour stands at a moment."""
@@ -181,6 +184,7 @@ class Rumour:
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
     `terms` have the length and wage of the new contract and the sell-on share, each as last said, the latest first.
     `doubtful`: that it is done rests on one unsure reading, or is outvoted; `announced`: a club has told it as done.
+    `confidence` is the reader's in the surest of its claims: that a text says so, not that it will happen.
     `post` is "coach" or "director", empty for a player;
     `taken` is the id of another's appointment to it since the last report. `aliases` are the ids that it had, or
     would have, by the names of single reports: before a merge, an import, or a fuller name.
@@ -233,6 +237,7 @@ class Rumour:
     inferred_from: str | None = None
     terms: tuple[SaidTerms, ...] = ()
     announced: bool = False
+    confidence: float | None = None
 
     @property
     def home(self) -> str:
@@ -243,6 +248,12 @@ class Rumour:
     def is_loan(self) -> bool:
         """Whether the form that was said last is a loan."""
         return bool(self.deals) and self.deals[0] in LOANS
+
+    @property
+    def may_be_misread(self) -> bool:
+        """Whether no text surely tells of it, and no list bears it out."""
+        is_borne_out = self.outcome is not None and self.outcome.came_true
+        return self.confidence is not None and self.confidence < SURELY_READ and not is_borne_out
 
     @property
     def is_reported_done(self) -> bool:

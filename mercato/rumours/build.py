@@ -253,6 +253,7 @@ def _rumour(
         was_sooner=is_retold,
         post=_post(person, entries, names),
         announced=any(report.announces for report in reports),
+        confidence=_confidence(entries),
     )
     running, new = person_facts.contract, conflicts.new_contract(entries, person_facts.origins)
     rumour = replace(rumour, new_contract=new.value, new_contract_origins=new.origins) if new else rumour
@@ -276,6 +277,12 @@ def _with_contract(rumour: Rumour, contract: ConflictValue, entries: Sequence[En
     told = [entry for entry in entries if entry.claim.id in contract.claims and entry.club]
     club = _club_name(told[-1].club, told, names) if told else ""
     return replace(rumour, contract=contract.value, contract_origins=contract.origins, contract_club=club)
+
+
+def _confidence(entries: Iterable[Entry]) -> float | None:
+    """None where a claim has none: what a list of transfers tells is not in doubt."""
+    figures = [entry.claim.confidence for entry in entries]
+    return None if None in figures else max(filter(None, figures), default=0.0)
 
 
 def _post(person: str, entries: Sequence[Entry], names: Names) -> str:

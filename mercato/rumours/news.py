@@ -8,14 +8,13 @@ from datetime import date, datetime, timedelta
 
 from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage, rung
 from mercato.model.reports import Newness
+from mercato.model.rumours import SURELY_READ
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, UNDOING, Sourced, origin_of
 from mercato.rumours.rates import is_conversion
 
 STALE_AFTER = timedelta(days=14)
 """A transfer story that brought nothing for two weeks has stopped moving, in the middle of a window or out of it."""
-SURELY_READ = 0.7
-"""The reader's confidence from which one report of a completed move is believed by itself."""
 
 _OLD_NEWS = timedelta(days=7)  # for so long after an end, sites still pass on what was told before it
 _BARGAINING = (Stage.TALKS, Stage.BID, Stage.ADVANCED)

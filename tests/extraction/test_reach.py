@@ -79,7 +79,7 @@ def test_an_outlet_is_no_source_of_its_own(language: str, outlet: str, text: str
         ("de", "Wie die Regionalzeitung „Ouest-France“ schreibt, will Mainz Tom Harkin.", ("Ouest-France",)),
         ("de", "Portugiesischen Medienberichten zufolge will Mainz Tom Harkin verpflichten.", ()),
         ("de", "Wie die Freie Presse berichtet, will Mainz Tom Harkin verpflichten.", ("Freie Presse",)),
-        ("pt", "Segundo o jornal ABC, de Sevilha, o Mainz já procurou Tom Harkin.", ("ABC",)),
+        ("es", "El diario O Povo, de Ceará, informó que el Mainz ofreció 2 millones por Tom Harkin.", ("O Povo",)),
     ],
 )  # fmt: skip
 def test_what_describes_an_outlet_is_no_source_and_no_suitor(language: str, text: str, cited: tuple[str, ...]) -> None:

@@ -28,6 +28,11 @@ from mercato.sources import document_from_text
 
 STORIES = Path(__file__).parent / "stories"
 KEPT_ASIDE = STORIES / "held_out"
+_QUESTIONS = (
+    "rumours found", "rumours true, of several texts", "rumours true, of one text", "rumours true, marked as misread",
+    "texts joined, of one language", "texts joined, of two languages", "stage", "status", "club left", "fee or none",
+    "number of origins", "first to report",
+)  # fmt: skip
 _SAME_FEE = 0.06  # a fee that is told in two currencies is rounded in both
 _CLOSED = (RumourStatus.WINDOW_CLOSED, RumourStatus.NO_MOVE_KNOWN)
 
@@ -142,7 +147,7 @@ class Score:
 
     def shares(self) -> dict[str, float]:
         """The share of right answers to each question."""
-        return {question: self.right[question] / asked for question, asked in self.asked.items()}
+        return {one: self.right[one] / self.asked[one] for one in sorted(self.asked, key=_QUESTIONS.index)}
 
     def add(self, story: Story, told: Sequence[Told]) -> None:
         """Judges one story. Of several rumours that fit a key, the one with most of its texts is taken."""
@@ -158,7 +163,8 @@ class Score:
                 for question, is_right, what in _answers(key, found) if len(key.texts) > 1 else ():
                     self._ask(question, is_right, f"{story.id}: {key}: {what}")
         for one in told:
-            question = "rumours true, of several texts" if len(one.texts) > 1 else "rumours true, of one text"
+            sort = "of several texts" if len(one.texts) > 1 else "of one text"
+            question = f"rumours true, {'marked as misread' if one.rumour.may_be_misread else sort}"
             self._ask(question, one not in left, f"{story.id}: {one} ({' '.join(sorted(one.texts))})")
 
     def _ask(self, question: str, is_right: bool, what: str) -> None:

@@ -16,6 +16,7 @@ from mercato.rumours.status import Standing
 _RUMOUR: dict[str, Any] = {
     **{field.name: (get_type_hints(Rumour)[field.name], ...) for field in fields(Rumour)},
     "independent_origins": (list[str], ...),
+    "may_be_misread": (bool, ...),
     "standing": (Standing, ...),
 }
 RumourRecord = create_model("RumourRecord", __doc__=Rumour.__doc__, **_RUMOUR)

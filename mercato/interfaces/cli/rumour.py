@@ -66,7 +66,9 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     yield f"{standing.status.value} · {stage} · {deadline}{momentum}"
     if found.inferred_from and not found.outcome:
         yield f"no report has a move completed; the new club is inferred from {found.inferred_from[:SHORT_ID]}"
-    if found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
+    if found.may_be_misread:
+        yield "the reader is not sure that any text says this: see the evidence"
+    elif found.stage is Stage.DONE and found.doubtful and not found.elsewhere:
         yield "that it is done rests on one origin, in words that may be misread"
     if found.announced and found.came_true:
         yield "a club has announced it"

@@ -35,7 +35,7 @@ COLUMNS = {
         "id", "kind", *_with_ids("person", "club", "from"), "window", "closes", "saga", "stage", "status",
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
-        "inferred_from",
+        "inferred_from", "confidence",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -146,6 +146,7 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "deal": rumour.deals[0].value if rumour.deals else None,
         "new_contract": rumour.new_contract,
         "inferred_from": rumour.inferred_from,
+        "confidence": rumour.confidence,
     }
 
 

@@ -27,6 +27,7 @@ def news_line(rumour: Rumour, report: Report) -> str:
         report.stage.value if report.stage else "",
         report.certainty.value if report.certainty in (Certainty.SPECULATED, Certainty.ASKED) else "",
         "one more source" if agrees else "",
+        "may be misread" if rumour.may_be_misread else "",
     )
     how = ", ".join(filter(None, notes))
     who = ", via ".join(dict.fromkeys((*report.path[:1], report.outlet)))

@@ -43,7 +43,7 @@ def row(rumour: Rumour, standing: Standing) -> tuple[object, ...]:
         rumour.person_name,
         what(rumour),
         rumour.window,
-        rumour.stage.value if rumour.stage else "",
+        f"{rumour.stage or ''}{_noted('misread?' if rumour.may_be_misread else '')}",
         standing.status.value,
         len(rumour.independent_origins),
         len(rumour.reports),
@@ -56,6 +56,7 @@ def record(rumour: Rumour, standing: Standing) -> dict[str, Any]:
     """A rumour with where it stands, as JSON."""
     plain: dict[str, Any] = msgspec.to_builtins(rumour)
     plain["independent_origins"] = [node.name for node in rumour.independent_origins]
+    plain["may_be_misread"] = rumour.may_be_misread
     plain["standing"] = msgspec.to_builtins(standing)
     if fee := plain["standing"]["fee"]:
         fee.update({end: round(fee[end]) for end in ("low", "middle", "high")})

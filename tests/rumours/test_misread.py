@@ -1,4 +1,4 @@
-"""A move to the club that most reports have the person at is misread, unless something speaks for it."""
+"""What is misread: a move to the club that most reports have the person at, and what no text surely says."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from mercato.interfaces.wording.rumours import row
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Deal
 from mercato.register import Register
@@ -50,3 +51,13 @@ def test_a_clubs_own_word_is_not_turned_round(ledger: Ledger, register: Register
     say(ledger, "2025-07-03", "arsenal.com", move(HER, "Arsenal", "Genk", "done"))
     misread = move(HER, "Genk", "Arsenal", "agreed")
     assert told(ledger, register, ("07-01", misread), ("07-02", misread))["Arsenal"] == 1
+
+
+@pytest.mark.parametrize(("confidences", "is_marked"), [((0.5, 0.6), True), ((0.5, 0.9), False), ((0.5, None), False)])
+def test_what_no_text_surely_says_is_marked(
+    ledger: Ledger, register: Register, confidences: tuple[float | None, ...], is_marked: bool
+) -> None:
+    told(ledger, register, *(("07-01", SALE | {"confidence": one}) for one in confidences))
+    shelf = book(ledger, register)
+    (rumour,) = shelf.rumours()
+    assert ("talks (misread?)" in row(rumour, shelf.standing(rumour))) is is_marked
