@@ -10,7 +10,7 @@ from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.terms.dating import Dating
-from mercato.model import Claim, ClaimKind, Document, Money, Wage
+from mercato.model import Claim, ClaimKind, Document, EvidenceRole, Money, Wage
 
 _Sum = TypeVar("_Sum", Money, Wage)
 _NO_CURRENCY = "XXX"  # ISO 4217
@@ -25,18 +25,20 @@ def finished(
     """
     dating = Dating(document, language, [(one.row, one.marks) for one in read], by_calendar_year)
     speakers = Speakers(document, language, [(one.row, one.nodes) for one in read])
-    return speakers.credited(dating.dated(list(_in_known_money(claims))))
+    return speakers.credited(dating.dated(claims))
 
 
-def _in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
-    """Without sums in crowns of no country. They are read as sums up to here, else they would be taken for euros."""
+def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
+    """Without sums in crowns or pesos of no country. They are read as sums so far, so as not to be taken for euros."""
     for claim in claims:
         terms = claim.terms
         if all(sum_ is None or sum_.currency != _NO_CURRENCY for sum_ in (claim.fee, terms.wage, *terms.amounts)):
             yield claim
         elif claim.kind is not ClaimKind.PRICE or _known(claim.fee):
             terms = replace(terms, wage=_known(terms.wage), amounts=tuple(filter(_known, terms.amounts)))
-            yield replace(claim, fee=_known(claim.fee), terms=terms)
+            fee = _known(claim.fee)
+            evidence = tuple(words for words in claim.evidence if fee or words.role is not EvidenceRole.FEE)
+            yield replace(claim, fee=fee, terms=terms, evidence=evidence)
 
 
 def _known(sum_: _Sum | None) -> _Sum | None:

@@ -14,7 +14,7 @@ from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.drafter import Drafter, cap, targets
 from mercato.extraction.drafts.opinions import without_opinions
-from mercato.extraction.finishing import finished
+from mercato.extraction.finishing import finished, in_known_money
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
 from mercato.extraction.grammar.tokens import Offsets
@@ -85,7 +85,7 @@ class RuleReader:
         """
         apart = [self._apart(document) for document in documents]
         read = self._read_all([one.prose for one in apart])
-        return [one.with_listed(claims) for one, claims in zip(apart, read, strict=True)]
+        return [list(in_known_money(one.with_listed(claims))) for one, claims in zip(apart, read, strict=True)]
 
     def _apart(self, document: Document) -> Apart:
         if not self.reads(document.language):
@@ -191,7 +191,7 @@ class RuleReader:
         resolver.objects = language.words.get("object_forms", frozenset())
         own = self.register.club_behind(document.outlet)
         resolver.publisher = ClubName(own.name, own) if own else None
-        resolver.main = _publisher(document, rows) or _main_club(rows)
+        resolver.main = _named_as_outlet(document, rows) or _main_club(rows)
         resolver.named = frozenset(i.value.key for row in rows for i in row.items if isinstance(i.value, ClubName))
         return resolver
 
@@ -216,8 +216,8 @@ def _main_club(rows: list[Sentence]) -> ClubName | None:
     return clubs[named.most_common(1)[0][0]] if named else None
 
 
-def _publisher(document: Document, rows: list[Sentence]) -> ClubName | None:
-    """The club that publishes the text, where the outlet is called as a club that it names."""
+def _named_as_outlet(document: Document, rows: list[Sentence]) -> ClubName | None:
+    """The club of a text that its outlet is called as, known to the register or not."""
     outlet = (document.outlet or "").casefold()
     named = (i.value for row in rows for i in row.items if i.kind is ItemKind.CLUB) if outlet else ()
     return next((n for n in named if isinstance(n, ClubName) and n.name.casefold() == outlet), None)

@@ -264,7 +264,7 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
         raise DataFileError(f"{where}: neither a season nor a date is given. Fill one, or leave the row out.")
     if not _SEASON.match(season):
         raise DataFileError(f"{where}: the season {season!r} is not written as 2021/22.")
-    if not years.FIRST_OF_FOOTBALL <= int(season[:4]) <= datetime.now(UTC).year + 1:
+    if int(season[:4]) < years.FIRST_OF_FOOTBALL:
         raise DataFileError(
             f"{where}: no move can have been completed in the season {season}. Correct `season` or `date`."
         )
@@ -274,6 +274,8 @@ def _season_and_window(where: str, cells: Mapping[str, str], day: date | None) -
 def _check_when(where: str, season: str, window: str | None, day: date | None) -> None:
     """Refuse a move that can't have been completed for its window, or its season: on its day, or by now."""
     today = datetime.now(UTC).date()
+    if int(season[:4]) > today.year + 1:
+        raise DataFileError(f"{where}: no move can have been completed in the season {season}. Correct `season`.")
     first, last = (window, window) if window else season_windows(season)
     earliest, latest = _calendar().reach(first)[0], _calendar().reach(last)[1]
     when = f"the window {window}" if window else f"the season {season}"

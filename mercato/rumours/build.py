@@ -19,7 +19,7 @@ from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, name_words, person_plain
-from mercato.rumours.news import certainty_of, facts_of, news_of
+from mercato.rumours.news import certainty_of, facts_of, is_announced, news_of
 from mercato.rumours.paths import (
     Sourced,
     lead_of,
@@ -252,7 +252,7 @@ def _rumour(
         doubtful=heard.doubtful,
         was_sooner=is_retold,
         post=_post(person, entries, names),
-        announced=any(report.announces for report in reports),
+        announced=is_announced(reports, heard.turns),
         confidence=_confidence(entries),
     )
     running, new = person_facts.contract, conflicts.new_contract(entries, person_facts.origins)

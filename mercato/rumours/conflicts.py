@@ -162,9 +162,10 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
 
 
 def _paid(claim: Claim) -> Money | None:
-    """A claim's own fee. The other sums of its text are mostly an earlier bid, a raise or a rival's offer."""
-    sums = (claim.fee, *claim.terms.amounts) if claim.fee else ()
-    return next((one for one in sums if one and one.kind in _PAID), None)
+    """A claim's own fee; its loan's, where that is an option's price. Other sums are mostly other bids."""
+    if claim.fee is None or claim.fee.kind in _PAID:
+        return claim.fee
+    return next((one for one in claim.terms.amounts if one.kind is MoneyKind.LOAN_FEE), None)
 
 
 def _is_renewal(claim: Claim) -> bool:

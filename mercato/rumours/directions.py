@@ -37,7 +37,7 @@ def with_directions(entries: Sequence[Entry], earlier: Iterable[Rumour], names: 
 def _is_his(joining: Sequence[Entry], entries: Sequence[Entry]) -> bool:
     """Whether most documents have him at the club that some say he is `joining`: by then, and still."""
     told = {entry.source.id for entry in joining}
-    others = [entry for entry in entries if entry.home and entry.source.id not in told]
+    others = [e for e in entries if e.home and e.source.id not in told and e.claim.kind is not ClaimKind.SPELL]
     there = [entry for entry in others if entry.home == joining[0].club]
     if len({entry.source.id for entry in there}) < max(_WITNESSES, len(told) + 1):
         return False

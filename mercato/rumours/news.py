@@ -101,6 +101,12 @@ def certainty_of(report: Sourced) -> Certainty:
     return max((entry.claim.certainty for entry in report.entries), key=_SURENESS.index)
 
 
+def is_announced(reports: Sequence[Sourced], turns: set[str]) -> bool:
+    """Whether a club has told it as done since the stage last changed."""
+    since = max((at for at, report in enumerate(reports) if report.document_id in turns), default=0)
+    return reports[since].stage is Stage.DONE and any(report.announces for report in reports[since:])
+
+
 def news_of(
     reports: Sequence[Sourced],
     facts: Mapping[str, frozenset[str]],

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from itertools import islice
 
 from mercato.model import Certainty, Claim, ClubRef, Link, LinkKind, Stage
 from mercato.model.reports import Lead, OriginNode, Report, TimeRange
@@ -19,6 +20,7 @@ _BEFORE_CITED = timedelta(days=1)
 UNDOING = (Stage.WITHDRAWN, Stage.DENIED)
 """The stages that take a signing back."""
 _MOST_RELAYS = 20
+_MOST_COMPARED = 400  # names of sources, each with each
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,11 +148,12 @@ def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
     """A journalist and his outlet, the papers of a newsroom, two spellings: under the key of the first to be heard."""
     heard = dict.fromkeys(key for report in reports for key in report.keys)
     publishers = dict.fromkeys(report.own for report in reports)
+    titles = {key: title_words(key.removeprefix(PLAIN)) for key in islice((*publishers, *heard), _MOST_COMPARED)}
     staff = dict(pair for report in reversed(reports) for pair in _staff(report, names))
     first: dict[str, str] = {}
     one: dict[str, str] = {}
     for key in heard:
-        meant = key if key in publishers else _in_full(key, (*publishers, *heard), names)
+        meant = key if key in publishers else _in_full(key, titles, names)
         # A reprint has its author under another outlet: the register knows better.
         houses = (
             *(names.houses_of(meant) if names.writes_for(meant) else ()),
@@ -169,15 +172,14 @@ def _under(report: Sourced, keys: Mapping[str, str]) -> Sourced:
     )
 
 
-def _in_full(cited: str, heard: Iterable[str], names: Names) -> str:
+def _in_full(cited: str, titles: Mapping[str, tuple[str, ...]], names: Names) -> str:
     """ "Evening News" beside "Edinburgh Evening News": an unknown name is the first alike, or the only longer one.
 
-    A club that is cited is not the site of its fans.
+    A club that is cited is not the site of its fans, nor "TNT Sports (Mexico)" the one at home.
     """
-    name = cited.removeprefix(PLAIN)
-    if name == cited or name in names.register.club_names:
+    name, words = cited.removeprefix(PLAIN), titles.get(cited)
+    if not words or name == cited or "(" in name or name in names.register.club_names:
         return cited
-    words, titles = title_words(name), {one: title_words(one.removeprefix(PLAIN)) for one in heard}
     alike = [one for one, title in titles.items() if title == words]
     longer = [one for one, title in titles.items() if set(words) < set(title)]
     return longer[0] if len(longer) == len(alike) == 1 else alike[0]

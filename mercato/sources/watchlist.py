@@ -115,8 +115,8 @@ def _in_yaml(data: bytes, where: str) -> list[Source]:
     import yaml
 
     try:
-        raw = yaml.load(data, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    except (yaml.YAMLError, ValueError) as error:  # 2026-02-30 is taken for a date
+        raw = yaml.safe_load(data)  # the loader in C has no bound on depth, and takes the process with it
+    except (yaml.YAMLError, ValueError, RecursionError) as error:  # 2026-02-30 is taken for a date
         raise DataFileError(
             f"{where}: is no YAML ({' '.join(str(error).split())}). Correct it, or give OPML."
         ) from None

@@ -369,6 +369,18 @@ def test_crowns_are_no_euros(money: str, currency: str | None) -> None:
     assert (claim.fee and claim.fee.currency) == currency
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Hull want 30m kroner for Tom Harkin.",
+        "Player | From | To | Fee\nTom Harkin | Hull | Leeds | 30m kroner\nJoe Marsh | Leeds | Hull | Free",
+    ],
+    ids=["a price", "a table"],
+)
+def test_no_sum_is_told_in_no_currency(text: str) -> None:
+    assert [claim.fee for claim in steps(text) if claim.fee] == []
+
+
 def test_the_hour_of_the_deadline_is_no_fee() -> None:
     text = (
         "Bolton have been linked with Tom Harkin of Hull. Barnsley have already offered £350,000.\n\n"

@@ -66,6 +66,7 @@ def test_who_confirms_or_retells_still_credits(language: str, text: str) -> None
         ("de", "Sky Sport Deutschland", "Nach Sky Informationen verhandelt Mainz mit Tom Harkin.", ()),
         ("de", "Sky Sport", "Laut Sky Italia verhandelt Mainz mit Tom Harkin.", ("Sky Sport Italia",)),
         ("en", "Sport Witness", "Mainz are in talks with Tom Harkin, according to Sport.", ("Diario Sport",)),
+        ("pt", "Gazeta Esportiva", "Segundo o GE, o Mainz negocia com Tom Harkin.", ("ge/Globo Esporte",)),
         ("en", "Arsenal Station", "Mainz are in talks with Tom Harkin, according to AS.", ("AS",)),
     ],
 )
@@ -79,7 +80,7 @@ def test_an_outlet_is_no_source_of_its_own(language: str, outlet: str, text: str
         ("de", "Wie die Regionalzeitung „Ouest-France“ schreibt, will Mainz Tom Harkin.", ("Ouest-France",)),
         ("de", "Portugiesischen Medienberichten zufolge will Mainz Tom Harkin verpflichten.", ()),
         ("de", "Wie die Freie Presse berichtet, will Mainz Tom Harkin verpflichten.", ("Freie Presse",)),
-        ("es", "El diario O Povo, de Ceará, informó que el Mainz ofreció 2 millones por Tom Harkin.", ("O Povo",)),
+        ("pt", "O jornal ABC, de Sevilha, chegou a noticiar o interesse do Mainz em Tom Harkin, do Hull.", ("ABC",)),
     ],
 )  # fmt: skip
 def test_what_describes_an_outlet_is_no_source_and_no_suitor(language: str, text: str, cited: tuple[str, ...]) -> None:
@@ -110,8 +111,11 @@ def test_a_clubs_own_site_need_not_name_the_club() -> None:
         ("arsenal.com", "Our opponents have signed Tom Harkin from Hull."),
         ("arsenal.com", 'The Leeds manager said: "We have signed Tom Harkin from Hull. Welcome to him!"'),
         ("arsenal.com", "Tom Harkin has completed a transfer. He joined us in 2019, and we wish him well."),
+        ("arsenal.com", "Welcome to our live blog! Defender Tom Harkin has completed his move from Hull."),
+        ("arsenal.com", "Our next opponents are in form. Tom Harkin has signed a new contract with them until 2029."),
     ],
-    ids=["a paper, too", "a rival", "quoted", "a sale"],
+    ids=["a paper, too", "a rival", "quoted", "a sale", "a live blog", "a rival's renewal"],
 )
 def test_not_every_signing_on_it_is_the_clubs(outlet: str, text: str) -> None:
-    assert {"Arsenal", "Roma"}.isdisjoint(sources(text, outlet=outlet))
+    goals = (claim.to or claim.club for claim in claims(text, outlet=outlet))
+    assert {"Arsenal", "Roma"}.isdisjoint(club.name for club in goals if club)

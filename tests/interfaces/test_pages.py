@@ -383,6 +383,18 @@ def test_what_is_dated_by_its_day_alone_is_not_new_all_day(own_client: TestClien
     assert [visited(own_client, f"{ended}.{before}")[0] for ended in (before, after)] == [1, 0]
 
 
+def test_pages_say_what_may_be_misread_and_what_a_club_has_announced(
+    own_client: TestClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    sent_today(own_client, "Roma have announced the signing of Mattia Perin from Juventus.")
+    (path,) = {*re.findall(r'href="(/rumour/\w+)', own_client.get("/person/Mattia Perin").text)}
+    assert "a club has announced it" in own_client.get(path).text
+    assert "may be misread" not in own_client.get(path).text
+    monkeypatch.setattr("mercato.model.rumours.SURELY_READ", 1.1)
+    sent_today(own_client, "Roma want Paul Pogba.")
+    assert all("may be misread" in own_client.get(page).text for page in ("/", path))
+
+
 def test_a_rumour_with_an_absurd_chain_of_sources_has_its_page(own_client: TestClient) -> None:
     names = (outlet.name for outlet in load_register(user=False).outlets.values())
     outlets = [name for name in names if re.fullmatch(r"[A-Z][A-Za-z ]{5,}", name)]

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from mercato.interfaces.wording.rumours import row
+from mercato.interfaces.wording.news import news_line
+from mercato.interfaces.wording.rumours import record, row
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Deal
+from mercato.model.rumours import RumourOutcome
 from mercato.register import Register
 from tests.rumours.made import book, move, say
 
@@ -40,8 +43,12 @@ def test_talk_of_a_move_to_ones_own_club_is_left_out(ledger: Ledger, register: R
         [("06-01", move(HER, "Genk")), ("08-01", SALE), ("08-02", SALE)],
         [*[("06-01", move(HER, "Leeds United", "Genk", "done"))] * 2, ("08-01", move(HER, "Genk", "Leeds United"))],
         [*[("06-01", SALE | {"deal": Deal.LOAN})] * 2, ("06-02", move(HER, "Genk", "Leeds United"))],
+        [
+            *[("06-01", move(HER, None, stage=None, kind=ClaimKind.SPELL, club="Genk"))] * 2,
+            ("06-02", move(HER, "Genk")),
+        ],
     ],
-    ids=["one against one", "a bid for a loanee", "signed since", "bought back", "back from a loan"],
+    ids=["one against one", "a bid for a loanee", "signed since", "bought back", "back from a loan", "a former club"],
 )
 def test_what_may_be_true_stays(ledger: Ledger, register: Register, reports: list[tuple[str, dict[str, Any]]]) -> None:
     assert told(ledger, register, *reports)["Genk"] == 1
@@ -60,4 +67,8 @@ def test_what_no_text_surely_says_is_marked(
     told(ledger, register, *(("07-01", SALE | {"confidence": one}) for one in confidences))
     shelf = book(ledger, register)
     (rumour,) = shelf.rumours()
-    assert ("talks (misread?)" in row(rumour, shelf.standing(rumour))) is is_marked
+    standing = shelf.standing(rumour)
+    assert ("talks (misread?)" in row(rumour, standing)) is is_marked
+    assert ("may be misread" in news_line(rumour, rumour.reports[0])) is is_marked
+    assert record(rumour, standing)["may_be_misread"] is is_marked
+    assert not replace(rumour, outcome=RumourOutcome(True, "Leeds United", None, "a list")).may_be_misread

@@ -139,3 +139,10 @@ def test_a_first_given_name_may_be_left_out(ledger: Ledger, register: Register, 
     say(ledger, "2025-07-01", "BBC Sport", signed())
     say(ledger, "2025-07-02", "Metro", move("Maria Ada Novello", "Genk" if people > 1 else "Arsenal", club))
     assert len({rumour.person for rumour in book(ledger, register).rumours()}) == people
+
+
+def test_an_announcement_that_was_taken_back_is_none(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2025-07-01", "arsenal.com", signed())
+    say(ledger, "2025-07-04", "arsenal.com", signed(stage="withdrawn"))
+    say(ledger, "2025-08-04", "The Sun", signed())
+    assert [(rumour.stage, rumour.announced) for rumour in book(ledger, register).rumours()] == [("done", False)]

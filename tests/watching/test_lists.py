@@ -95,6 +95,8 @@ def test_opml_of_other_programs() -> None:
     ("content", "said"),
     [
         ("[", "is no YAML"),
+        ("sources: [{name: 2026-02-30}]", "is no YAML"),
+        pytest.param("[" * 40_000, "is no YAML", id="nested"),
         ("feeds: []", "top level"),
         ("sources: [x]", "source 1"),
         ("sources: [{address: ftp://desk.example/}]", "no http"),

@@ -77,7 +77,7 @@ class AttributionReader:
                     rank = SUBJECT
                 if rank is not None:
                     link = self._link(item)
-                    if link is not None and not self._publisher.is_meant(link):
+                    if link is not None and not self._publisher.is_meant(link, self.text):
                         ordered.append((rank, item.start, link))
         ordered.sort(key=lambda entry: (entry[0], entry[1]))
         citation.links = self.chains.of([link for _, _, link in ordered])
@@ -119,7 +119,7 @@ class AttributionReader:
         links = [link for item in (*known, *map(self._as_outlet, others)) if (link := self._link(item))]
         links += self._staff([item for item in items if item not in inside and item not in known], links)
         self.chains.meet(links)
-        own = [link for link in links if self._publisher.is_meant(link)]
+        own = [link for link in links if self._publisher.is_meant(link, self.text)]
         self.publisher_named += [link.span.start for link in own if link.span]
         return [link for link in links if link not in own]
 

@@ -13,7 +13,7 @@ from mercato.model import Attribution, Link
 
 CITED = 0.0  # log-odds, chosen on the texts that training keeps aside
 CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is told as a whole
-_POSSIBLE = -0.8  # of one that stands with the claim's suitor, where the claim has no other
+_POSSIBLE = -0.8  # of one that stands with the suitor, where the claim has no other; chosen likewise
 
 
 class Citing:

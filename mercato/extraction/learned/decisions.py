@@ -211,7 +211,8 @@ class Decisions:
         kind, being, known = candidate.kind, candidate.being, candidate.proposed
         leaves = kind in (ClaimKind.MOVE, ClaimKind.EXIT)
         if home is None and kind is not ClaimKind.MOVE:
-            home = being.club or (self.candidates.trace.resolver.publisher if kind is ClaimKind.STAY else None)
+            is_headlined = kind is ClaimKind.STAY and self.candidates.is_named_in(being, 0)
+            home = being.club or (self.candidates.trace.resolver.publisher if is_headlined else None)
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
         not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)

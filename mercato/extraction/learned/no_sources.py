@@ -8,7 +8,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 from mercato.extraction.citations.source_names import is_persons_name
-from mercato.extraction.grammar.speech import Act, speech_of
+from mercato.extraction.grammar.speech import Act
 from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import name_words
@@ -27,8 +27,7 @@ def is_no_source(source: Mention, candidates: Candidates) -> bool:
     link, trace = source.value, candidates.trace
     if not isinstance(link, Link) or link.id is not None or link.kind is not LinkKind.OUTLET:
         return False
-    row = trace.sentences[source.sentence].row
-    cues = speech_of(trace.language.code).cues(trace.text, row.start, row.end)
+    cues = trace.cues[source.sentence]
     if any(cue.act in _NAMELESS and source.start <= cue.start < source.end <= cue.end for cue in cues):
         return True  # "Portugiesischen Medienberichten zufolge"
     if _only_describes(source, trace):

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from mercato.extraction.citations.utterances import PARTING
 from mercato.extraction.grammar.frames import STAYING
-from mercato.extraction.grammar.speech import Act, speech_of
+from mercato.extraction.grammar.speech import Act
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.model import BlockKind, ClaimKind, Link
@@ -72,13 +72,10 @@ class Reach:
     @cached_property
     def _own_words(self) -> list[tuple[int, int]]:
         """In which sentence and at which character the outlet vouches for something itself."""
-        trace, found = self._trace, []
-        for at, sentence in enumerate(trace.sentences):
-            row = sentence.row
-            cues = speech_of(trace.language.code).cues(trace.text, row.start, row.end)
-            found += [(at, cue.start) for cue in cues if cue.act is Act.OWN]
-            found += [(at, start) for start in trace.attribution.publisher_named if row.start <= start < row.end]
-        return found
+        trace = self._trace
+        starts = [sentence.row.start for sentence in trace.sentences]
+        phrases = [cue.start for cues in trace.cues for cue in cues if cue.act is Act.OWN]
+        return [(bisect(starts, start) - 1, start) for start in sorted(phrases + trace.attribution.publisher_named)]
 
     @cached_property
     def _cited_for(self) -> dict[int, set[str]]:
@@ -106,23 +103,15 @@ def _story(candidate: Candidate) -> str | None:
 
 
 def _dealt_out(sentence: Reading, sources: list[int], places: Iterable[_Place]) -> Iterator[tuple[int, set[str]]]:
-    """A sentence's stories go to its sources clause by clause; one that is a clause by itself takes the one before."""
+    """A source has the stories of its clause; else those of the last clause before it with any, else of the first."""
     breaks = [node.start for node in sentence.nodes if node.key in PARTING or node.has("contrasts")]
     clauses: dict[int, list[str]] = {}
-    for place in sorted(places, key=lambda place: place.start):
+    for place in sorted(places, key=lambda place: (place.start, place.story)):
         clauses.setdefault(bisect(breaks, place.start), []).append(place.story)
-
-    def nearest(clause: int) -> int | None:
-        return max((one for one in clauses if one <= clause), default=min(clauses, default=None))
-
-    taken = {start: nearest(bisect(breaks, start)) for start in sources}
     opening = {bisect(breaks, node.start): node for node in reversed(sentence.nodes) if node.key not in PARTING}
-    relative = {clause for clause, first in opening.items() if first.has("relatives")}
-    for start, clause in taken.items():
+    for start in sources:
         own = bisect(breaks, start)
-        if clause is not None and clause < own and own in relative:  # it tells of whom it stands behind
-            yield start, {clauses[clause][-1]}
-        elif clause is not None and (clause == own or len(set(taken.values())) > 1):
-            yield start, set(clauses[clause])
-        else:
-            yield start, set().union(*clauses.values())
+        nearest = max((one for one in clauses if one <= own), default=min(clauses, default=own))
+        is_relative = nearest < own and own in opening and opening[own].has("relatives")
+        stories = clauses.get(nearest, [])
+        yield start, set(stories[-1:] if is_relative else stories)  # a relative clause tells of whom it stands behind

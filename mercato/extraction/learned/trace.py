@@ -6,6 +6,8 @@ import re
 from bisect import bisect
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import cached_property
+from itertools import chain
 
 import msgspec
 
@@ -15,7 +17,7 @@ from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
-from mercato.extraction.grammar.speech import Act, speech_of
+from mercato.extraction.grammar.speech import Act, Cue, speech_of
 from mercato.extraction.grammar.sums import bare_number
 from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import bystanders, name_words
@@ -111,11 +113,16 @@ class Trace:
             self.tokens.append(named(f"end of {row.kind.value}", size, *notes))
             self.spans.append((row.end, row.end))
 
+    @cached_property
+    def cues(self) -> list[list[Cue]]:
+        """For each sentence its words for who speaks; few texts need them."""
+        speech = speech_of(self.language.code)
+        return [list(speech.cues(self.text, one.row.start, one.row.end)) for one in self.sentences]
+
     def _welcomes(self) -> bool:
         """Whether the writer greets somebody, and bids nobody farewell: a club's site tells of sales and rivals too."""
         quoted = list(quotations(self.text, 0, len(self.text)))
-        cues = speech_of(self.language.code).cues(self.text, 0, len(self.text))
-        acts = {cue.act for cue in cues if not any(one.start <= cue.start < one.end for one in quoted)}
+        acts = {cue.act for cue in chain(*self.cues) if not any(one.start <= cue.start < one.end for one in quoted)}
         return Act.WELCOMES in acts and Act.PARTS not in acts
 
     def _add_publisher(self, club: ClubName, start: int) -> None:

@@ -17,6 +17,6 @@ insiders: ["sources close|say|said|claim|told|have|at|in|within|indicate|suggest
 # The outlet has it on its own word.
 own: ["we understand|hear", "we can exclusively? reveal|confirm|report", "we have|'ve learned|learnt", "we are|were told", "we have been told", "our sources|source|information|understanding", "confirmed|revealed to us", "this newspaper|paper|website|site|column|outlet|publication understands|can|has|learned|learnt", "told this newspaper|paper|website|site|column|outlet|publication", "source|sources .. told|tell|tells us"]
 # How a club greets who has signed for it,
-welcomes: ["welcome ,|to|aboard|home|back", "joins|joined|join us", "we have|'ve signed", "we have|'ve completed .. signing", "we are|'re delighted|pleased .. the signing|arrival", "our new|latest|newest|first|second|third|fourth .. signing|recruit|addition|arrival", "our new number|head|manager"]
+welcomes: ["welcome ,|aboard|home", "joins|joined|join us", "we have|'ve signed", "we have|'ve completed .. signing", "we are|'re delighted|pleased .. the signing|arrival", "our new|latest|newest|first|second|third|fourth .. signing|recruit|addition|arrival", "our new number|head|manager", "welcome to the club|family"]
 # and how it parts with who leaves.
 parts: ["wish|wishes him|her|them", "good luck", "all the best", "thank|thanks .. for his|her", "departs|farewell"]
