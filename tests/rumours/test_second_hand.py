@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from mercato.interfaces.wording.rumours import path_tree
 from mercato.ledger import Ledger
 from mercato.model import Attribution, Link, LinkKind, Money, Terms
 from mercato.register import Register
@@ -125,6 +126,7 @@ def test_an_author_is_one_with_his_outlet(ledger: Ledger, register: Register) ->
     say(ledger, "2025-07-02", "Metro", signed(stage="talks", journalists=["Tom Bellamy"]))
     say(ledger, "2025-07-03", "Lugo Post", signed(stage="agreed", journalists=["Tom Bellamy"]))
     assert heard(ledger, register) == (["Lugo Post"], ["origin", "relay", "update"])
+    assert "[Tom Bellamy, one origin with Lugo Post, seen through 1]" in path_tree(*book(ledger, register).rumours())[2]
 
 
 def test_another_sum_of_a_text_is_not_the_fee(ledger: Ledger, register: Register) -> None:

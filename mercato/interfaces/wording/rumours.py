@@ -111,7 +111,9 @@ def _unseen(rumour: Rumour, through: Sequence[Report], depth: int) -> str:
     name = through[0].path[depth]
     node = next((node for node in rumour.origins if node.name == name), None)
     day = f", {node.when}" if node and depth == 0 else ""
-    return f"[{name}{day}, seen through {len(through)}]"
+    house = next((one.name for one in rumour.origins if one.key == through[0].origin), None)
+    same = f", one origin with {house}" if house and not node and depth == 0 else ""
+    return f"[{name}{day}{same}, seen through {len(through)}]"
 
 
 def lead_words(lead: Lead) -> str:
