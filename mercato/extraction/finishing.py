@@ -13,7 +13,7 @@ from mercato.extraction.terms.dating import Dating
 from mercato.model import Claim, ClaimKind, Document, EvidenceRole, Money, Wage
 
 _Sum = TypeVar("_Sum", Money, Wage)
-_NO_CURRENCY = "XXX"  # ISO 4217
+NO_CURRENCY = "XXX"  # ISO 4217
 
 
 def finished(
@@ -32,7 +32,7 @@ def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
     """Without sums in crowns or pesos of no country. They are read as sums so far, so as not to be taken for euros."""
     for claim in claims:
         terms = claim.terms
-        if all(sum_ is None or sum_.currency != _NO_CURRENCY for sum_ in (claim.fee, terms.wage, *terms.amounts)):
+        if all(sum_ is None or sum_.currency != NO_CURRENCY for sum_ in (claim.fee, terms.wage, *terms.amounts)):
             yield claim
         elif claim.kind is not ClaimKind.PRICE or _known(claim.fee):
             terms = replace(terms, wage=_known(terms.wage), amounts=tuple(filter(_known, terms.amounts)))
@@ -42,4 +42,4 @@ def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
 
 
 def _known(sum_: _Sum | None) -> _Sum | None:
-    return sum_ if sum_ and sum_.currency != _NO_CURRENCY else None
+    return sum_ if sum_ and sum_.currency != NO_CURRENCY else None

@@ -245,7 +245,7 @@ def with_voices(reports: Sequence[Sourced]) -> list[Sourced]:
 
 
 def with_announcements(reports: Sequence[Sourced]) -> list[Sourced]:
-    """Nor is who tells of a signing that a club has announced, before him or at the same time, and not taken back."""
+    """Who tells of a signing is no origin if a club has announced it, before or meanwhile, and not taken it back."""
     words = [report for report in reports if report.announces]
     found, stands = [], False
     for report in reports:

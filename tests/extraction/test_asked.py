@@ -182,6 +182,14 @@ def test_a_claim_has_the_ids_window_condition_and_chain_that_the_rules_give() ->
     assert price_.fee.kind == "valuation"
 
 
+def test_crowns_of_no_country_are_no_fee() -> None:
+    fee = {"low": 40e6, "high": 40e6, "words": "40 million kroner"}
+    row = bare(person=named("Tom Harkin"), to=named("Mainz"), fee=fee)
+    (claim,), reader = reading(Model([claims(row)]), "Mainz have made an offer of 40 million kroner for Tom Harkin.")
+    assert claim.fee is None
+    assert reader.tally.dropped["fee"] == 1
+
+
 def test_a_name_is_not_given_to_somebody_who_shares_a_part_of_it() -> None:
     row = bare(person=named("Ottokar Garnacho"), to=named("Inter Kashi"), sources=[named("Dave Smithers")])
     text = "Alejandro Garnacho stays. Inter Kashi have made an offer for Ottokar Garnacho, Dave Smithers reports."

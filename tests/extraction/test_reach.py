@@ -80,11 +80,17 @@ def test_an_outlet_is_no_source_of_its_own(language: str, outlet: str, text: str
         ("de", "Wie die Regionalzeitung „Ouest-France“ schreibt, will Mainz Tom Harkin.", ("Ouest-France",)),
         ("de", "Portugiesischen Medienberichten zufolge will Mainz Tom Harkin verpflichten.", ()),
         ("de", "Wie die Freie Presse berichtet, will Mainz Tom Harkin verpflichten.", ("Freie Presse",)),
+        ("en", "Mainz want Tom Harkin, according to Galician daily Faro de Vigo.", ("Faro de Vigo",)),
         ("pt", "O jornal ABC, de Sevilha, chegou a noticiar o interesse do Mainz em Tom Harkin, do Hull.", ("ABC",)),
     ],
 )  # fmt: skip
 def test_what_describes_an_outlet_is_no_source_and_no_suitor(language: str, text: str, cited: tuple[str, ...]) -> None:
     assert sources(text, language) == {"Mainz": cited}
+
+
+def test_a_birthplace_is_no_source() -> None:
+    text = "El Sevilla quiere a Ana Mosquera, nacida en Quibdó, según Marca."
+    assert sources(text, "es") == {"Sevilla": ("Marca",)}
 
 
 def test_a_club_behind_an_inserted_source_is_still_the_suitor() -> None:

@@ -14,6 +14,7 @@ from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import ASKED_KINDS
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import claim_id
+from mercato.extraction.finishing import NO_CURRENCY
 from mercato.extraction.grammar.figures import FigureReader
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.mentions.beings import Being
@@ -210,7 +211,7 @@ class AnswerReader:
             self._drop("fee")
             return None
         currency = str(row.get("currency") or read[0].currency)
-        if currency not in {m.currency for m in read}:
+        if currency == NO_CURRENCY or currency not in {m.currency for m in read}:
             self._drop("fee")
             return None
         kinds = (money.kind for money in found_in(self.trace, span, Money) if money.low == low)

@@ -1,4 +1,4 @@
-"""Names that stand where a source might, and are none: a sort of paper, a birthplace, the first words of a headline.
+"""Names that stand where a source might, and are none: a sort of paper, a birthplace, a player with his position.
 
 The network is offered every capital near a word of citing, and takes some. Each would be an origin in the ledger.
 """
@@ -80,10 +80,9 @@ def is_seat(name: Mention, candidates: Candidates) -> bool:
     sentence, language = trace.sentences[name.sentence], trace.language
     comma, _, word = trace.text[outlet.end : name.start].strip().partition(" ")
     is_of = language.preposition_roles.get(word) == "of" and word not in language.words.get("joined_articles", ())
+    is_inserted = comma == "," == trace.text[name.end : name.end + 1]
     following = [node for node in sentence.nodes if node.start >= name.end][:2]
-    if not (is_of and comma == "," == trace.text[name.end : name.end + 1]) or any(
-        n.has("relatives") for n in following
-    ):
+    if not (is_of and is_inserted) or any(node.has("relatives") for node in following):
         return False
     opens = max(sentence.row.start, trace.text.rfind(":", sentence.row.start, outlet.start))
     return not any(opens <= event.span[0] < outlet.start for event in sentence.events)
