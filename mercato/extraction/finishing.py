@@ -1,4 +1,4 @@
-"""What is read last, and in the same way whichever reader has found the claims: their windows, who speaks, sums."""
+"""What is read last: for any reader's claims their windows and who speaks; for the rules' also which sums stay."""
 
 from __future__ import annotations
 

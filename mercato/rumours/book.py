@@ -283,8 +283,8 @@ class RumourBook:
     def _all(self) -> list[Rumour]:
         if self.moment is None and self._is_stored():
             return self._store.rumours()
-        state = state_of(self.ledger.database)
-        if self._made is None or (self.moment is None and state != self._made_of):
+        state = () if self.moment else state_of(self.ledger.database)
+        if self._made is None or state != self._made_of:
             self._made_of = state
             known = judged(verdicts(self.ledger.database, self.moment))
             maker = EntryMaker(self.names, known)

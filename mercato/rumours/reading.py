@@ -95,15 +95,8 @@ def articles_since(database: Database, reading: int, sighting: int) -> list[str]
     return [str(row[0]) for row in database.execute(sql, (reading, sighting))]
 
 
-def last_numbers(database: Database) -> tuple[int, int]:
-    """The numbers of the last reading and of the last sighting."""
-    values = (database.value(f"SELECT COALESCE(max(number), 0) FROM {table}") for table in ("reading", "sighting"))
-    reading, sighting = (int(str(value)) for value in values)
-    return reading, sighting
-
-
 def state_of(database: Database) -> State:
-    """What changes whenever the ledger grows."""
+    """What changes whenever the ledger grows: the numbers of its last sighting, reading and verdict."""
     counted = (f"(SELECT max(number) FROM {table})" for table in ("sighting", "reading", "verdict"))
     return tuple(database.execute(f"SELECT {', '.join(counted)}")[0])
 

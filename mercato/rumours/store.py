@@ -25,8 +25,8 @@ from mercato.rumours.names import Names
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import (
     articles_since,
-    last_numbers,
     marks,
+    state_of,
 )
 from mercato.rumours.tables import FORM, INDEXES, TABLES
 from mercato.rumours.taking import Taking
@@ -227,8 +227,7 @@ class RumourStore:
 
     def _wanted_state(self) -> dict[str, str]:
         database = self._ledger.database
-        reading, sighting = last_numbers(database)
-        last_verdict = database.value("SELECT COALESCE(max(number), 0) FROM verdict")
+        sighting, reading, last_verdict = (number or 0 for number in state_of(database))
         return {
             "form": _FORM,
             "register": self._fingerprint,

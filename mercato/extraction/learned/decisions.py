@@ -262,7 +262,7 @@ class Decisions:
     def _is_void(self, mention: Mention) -> bool:
         """Whether a source is none, a condition an aim or a lone word, or a year gone by: no news ends then."""
         if isinstance(mention.value, Link):
-            return self._parts.is_no_source(mention) or is_no_source(mention, self.candidates)
+            return self._parts.is_named_otherwise(mention) or is_no_source(mention, self.candidates)
         if isinstance(mention.value, Clause):
             return mention.value.is_aim or " " not in self.document.text[slice(*mention.value.span)]
         day = self.candidates.trace.resolver.day

@@ -58,7 +58,7 @@ class Parts:
         """The stages that a candidate can't have with the part that it is given."""
         return self._ruled_out.get(at, ())
 
-    def is_no_source(self, source: Mention) -> bool:
+    def is_named_otherwise(self, source: Mention) -> bool:
         """Whether an outlet is named for another reason: it shows the match, or is a suitor, as Sport of Recife."""
         clubs = (one.club for at, one in enumerate(self._candidates.all) if one.club and self._claimed[at] >= _SURE)
         is_suitor = any((m.start, m.end) == (source.start, source.end) for club in clubs for m in self._mentions(club))

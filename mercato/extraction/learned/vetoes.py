@@ -20,9 +20,9 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import NodeKind, aside_around
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.deals import deals_in_idioms, denied_deals
-from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage
+from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Deal, Link, Money, MoneyKind, Span, Stage, rung
 
-_BID, _ADVANCED = LADDER.index(Stage.BID), LADDER.index(Stage.ADVANCED)
+_BID, _ADVANCED = rung(Stage.BID), rung(Stage.ADVANCED)
 _RELATIVE = 3  # the nodes of "who have sacked"
 
 
@@ -133,7 +133,7 @@ class Vetoes:
         """A step that the sentence negates or leaves open and those beyond it, but for what other words affirm."""
         drafts = self._of(candidate)
         steps = (draft.event.unreached for draft in drafts if draft.event and draft.sentence == heeded)
-        unreached = [LADDER.index(stage) for stage in steps if stage in LADDER[1:]]
+        unreached = [rung(stage) for stage in steps if stage in LADDER[1:]]
         if self._is_all_in_doubt(candidate, heeded):
             least, last = min([_BID, *unreached]), len(LADDER)
         elif unreached:
@@ -141,7 +141,7 @@ class Vetoes:
             last = least + 1 if least <= _BID else len(LADDER)  # he may have agreed though the clubs have not spoken
         else:
             return ()
-        affirmed = [LADDER.index(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
+        affirmed = [rung(d.stage) for d in drafts if d.stage in LADDER and not (d.event and d.event.unreached)]
         return LADDER[max(least, max(affirmed, default=0) + 1) : last]
 
     def _too_far_for_all_that_is_told(self, candidate: Candidate, heeded: int) -> Collection[Stage]:
@@ -184,7 +184,7 @@ class Vetoes:
         if stage is None or stage in ENDS:
             return ()
         if any(draft.event and draft.event.prevails and draft.stage is stage for draft in self._of(candidate)):
-            return (*ENDS, *LADDER[: max(LADDER.index(stage) - 1, 0)])
+            return (*ENDS, *LADDER[: max(rung(stage) - 1, 0)])
         return (Stage.WITHDRAWN,) if self._persists.get(candidate.being) else ()
 
     def is_outbid(self, candidate: Candidate) -> bool:

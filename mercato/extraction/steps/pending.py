@@ -12,7 +12,7 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import LADDER, SETTLED, Stage
+from mercato.model import LADDER, SETTLED, Stage, rung
 
 _REACH = 5  # words between a cue and its step
 _CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
@@ -89,7 +89,7 @@ class Pending:
 def _hold(step: Event, furthest: Stage) -> None:
     """Keeps a step from going beyond a stage. A refusal stays one."""
     if step.stage in LADDER and step.unreached is None:
-        beyond = LADDER.index(step.stage) > LADDER.index(furthest)
+        beyond = rung(step.stage) > rung(furthest)
         step.unreached = step.stage if beyond else Stage(step.entry.attributes["core"])
         step.stage = furthest if beyond else step.stage
 
