@@ -86,6 +86,12 @@ def pace_for(name: str, reader: Reader, workers: int | None = None) -> Pace:
     return ONE_BY_ONE
 
 
+def in_runs(names: Iterable[str], reader: Reader, workers: int | None = None) -> list[tuple[list[str], Pace]]:
+    """Inputs in runs, each with its pace. For a reader that waits they are one: most files hold a single text."""
+    runs = [list(names)] if isinstance(reader, WaitingReader) else [[name] for name in names]
+    return [(run, pace_for(run[0], reader, workers)) for run in runs if run]
+
+
 def usual_workers() -> int:
     """One for each core that this process may use, up to four. Only Linux tells, and only there may we fork unasked."""
     return min(len(os.sched_getaffinity(0)), _USUAL_WORKERS) if hasattr(os, "sched_getaffinity") else 1
@@ -174,14 +180,20 @@ def claims_of(read: Read) -> list[Claim]:
     return read
 
 
-def read_ahead(reader: Reader, items: Iterable[T], pace: Pace) -> Generator[tuple[T, Read]]:
-    """Each item with what became of it. One that is no document has no claims, and never leaves this process."""
+def _if_document(item: object) -> Document | None:
+    return item if isinstance(item, Document) else None
+
+
+def read_ahead(
+    reader: Reader, items: Iterable[T], pace: Pace, document_of: Callable[[T], Document | None] = _if_document
+) -> Generator[tuple[T, Read]]:
+    """Each item with what became of its document; one without has no claims. Only documents leave this process."""
     waiting: deque[T] = deque()
 
     def documents() -> Iterator[Document | None]:
         for item in items:
             waiting.append(item)
-            yield item if isinstance(item, Document) else None
+            yield document_of(item)
 
     with closing(in_batches(partial(read_together, reader), documents(), _characters, pace)) as done:
         for _, read in done:

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple, NoReturn
 
 import msgspec
 
-from mercato.engines.batches import ONE_BY_ONE, Pace, Read, Reader, in_batches, read_together
+from mercato.engines.batches import ONE_BY_ONE, Pace, Read, Reader, in_batches, read_ahead, read_together
 from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable, described
 from mercato.model import Claim, Document, claims_to_row
 from mercato.model.languages import is_foreign
@@ -172,11 +172,26 @@ def read_lines(
 ) -> Generator[Reading]:
     """Read lines in their order; blank ones are passed over. Raises SourceUnusable if a worker process dies."""
     numbered = ((n, line) for n, line in enumerate(_without_mark(lines), 1) if line.strip())
+    if pace.threads:
+        yield from _read_waiting(numbered, reader, options, pace)
+        return
     is_guarded = pace.workers > 1 and options.parse is not here
     work = partial(_read_batch, reader, replace(options, parse=_leave_to_parent) if is_guarded else options)
     with closing(in_batches(work, numbered, lambda line: len(line[1]), pace)) as done:
         for line, reading in done:
             yield reading or read_line(*line, reader, options)
+
+
+def _read_waiting(
+    numbered: Iterable[tuple[int, bytes]], reader: Reader, options: LineOptions, pace: Pace
+) -> Generator[Reading]:
+    """Where the time goes into waiting for a model, lines are opened here, HTML too, and the threads only ask."""
+    opened = (_opened(*line, options) for line in numbered)
+    with closing(
+        read_ahead(reader, opened, pace, lambda one: one.document if isinstance(one, _Text) else None)
+    ) as done:
+        for one, read in done:
+            yield _reading(one, read, options.threshold) if isinstance(one, _Text) else one
 
 
 def _without_mark(lines: Iterable[bytes]) -> Iterator[bytes]:

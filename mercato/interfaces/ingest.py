@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
-from mercato.engines.batches import Pace, Read, Reader, claims_of, pace_for, read_ahead
+from mercato.engines.batches import Pace, Read, Reader, claims_of, in_runs, read_ahead
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
@@ -128,9 +128,9 @@ def ingest(
     then nothing more can be kept, and what was acknowledged stays.
     """
     report = Report()
-    for what in inputs:
-        items = _opened(open_with or _opener(), what, declared)
-        with closing(_events(items, reader, Shelf(ledger, as_published), pace_for(what, reader, workers))) as events:
+    for names, pace in in_runs(inputs, reader, workers):
+        items = (item for what in names for item in _opened(open_with or _opener(), what, declared))
+        with closing(_events(items, reader, Shelf(ledger, as_published), pace)) as events:
             for event in events:
                 report.count(event)
                 if watch is not None:
@@ -179,6 +179,8 @@ def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) ->
         appended = shelf.append(document, claims, known)
     except DocumentSkipped as skip:
         return skip
+    except SourceUnusable as unusable:  # of the reader, as it came with a text
+        raise SourceUnusable(f"{unusable} Nothing was read from {document.key} on.") from unusable
     if appended.document_new:
         return Ingested(document, claims, appended, seen_later=appended.version > 1 and shelf.seen_later(document))
     kept = shelf.ledger.document(document.id).document

@@ -11,6 +11,8 @@ from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any
 
+import msgspec
+
 from mercato.sources.endpoint import Completion, Endpoint
 
 
@@ -18,7 +20,8 @@ from mercato.sources.endpoint import Completion, Endpoint
 class RememberedEndpoint:
     """An endpoint with a folder in which its answers are kept, one file each, named by the hash of the question.
 
-    What was refused is not kept; what was cut off is, as it cost most. A file that can't be read is asked for anew.
+    What was refused or is empty is not kept; what was cut off is, as it cost most. A file that can't be read is asked
+    for anew.
     """
 
     endpoint: Endpoint
@@ -32,7 +35,7 @@ class RememberedEndpoint:
         if not fresh and (kept := _kept(path)) is not None:
             return kept
         answer = self.endpoint.complete(messages, schema)
-        if answer.finish in ("stop", "length") and not answer.refusal:
+        if answer.finish in ("stop", "length") and answer.text and not answer.refusal:
             _keep(path, answer)
         return answer
 
@@ -44,10 +47,10 @@ class RememberedEndpoint:
 
 def _kept(path: Path) -> Completion | None:
     try:
-        row = json.loads(path.read_text("utf-8"))
-        return replace(Completion(**row), cached=True)
-    except (OSError, ValueError, TypeError):
+        kept = msgspec.convert(json.loads(path.read_text("utf-8")), Completion)
+    except (OSError, ValueError, RecursionError):
         return None
+    return replace(kept, cached=True) if kept.text else None
 
 
 def _keep(path: Path, answer: Completion) -> None:

@@ -2,6 +2,7 @@
 
 What is tried again: answers of status 408, 409, 425, 429 and 5xx, time-outs, broken connections. What is not: a refused
 key, an unknown model, an empty account, a question that the server will not take in any of the forms known here.
+Several threads may ask at once.
 """
 
 from __future__ import annotations
@@ -23,6 +24,8 @@ _AGAIN = frozenset((408, 409, 425, 429))
 _LONGEST_PAUSE = 60.0
 _WHILE_LOADING = 5.0  # seconds between two questions
 _MAX_ANSWER = 4_000_000  # bytes; an answer of 8,000 tokens has some 40,000
+_MOST_TOKENS = 100_000_000  # beyond any model's context: a greater count is a server's fault
+_CONNECTIONS = 256  # as many as there may be workers: waiting for one would count as the model's time
 _PATH = "/chat/completions"
 _NOT_TAKEN = (400, 413, 422)
 # What servers call it in their refusals; they have no codes in common.
@@ -62,23 +65,28 @@ class Endpoint:
 
     address: str
     model: str
-    key: str = ""
+    key: str = field(default="", repr=False)
     seconds: float = 120.0
     attempts: int = 4
     max_tokens: int = 4_000
     sleep: Callable[[float], None] = time.sleep
-    client: httpx2.Client | None = None
+    _client: httpx2.Client = field(init=False)
     _form: int = field(default=0, init=False)
     _limit: str = field(default="max_tokens", init=False)
     _left_out: set[str] = field(default_factory=set, init=False)
+
+    def __post_init__(self) -> None:
+        # Who set the address has allowed its host, inside or outside.
+        self._client = make_client(frozenset({httpx2.URL(self.address).host}), _CONNECTIONS, self.seconds)
 
     def complete(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> Completion:
         """The answer to a question, as JSON of that schema where the server can promise it.
 
         SourceUnusable where no question can be answered there; DocumentSkipped where this one was not, after all tries.
         """
+        had_all_room = self._limit in self._left_out  # before: another thread may lift the limit meanwhile
         answer = self._tried(messages, schema)
-        if answer.finish != "length" or answer.text or self._limit in self._left_out:
+        if answer.finish != "length" or answer.text or had_all_room:
             return answer
         self._left_out.add(self._limit)  # the model has spent them all on thinking
         again = self._tried(messages, schema)
@@ -108,6 +116,8 @@ class Endpoint:
                 if (unanswered := _unanswered(response)) is not None:
                     return unanswered
                 fault = f"status {response.status_code}: {_message(response)}"
+                if response.status_code in _NOT_TAKEN and self._takes_others(messages, schema):
+                    return Completion("", "content_filter", fault)
                 if not (response.status_code in _AGAIN or response.status_code >= 500) or _NO_CREDIT in response.text:
                     raise SourceUnusable(f"{self.address}: {fault}. {_advice(response.status_code)}")
                 asked = retry_after(response.headers.get("retry-after"), datetime.now(UTC))
@@ -117,6 +127,13 @@ class Endpoint:
         raise DocumentSkipped(
             self.address, "the model gave no answer", f"{self.attempts} tries, the last: {fault}. Try again later."
         )
+
+    def _takes_others(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> bool:
+        """Whether the question is taken without its text: then a refusal that we don't understand was of that text."""
+        try:
+            return self._post([*messages[:-1], {**messages[-1], "content": "{}"}], schema).status_code == 200
+        except httpx2.HTTPError:
+            return False
 
     def _when_loaded(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> httpx2.Response:
         """A server that is still loading its model gets as much time as an answer."""
@@ -157,17 +174,13 @@ class Endpoint:
                 return response
 
     def _send(self, body: Mapping[str, Any]) -> httpx2.Response:
-        if self.client is None:
-            # Who set the address has allowed its host, inside or outside.
-            host = httpx2.URL(self.address).host
-            self.client = make_client(frozenset({host}), seconds=self.seconds)
         # Not compressed, so that the limit on its bytes is one on what is held.
         headers = {"Accept-Encoding": "identity"} | ({"Authorization": f"Bearer {self.key}"} if self.key else {})
         base, mark, query = self.address.partition("?")
         address = f"{base.rstrip('/').removesuffix(_PATH)}{_PATH}{mark}{query}"
-        request = self.client.build_request("POST", address, json=body, headers=headers, timeout=self.seconds)
+        request = self._client.build_request("POST", address, json=body, headers=headers, timeout=self.seconds)
         deadline = time.monotonic() + self.seconds
-        response = self.client.send(request, stream=True)
+        response = self._client.send(request, stream=True)
         data = bytearray()
         try:
             # Each read has its own limit; this one is against a server that drips or never ends.
@@ -176,7 +189,8 @@ class Endpoint:
                 if time.monotonic() > deadline:
                     raise httpx2.ReadTimeout("the answer came too slowly", request=request)
                 if len(data) > _MAX_ANSWER:
-                    raise SourceUnusable(f"{self.address}: answered with more than {_MAX_ANSWER:,} bytes.")
+                    advice = f"It had more than {_MAX_ANSWER:,} bytes. Try another model."
+                    raise DocumentSkipped(self.address, "the model's answer has no end", advice)
         finally:
             response.close()
         plain = {k: v for k, v in response.headers.items() if k.lower() in ("content-type", "retry-after")}
@@ -192,14 +206,19 @@ def _completion(response: httpx2.Response, address: str) -> Completion:
         return Completion(
             text=_text(message.get("content") or ""),
             finish=str(choice.get("finish_reason") or "stop"),
-            refusal=message.get("refusal"),
-            prompt_tokens=int(usage.get("prompt_tokens") or 0),
-            completion_tokens=int(usage.get("completion_tokens") or 0),
+            refusal=_one_line(message.get("refusal") or "") or None,
+            prompt_tokens=_count(usage.get("prompt_tokens")),
+            completion_tokens=_count(usage.get("completion_tokens")),
         )
     except (ValueError, KeyError, IndexError, TypeError, AttributeError, RecursionError) as error:
         raise DocumentSkipped(
             address, "the model's server broke the protocol", f"{type(error).__name__}. Is it OpenAI-compatible?"
         ) from error
+
+
+def _count(tokens: object) -> int:
+    """Zero for what is no count: the answer is good all the same."""
+    return int(tokens) if isinstance(tokens, int | float) and 0 < tokens < _MOST_TOKENS else 0
 
 
 def _text(content: object) -> str:
@@ -224,9 +243,14 @@ def _message(response: httpx2.Response) -> str:
         said = json.loads(response.content)
         error = said.get("error", said) if isinstance(said, dict) else said
         text = error.get("message", error) if isinstance(error, dict) else error
-    except ValueError:
+    except (ValueError, RecursionError):
         text = response.text
-    return " ".join(str(text).split())[:200].rstrip(".")
+    return _one_line(text)
+
+
+def _one_line(said: object) -> str:
+    """A server's words for a message of ours: short, and with nothing that a terminal or a ledger can't take."""
+    return " ".join("".join(char if char.isprintable() else " " for char in str(said)[:1000]).split())[:200].rstrip(".")
 
 
 def _advice(status: int) -> str:

@@ -129,6 +129,10 @@ def test_a_value_that_the_text_does_not_hold_is_dropped_and_counted(
         {"to": None},
         {"stage": {"value": "done", "words": "has signed"}},
         {"stage": {"value": "nearly", "words": "made an offer"}},
+        {"stage": {"value": "done", "words": "[...]"}},
+        {"stage": {"value": "done", "words": "(…) ..."}},
+        {"to": named("Leeds United", "Manchester United")},
+        {"kind": "contract", "club": named("Manchester United"), "until": {"value": "2026", "words": "a winger"}},
         {"kind": "spell"},
     ],
 )
@@ -160,7 +164,9 @@ def bare(**changes: Any) -> dict[str, Any]:
     return move(deal=None, fee=None, condition=None, sources=[]) | {"from": None} | changes
 
 
-@pytest.mark.parametrize("words", ["are keen on Hojlund", "keen on Højlund.", "Napoli are ... on", "“are keen”"])
+@pytest.mark.parametrize(
+    "words", ["are keen on Hojlund", "keen on Højlund.", "Napoli are ... on", "“are keen”", "[...] keen"]
+)
 def test_a_quotation_may_lose_accents_gain_a_stop_or_leave_words_out(words: str) -> None:
     row = bare(person=named("Rasmus Hojlund", "Højlund"), stage={"value": "interest", "words": words})
     (claim,), _ = reading(Model([claims(row)]), "Napoli are keen on Højlund, it is said.")
@@ -300,14 +306,42 @@ def test_a_refusal_is_told() -> None:
         reading(Model([Completion("", refusal="not my trade")]))
 
 
-def test_a_long_text_is_asked_about_in_parts_and_the_last_word_holds() -> None:
-    text = "\n\n".join(["Napoli want Alejandro Garnacho of Manchester United."] * 3 + ["Napoli have made an offer."])
-    rows = move(fee=None, deal=None, condition=None, sources=[], **{"from": None})
-    first = claims(rows | {"stage": {"value": "interest", "words": "want"}})
-    model = Model([first, first, claims(rows | {"person": named("Garnacho"), "stage": rows["stage"]})])
-    found, _ = reading(model, text, part_characters=110)
-    assert len(model.asked) == 2
-    assert [claim.stage for claim in found] == ["interest"]
+@pytest.mark.parametrize(
+    ("first", "last", "kept"),
+    [
+        ("bid", "interest", "bid"),
+        ("bid", "agreed", "agreed"),
+        ("bid", "rejected", "rejected"),
+        ("rejected", "interest", "rejected"),
+        ("rejected", "bid", "bid"),
+    ],
+)
+def test_of_two_parts_the_last_step_holds_and_not_a_look_back(first: str, last: str, kept: str) -> None:
+    early = move(stage={"value": first, "words": "made an offer"}, condition=None) | {"from": None}
+    late = bare(person=named("Garnacho"), stage={"value": last, "words": "That is"})
+    opening = TEXT.partition("\n")[0]
+    text = f"{opening}\n\nThat is how it stands between Napoli and Garnacho."
+    (claim,), _ = reading(Model([claims(early), claims(late)]), text, part_characters=len(opening))
+    assert (claim.stage, claim.fee and claim.fee.low) == (kept, 40e6)
+    assert EvidenceRole.FEE in {one.role for one in claim.evidence}
+    assert bool(claim.attribution.sources) is (kept == first)
+
+
+def test_a_long_paragraph_is_asked_about_by_its_sentences() -> None:
+    model, text = Model([claims()]), "Napoli want a winger. " * 30 + "The end."
+    reading(model, text, part_characters=100)
+    asked = [json.loads(question[-1]["content"])["text"] for question in model.asked]
+    assert "".join(asked) == text
+    assert max(map(len, asked)) <= 100
+
+
+@pytest.mark.parametrize(
+    "said",
+    [f"{claims(move())} Without news I would say {claims()}.", json.dumps({"claims": [None, move()]})],
+    ids=["an empty list behind it", "an empty row"],
+)
+def test_what_is_empty_beside_a_claim_does_not_cost_it(said: str) -> None:
+    assert len(reading(Model([said]))[0]) == 1
 
 
 @pytest.mark.parametrize(

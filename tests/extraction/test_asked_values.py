@@ -38,6 +38,12 @@ def term(name: str, value: float, words: str) -> dict[str, Any]:
         ("United want £2m and get 600,000.", fee(6e5, 6e5, "get 600,000"), (6e5, 6e5)),
         ("United want £50m for the 20-year-old.", fee(20e6, 20e6, "the 20-year-old"), None),
         ("He earns £350,000 a week.", fee(35e4, 35e4, "£350,000"), None),
+        ("It is £325,000-a-week Garnacho.", fee(325e3, 325e3, "£325,000"), None),
+        ("United want £50m before 60,000 fans.", fee(6e4, 6e4, "60,000"), None),
+        ("United want £2m and get 600,000 for him.", fee(6e5, 6e5, "600,000"), (6e5, 6e5)),
+        ("It is £40m. Yes, £40m.", fee(40e6, 80e6, "It is £40m"), (40e6, 40e6)),
+        ("It is £4m and £4m in add-ons.", fee(4e6, 8e6, "£4m and £4m in add-ons"), (4e6, 8e6)),
+        ("It is £40m.", fee(40.3e6, 40.3e6, "£40m"), (40e6, 40e6)),
         ("It is £40m.", fee(10**400, 10**400, "£40m"), None),
     ],
 )
@@ -185,3 +191,39 @@ def test_careers_and_ages_are_the_rules_under_the_models_name() -> None:
     assert move.person_facts is not None
     assert move.person_facts.age == 20
     assert {(one.kind, one.reader) for one in spells} == {("spell", reader.version)}
+
+
+def test_add_ons_that_are_told_twice_are_paid_once() -> None:
+    claim = read("It is £40m and £5m in add-ons.", terms=[term("add_ons", 5e6, "£5m")] * 2)
+    assert [one.low for one in claim.terms.amounts] == [5e6]
+
+
+@pytest.mark.parametrize(
+    ("value", "words", "kept"),
+    [
+        ("2028-03", "June 2028", "2028-06"),
+        ("2029-03", "2029", "2029"),
+        ("2029-06", "2029", "2029-06"),
+        ("2025-06", "end of the season", "2025-06"),
+    ],
+)
+def test_the_month_of_an_end_is_that_of_the_words_or_a_seasons_last(value: str, words: str, kept: str) -> None:
+    text = "His contract runs to June 2028, or 2029, or the end of the season."
+    assert read(text, kind="contract", club=named("Napoli"), until={"value": value, "words": words}).until == kept
+
+
+@pytest.mark.parametrize("words", ["Jobe Bellingham", "Bellingham"])
+def test_a_brother_is_not_taken_on_the_surname(words: str) -> None:
+    row = bare(person=named("Jude Bellingham", words))
+    assert reading(Model([claims(row)]), "Napoli have made an offer for Jobe Bellingham.")[0] == []
+
+
+def test_plain_words_are_no_club_and_no_outlet() -> None:
+    claim = read("It is nice in the sun.", sources=[named("The Sun")], **{"from": named("Nice")})
+    assert (claim.from_, claim.attribution.sources) == (None, ())
+
+
+def test_a_name_has_none_of_the_marks_that_the_model_puts_around_it() -> None:
+    row = bare(person=named('"Tom Harkin!', "Tom Harkin"), sources=[named("[...] Dave Smithers.", "Dave Smithers")])
+    (claim,), _ = reading(Model([claims(row)]), "Napoli have made an offer for Tom Harkin. Ask Dave Smithers.")
+    assert (claim.person.name, claim.attribution.sources) == ("Tom Harkin", ("Dave Smithers",))

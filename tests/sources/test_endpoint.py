@@ -7,6 +7,7 @@ import json
 import threading
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -14,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from click.testing import CliRunner
+from click.testing import CliRunner, Result
 
 from mercato.engines.batches import FIRST_BATCHES
 from mercato.errors import DocumentSkipped, Misused, SourceUnusable
@@ -25,6 +26,7 @@ from mercato.sources.endpoint import Endpoint
 
 QUESTION = [{"role": "user", "content": "?"}]
 SCHEMA = {"type": "object"}
+NO_NEWS = '{"claims": []}'
 
 
 def answer(text: str, **choice: Any) -> dict[str, Any]:
@@ -203,6 +205,42 @@ def test_a_model_that_is_cut_off_while_it_thinks_gets_all_its_room() -> None:
     assert ["max_tokens" in body for body in server.bodies] == [True, False]
 
 
+def test_each_of_several_threads_gets_that_room() -> None:
+    together = threading.Barrier(2, timeout=20)
+
+    def thinks(handler: BaseHTTPRequestHandler, body: dict[str, Any]) -> None:
+        if "max_tokens" in body:
+            together.wait()
+        send(handler, 200, answer("<think>Well", finish_reason="length") if "max_tokens" in body else answer("yes"))
+
+    with serving(thinks) as server, ThreadPoolExecutor() as pool:
+        asked, _ = endpoint(server)
+        assert [one.text for one in pool.map(asked.complete, [QUESTION] * 2, [SCHEMA] * 2)] == ["yes", "yes"]
+
+
+@pytest.mark.parametrize("usage", [{"prompt_tokens": 1e999}, {"prompt_tokens": "many"}, {"prompt_tokens": -4}])
+def test_odd_counts_of_tokens_do_not_cost_the_answer(usage: dict[str, Any]) -> None:
+    with serving(says(200, answer("yes") | {"usage": usage})) as server:
+        found = endpoint(server)[0].complete(QUESTION, SCHEMA)
+    assert (found.text, found.prompt_tokens) == ("yes", 0)
+
+
+def test_a_refusal_of_any_form_is_plain_text() -> None:
+    with serving(
+        says(200, answer("", message={"refusal": ["no"]})), says(200, answer("", message={"refusal": "n\ud800\x1bo"}))
+    ) as server:
+        asked, _ = endpoint(server)
+        assert [asked.complete(QUESTION, SCHEMA).refusal for _ in range(2)] == ["['no']", "n o"]
+
+
+def test_a_refusal_that_is_not_understood_costs_one_text_where_others_are_taken() -> None:
+    puzzled = says(400, b"[" * 99_999)
+    with serving(puzzled, says(200, answer("{}"))) as server:
+        assert endpoint(server)[0].complete(QUESTION, SCHEMA).finish == "content_filter"
+    with serving(puzzled) as server, pytest.raises(SourceUnusable, match="status 400"):
+        endpoint(server)[0].complete(QUESTION, SCHEMA)
+
+
 def test_the_address_may_be_given_in_full() -> None:
     with serving(says(200, answer("yes"))) as server:
         assert Endpoint(f"{server.address}/chat/completions", "tester").complete(QUESTION, SCHEMA).text == "yes"
@@ -297,7 +335,7 @@ def test_an_answer_without_end_is_not_taken() -> None:
 
     with serving(endless) as server:
         asked, _ = endpoint(server)
-        with pytest.raises(SourceUnusable, match="more than 4,000,000 bytes"):
+        with pytest.raises(DocumentSkipped, match="more than 4,000,000 bytes"):
             asked.complete(QUESTION, SCHEMA)
 
 
@@ -315,6 +353,12 @@ def test_the_same_question_is_paid_for_once(tmp_path: Path) -> None:
         for kept in (tmp_path / "answers").rglob("*.json"):
             kept.write_text("{broken")
         assert asked.complete(QUESTION, SCHEMA).cached is False
+
+
+def test_an_empty_answer_is_asked_for_again_by_the_next_run(tmp_path: Path) -> None:
+    with serving(says(200, answer("")), says(200, answer("yes"))) as server:
+        asked = RememberedEndpoint(endpoint(server)[0], tmp_path)
+        assert [asked.complete(QUESTION, SCHEMA).text for _ in range(2)] == ["", "yes"]
 
 
 def test_the_commands_read_with_a_model(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -355,25 +399,56 @@ def test_the_commands_read_with_a_model(tmp_path: Path, monkeypatch: pytest.Monk
         assert "side by side" in compared.stdout
 
 
-@pytest.mark.parametrize("command", ["extract", "read"])
-def test_workers_put_their_questions_at_once_and_all_are_counted(
-    command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    together = threading.Barrier(3, timeout=20)
+def texts(folder: Path, count: int, form: str) -> list[str]:
+    """As files of one text each, or as one file of rows in plain text or in HTML."""
+    said = {f"t{number}": f"Chelsea want Ruben Dias, t{number} says." for number in range(count)}
+    if form == "files":
+        for id_, text in said.items():
+            (folder / id_).write_text(text)
+        return [str(folder / id_) for id_ in said]
+    shape = "<html><body><p>{}</p></body></html>" if form == "html" else "{}"
+    rows = (json.dumps({"id": id_, "text": shape.format(text), "language": "en"}) for id_, text in said.items())
+    (folder / "t.jsonl").write_text("\n".join(rows))
+    return [str(folder / "t.jsonl")]
+
+
+def run_with(server: Server, home: Path, *arguments: str) -> Result:
+    settings = {"HOME": str(home), "MODEL": "tester", "MODEL_KEY": "sesame\r", "MODEL_URL": server.address}
+    env = {f"MERCATO_{name}": value for name, value in settings.items()}
+    return CliRunner(env=env).invoke(cli, [*arguments, "--reader", "model", "--json"])
+
+
+@pytest.mark.parametrize(
+    ("command", "form"), [("extract", "rows"), ("extract", "html"), ("extract", "files"), ("read", "files")]
+)
+def test_workers_put_their_questions_at_once_and_all_are_counted(command: str, form: str, tmp_path: Path) -> None:
+    together = threading.Barrier(6, timeout=20)
 
     def waits(handler: BaseHTTPRequestHandler, _: dict[str, Any]) -> None:
         together.wait()
-        send(handler, 200, answer('{"claims": []}'))
+        send(handler, 200, answer(NO_NEWS))
 
-    ids = [f"t{number}" for number in range(FIRST_BATCHES + together.parties)]
-    rows = (json.dumps({"id": id_, "text": f"Chelsea want Ruben Dias, {id_} says.", "language": "en"}) for id_ in ids)
-    (tmp_path / "t.jsonl").write_text("\n".join(rows))
-    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
-    monkeypatch.setenv("MERCATO_MODEL", "tester")
-    monkeypatch.setenv("MERCATO_MODEL_KEY", "sesame\r")
-    with serving(*[says(200, answer('{"claims": []}'))] * FIRST_BATCHES, waits) as server:
-        monkeypatch.setenv("MERCATO_MODEL_URL", server.address)
-        ran = CliRunner().invoke(cli, [command, str(tmp_path / "t.jsonl"), "--reader", "model", "--workers", "3"])
-    assert f"asked {len(ids)} times" in ran.stderr
+    count = FIRST_BATCHES + together.parties
+    with serving(*[says(200, answer(NO_NEWS))] * FIRST_BATCHES, waits) as server:
+        ran = run_with(server, tmp_path, command, *texts(tmp_path, count, form), "--workers", str(together.parties))
+    assert f"asked {count} times" in ran.stderr
     assert set(server.keys) == {"Bearer sesame"}
-    assert command == "read" or [json.loads(line)["id"] for line in ran.stdout.splitlines()] == ids
+    ids = [Path(json.loads(line)["id"]).name for line in ran.stdout.splitlines()]
+    assert ids == [f"t{number}" for number in range(count)]
+
+
+@pytest.mark.parametrize(("command", "form"), [("extract", "rows"), ("extract", "files"), ("read", "files")])
+def test_a_run_that_loses_its_model_stops_and_tells_what_it_has_cost(command: str, form: str, tmp_path: Path) -> None:
+    with serving(says(200, answer(NO_NEWS)), says(401, {"error": "no"})) as server:
+        ran = run_with(server, tmp_path, command, *texts(tmp_path, 4, form))
+    assert (ran.exit_code, len(server.bodies), len(ran.stdout.splitlines())) == (1, 2, 1)
+    assert "asked once" in ran.stderr
+
+
+@pytest.mark.parametrize("command", ["extract", "read"])
+def test_a_missing_file_does_not_cost_those_that_are_read_with_it(command: str, tmp_path: Path) -> None:
+    first, second = texts(tmp_path, 2, "files")
+    with serving(says(200, answer(NO_NEWS))) as server:
+        ran = run_with(server, tmp_path, command, first, str(tmp_path / "gone"), second)
+    assert (ran.exit_code, len(ran.stdout.splitlines())) == (1, 2)
+    assert "gone" in ran.stderr

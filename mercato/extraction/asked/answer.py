@@ -6,7 +6,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, TypeVar
@@ -62,6 +62,7 @@ _ROLES = {
     Term.SELL_ON: EvidenceRole.SELL_ON,
 }
 _OPENING = re.compile(r'\{\s*"claims"')
+_DRAFTS = 4
 _T = TypeVar("_T")
 
 
@@ -74,16 +75,28 @@ class _Unfounded(Exception):
 
 
 def claims_in(text: str) -> list[Mapping[str, Any]]:
-    """The rows of an answer; raises BrokenAnswer. A fence of code or some words around the JSON are borne with."""
-    start = max((found.start() for found in _OPENING.finditer(text)), default=max(text.find("{"), 0))
+    """The rows of an answer; raises BrokenAnswer. A fence of code or some words around the JSON are borne with.
+
+    Of several lists the last holds, as a model may draft one first; but an empty one behind it is an aside.
+    """
+    *drafts, last = [found.start() for found in _OPENING.finditer(text)][-_DRAFTS:] or [max(text.find("{"), 0)]
+    rows = _rows_at(text, last)
+    for start in reversed(drafts):
+        with suppress(BrokenAnswer):
+            rows = rows or _rows_at(text, start)
+    return rows
+
+
+def _rows_at(text: str, start: int) -> list[Mapping[str, Any]]:
     try:
         answer, _ = json.JSONDecoder().raw_decode(text, start)
     except (ValueError, RecursionError) as fault:
         raise BrokenAnswer(f"it is no JSON ({fault})") from fault
-    rows = answer.get("claims") if isinstance(answer, dict) else None
-    if not isinstance(rows, list) or not all(isinstance(row, dict) for row in rows):
+    told = answer.get("claims") if isinstance(answer, dict) else None
+    if not isinstance(told, list):
         raise BrokenAnswer('it is no {"claims": [...]}')
-    if rows and not any(isinstance(row.get("person"), dict) for row in rows):
+    rows = _rows(told)
+    if any(told) and not any(isinstance(row.get("person"), dict) for row in rows):
         raise BrokenAnswer("its values come without their words")
     return rows
 
@@ -222,7 +235,8 @@ class AnswerReader:
                 return replace(terms, wage=wage)
             case Term.ADD_ONS | Term.PURCHASE if money := figures.sum(value, None, words):
                 kind = MoneyKind.ADD_ONS if term is Term.ADD_ONS else PURCHASE_OF.get(claim.deal, MoneyKind.OPTION)
-                return replace(terms, amounts=(*terms.amounts, replace(money, kind=kind)))
+                others = (one for one in terms.amounts if (one.kind, one.low) != (kind, money.low))
+                return replace(terms, amounts=(*others, replace(money, kind=kind)))
         return None
 
     def _condition(self, claim: Claim, row: Mapping[str, Any]) -> Claim:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -35,12 +36,18 @@ def condition_in(words: Span, event: str, person: PersonRef | None, trace: Trace
     return ruled if is_same else Condition(text, words, kind, person, negated=negated)
 
 
-def with_clubs(claim: Claim, claims: Sequence[Claim]) -> Claim:
-    """The claim with the clubs that its condition lacks, by what the other `claims` say of that one's person."""
-    said = claim.condition
-    if said is None or said.person is None:
-        return claim
-    his = [other for other in claims if other.person == said.person]
+def with_clubs(claims: Sequence[Claim]) -> list[Claim]:
+    """The claims with the clubs that their conditions lack, by what the others say of a condition's person."""
+    by_person: defaultdict[PersonRef, list[Claim]] = defaultdict(list)
+    for claim in claims:
+        by_person[claim.person].append(claim)
+    return [
+        _with_clubs(claim, said, by_person[said.person]) if (said := claim.condition) and said.person else claim
+        for claim in claims
+    ]
+
+
+def _with_clubs(claim: Claim, said: Condition, his: Sequence[Claim]) -> Claim:
     home = said.from_ or said.club or next(filter(None, (other.from_ or other.club for other in his)), None)
     if said.kind is ClaimKind.STAY:
         return replace(claim, condition=replace(said, club=home))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from functools import cached_property
 from typing import TypeVar
 
 from mercato.extraction.asked.placing import Placer
@@ -26,10 +27,10 @@ _T = TypeVar("_T")
 
 def found_in(trace: Trace, span: Span, kind: type[_T]) -> list[_T]:
     """What the rules have found of a kind in these words."""
-    return [m.value for m in trace.mentions if isinstance(m.value, kind) and m.start < span.end and span.start < m.end]
+    return [mention.value for mention in trace.among(span.start, span.end) if isinstance(mention.value, kind)]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Names:
     """Settles a name by the words quoted for it; None where the text does not bear it out."""
 
@@ -38,7 +39,10 @@ class Names:
     placer: Placer
 
     def person(self, name: str, span: Span) -> PersonRef | None:
-        """Somebody of the text who bears the name, else as much of it as the text has, from its end."""
+        """Somebody of the text who bears the name, else as much of it as the text has, from its end.
+
+        A surname is not enough where the text gives it to somebody of another first name.
+        """
         people = self.register.people_called(name)
         ids = [person.id for person in people]
         beings = [*found_in(self.trace, span, Being), self.trace.resolver.known(PersonName(name, people))]
@@ -50,11 +54,17 @@ class Names:
         written = next(filter(None, endings), None)
         if written is None or written.text.islower():
             return None
+        if len(written.text.split()) < len(words):
+            namesakes = [one for one in found_in(self.trace, written, Being) if written.text in one.name]
+            if any(not set(fold(one.name).split()) <= set(fold(name).split()) for one in namesakes):
+                return None
+            if known := next((one for one in namesakes if one.person), None):
+                return known.ref
         if len(ids) == 1:
-            return PersonRef(name, ids[0])
+            return PersonRef(people[0].name, ids[0])
         if self._is_club(written) and fold_name(written.text) not in last_names():  # there are players called Santos
             return None
-        return PersonRef(" ".join(words[-len(written.text.split()) :]))
+        return PersonRef(_spelt(written))
 
     def club(self, name: str, span: Span) -> ClubRef | None:
         """The club that its name means, where the words mean it too or the text has one of its names elsewhere.
@@ -71,10 +81,12 @@ class Names:
             is_other = name.lower() in self.trace.language.words.get("capital_words", ()) or (
                 written is not None and any(one.person for one in found_in(self.trace, written, Being))
             )
-            return ClubRef(name) if written and not is_other else None
+            return ClubRef(_spelt(written)) if written and not is_other and not _is_plain(written, name) else None
         shown = [club.key for club in found_in(self.trace, span, ClubName) if club.club]
         shown += [entry.id for hit in self.register.index.find(span.text) for entry in hit.entries]
-        id_ = next((id_ for id_ in shown if id_ in meant), None) or next(filter(self._is_named, meant), None)
+        id_ = next((id_ for id_ in shown if id_ in meant), None) or next(
+            (id_ for id_ in meant if id_ in self._named), None
+        )
         if id_ is None and not shown:
             id_ = next((id_ for id_ in meant if _is_form_of(span.text, self.register.clubs[id_].name)), None)
         return ClubRef(self.register.clubs[id_].name, id_) if id_ else None
@@ -89,8 +101,9 @@ class Names:
         link = next((link for link in cited if any(entry.id == link.id for entry in known)), None)
         if link is not None or (len(cited) == 1 and not known and (cited[0].id or written is None)):
             return link or cited[0]
-        if written is None:
+        if written is None or _is_plain(written, known[0].text if known else name):
             return None
+        name = _spelt(written)
         if known:
             return Link(_SOURCE_KINDS[known[0].kind], name, known[0].id, written)
         if self.register.is_club(name) and self._is_club(written):
@@ -110,7 +123,7 @@ class Names:
     def place(self, name: str) -> Span | None:
         """Where the rules have found a name in another form: with an ending, or a letter spelt otherwise."""
         ids = self.register.index.ids(name, NameKind.PERSON, *_CLUB_KINDS)
-        for mention in self.trace.mentions:
+        for mention in self.trace.among(self.placer.start, self.placer.end):
             value = mention.value
             if (isinstance(value, ClubName) and value.key in ids) or (
                 isinstance(value, Being) and _bears(value, name, ids)
@@ -120,7 +133,7 @@ class Names:
 
     def _is_club(self, words: Span) -> bool:
         """Whether the rules read just these words as a club of the register."""
-        clubs = (m for m in self.trace.mentions if isinstance(m.value, ClubName) and m.value.club)
+        clubs = (m for m in self.trace.among(words.start, words.end) if isinstance(m.value, ClubName) and m.value.club)
         return any((club.start, club.end) == (words.start, words.end) for club in clubs)
 
     def _clubs_called(self, name: str) -> list[str]:
@@ -128,11 +141,28 @@ class Names:
         teams = (f"national:{code}" for code in self.register.index.ids(name, NameKind.COUNTRY))
         return [*self.register.index.ids(name, *_CLUB_KINDS), *(id_ for id_ in teams if id_ in self.register.clubs)]
 
-    def _is_named(self, club_id: str) -> bool:
-        club, publisher = self.register.clubs[club_id], self.trace.resolver.publisher
-        if publisher is not None and publisher.key == club_id:
-            return True
-        return any(self.placer.holds(n) for n in (club.name, *(x.text for x in (*club.names, *club.nicknames))))
+    @cached_property
+    def _named(self) -> set[str]:
+        """The clubs that these words name beyond doubt: "United" names none, unless the rules have settled it."""
+        part = self.placer.document.span(self.placer.start, self.placer.end)
+        named = {club.key for club in (*found_in(self.trace, part, ClubName), self.trace.resolver.publisher) if club}
+        for hit in self.register.index.find(part.text):
+            written = part.text[hit.start : hit.end]
+            clubs = {entry.id for entry in hit.entries if entry.kind in _CLUB_KINDS}
+            named.update(
+                clubs if len(clubs) == 1 else (id_ for id_ in clubs if self.register.clubs[id_].name == written)
+            )
+        return named
+
+
+def _spelt(name: Span) -> str:
+    """A name is kept as the text has it: the model's string may have marks around it."""
+    return " ".join(name.text.split())
+
+
+def _is_plain(written: Span, name: str) -> bool:
+    """Whether the text has plain words where a name has capitals: "in the sun". A domain has none anyway."""
+    return written.text.islower() and name[0].isupper() and written.text.replace(" ", "").isalpha()
 
 
 def _is_form_of(words: str, name: str) -> bool:

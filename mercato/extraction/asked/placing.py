@@ -13,8 +13,9 @@ _SAME = str.maketrans(
 )
 _LONGEST = 400
 """Characters of a quotation; more is no evidence for one value but a copy of the text."""
-_EDGES = " \n.,;:!?\"'…"
-_OMISSION = re.compile(r"\[?(?:\.{3}|…)\]?")
+_OMISSION = re.compile(r"[\[(]?(?:\.{3}|…)[\])]?")
+_EDGES = r"""(?:[\[(](?:\.{3}|…)[\])]|[\s.,;:!?"'…])+"""
+_OUTER = re.compile(rf"\A{_EDGES}|{_EDGES}\Z")
 _OMITTED = r"(?!\w).{0,120}?(?<!\w)"  # the words of half a sentence
 _ACCENTED = re.compile(r"[^\W\d_a-zA-Z]")
 
@@ -25,28 +26,27 @@ class Placer:
     def __init__(self, document: Document, start: int, end: int) -> None:
         self.document = document
         self.start = start
+        self.end = end
         self._text = _plain(document.text[start:end])
 
     def place(self, words: object, near: int | None = None) -> Span | None:
-        """The span of `words`, the nearest to `near` where they stand several times; None where they don't."""
+        """The span of `words`; None where they are not there. Of several the nearest to `near`, capitals first."""
         if not isinstance(words, str) or len(words) > _LONGEST:
             return None
-        plain = _plain(unicodedata.normalize("NFC", words)).strip(_EDGES)
-        if not plain:
+        plain = _OUTER.sub("", _plain(unicodedata.normalize("NFC", words)))
+        halves = [r"\s+".join(map(re.escape, half.split())) for half in _OMISSION.split(plain, maxsplit=1)]
+        if not all(halves):
             return None
-        halves = (r"\s+".join(map(re.escape, half.split())) for half in _OMISSION.split(plain, maxsplit=1))
         before = r"(?<!\w)" if plain[0].isalnum() else ""
         after = r"(?!\w)" if plain[-1].isalnum() else ""
         found = [m.span() for m in re.finditer(before + _OMITTED.join(halves) + after, self._text, re.IGNORECASE)]
         if not found:
             return None
         aim = near - self.start if near is not None else 0
-        low, high = min(found, key=lambda span: abs(span[0] - aim))
+        low, high = min(
+            found, key=lambda span: (self._text[span[0]].islower() and plain[0].isupper(), abs(span[0] - aim))
+        )
         return self.document.span(self.start + low, self.start + high)
-
-    def holds(self, word: str) -> bool:
-        """Whether a word stands anywhere in the part."""
-        return self.place(word) is not None
 
 
 def _plain(text: str) -> str:

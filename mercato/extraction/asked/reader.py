@@ -12,6 +12,7 @@ from mercato.errors import DocumentSkipped
 from mercato.extraction.asked.answer import AnswerReader, BrokenAnswer, claims_in
 from mercato.extraction.asked.conditions import with_clubs
 from mercato.extraction.asked.figures import QuotedFigures
+from mercato.extraction.asked.merging import merged
 from mercato.extraction.asked.names import Names
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import answer_schema, messages, parts, prompt_version
@@ -120,21 +121,20 @@ class ModelReader:
         if trace is None:
             return []
         sentences = [(one.row.start, one.row.end) for one in trace.sentences]
-        asked = parts(document, self.part_characters)
+        asked = parts(document, self.part_characters, sentences)
         answers = [answer for part in asked for answer in self._answers(document, part, sentences)]
         with self._turn:
             claims = self._claims(document, trace, answers)
         return _with_careers(claims, ruled if legible is document else [], document, self.version)
 
     def _claims(self, document: Document, trace: Trace, answers: Sequence[_Answer]) -> list[Claim]:
-        figures = QuotedFigures(trace)
-        found: dict[tuple[str, ...], Claim] = {}
+        figures = QuotedFigures(trace, document)
+        found: list[Claim] = []
         for start, end, rows in answers:
             names = Names(self.register, trace, Placer(document, start, end))
             answer = AnswerReader(names, figures, self.version, self.tally.dropped)
-            found |= {_claim_key(claim): claim for claim in answer.read(rows)}  # of two the later one holds
-        claims = list(found.values())
-        claims = [with_clubs(claim, claims) for claim in claims]
+            found += answer.read(rows)
+        claims = with_clubs(merged(found))
         return with_windows(claims, document, trace.language, trace.sentences, trace.by_calendar_year)
 
     def _answers(self, document: Document, part: Offsets, sentences: Sequence[Offsets]) -> Iterator[_Answer]:
@@ -207,10 +207,3 @@ def read_by(reader: ReaderVersion, claims: Iterable[Claim], document: Document) 
         replace(claim, id=claim_id(document, claim.kind, claim.person, None, reader, claim.id), reader=reader)
         for claim in claims
     ]
-
-
-def _claim_key(claim: Claim) -> tuple[str, ...]:
-    """What makes two claims of a document the same: kind, person, and the club that is not `from` of a move."""
-    club = claim.goal
-    person = claim.person.id or claim.person.name.casefold()
-    return claim.kind, person, (club.id or club.name.casefold()) if club else ""

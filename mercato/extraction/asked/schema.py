@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum
 from functools import cache
 from importlib.resources import files
+from itertools import pairwise
 from typing import Any
 
 from mercato.extraction.asked.conditions import EVENTS
@@ -105,15 +107,22 @@ def prompt_version() -> str:
     return hashlib.sha256(asked.encode()).hexdigest()[:8]
 
 
-def parts(document: Document, limit: int) -> Iterable[Offsets]:
-    """The document in runs of whole blocks of at most `limit` characters each; a longer block stands alone."""
-    start = end = None
-    for block in document.blocks:
-        if not block.kind.is_read:
-            continue
-        if start is not None and end is not None and block.end - start > limit:
-            yield start, end
-            start = None
-        start, end = block.start if start is None else start, block.end
-    if start is not None and end is not None:
-        yield start, end
+def parts(document: Document, limit: int, sentences: Sequence[Offsets] = ()) -> Iterator[Offsets]:
+    """The document in runs of whole blocks of at most `limit` characters each; a longer block in its `sentences`."""
+    run: Offsets | None = None
+    for start, end in _pieces(document, limit, sentences):
+        if run is not None and end - run[0] > limit:
+            yield run
+            run = None
+        run = run[0] if run else start, end
+    if run is not None:
+        yield run
+
+
+def _pieces(document: Document, limit: int, sentences: Sequence[Offsets]) -> Iterator[Offsets]:
+    for block in (one for one in document.blocks if one.kind.is_read):
+        cuts = []
+        if block.end - block.start > limit:
+            inside = sentences[bisect_left(sentences, (block.start + 1,)) : bisect_left(sentences, (block.end,))]
+            cuts = [start for start, _ in inside]
+        yield from pairwise((block.start, *cuts, block.end))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect
+from bisect import bisect, bisect_left
 from collections import defaultdict
 from collections.abc import Iterator
 from functools import cached_property
@@ -118,6 +118,17 @@ class Trace:
         """For each sentence its words for who speaks; few texts need them."""
         speech = speech_of(self.language.code)
         return [speech.cues(self.text, one.row.start, one.row.end) for one in self.sentences]
+
+    def sentences_at(self, start: int, end: int) -> range:
+        """The numbers of the sentences that these characters touch."""
+        first = bisect(self.sentences, start, key=lambda one: one.row.end)
+        return range(first, bisect(self.sentences, end, key=lambda one: one.row.start))
+
+    def among(self, start: int, end: int) -> list[Mention]:
+        """The mentions that overlap these characters."""
+        numbers = self.sentences_at(start, end)
+        low, high = (bisect_left(self.mentions, n, key=lambda one: one.sentence) for n in (numbers.start, numbers.stop))
+        return [mention for mention in self.mentions[low:high] if mention.start < end and start < mention.end]
 
     def _welcomes(self) -> bool:
         """Whether the writer greets somebody, and bids nobody farewell: a club's site tells of sales and rivals too."""

@@ -12,7 +12,7 @@ import click
 from mercato.errors import Misused
 from mercato.interfaces.cli import evaluation_tables as tables
 from mercato.interfaces.cli.options import json_option
-from mercato.interfaces.cli.output import print_json, print_lines, say
+from mercato.interfaces.cli.output import cost_told, print_json, print_lines, say
 from mercato.interfaces.readers import ReaderName
 
 if TYPE_CHECKING:
@@ -97,7 +97,7 @@ def evaluate(
 def _run(gold: Path | None, texts: Path | None, options: Options) -> bool:
     """Measure with each reader, print, and move the floors if asked to; whether all is as it should be."""
     from mercato.evaluation.floors import load_floors, save_floors
-    from mercato.interfaces.readers import Forgiving, make_reader, tally_lines
+    from mercato.interfaces.readers import Forgiving, make_reader
 
     floors = load_floors(options.floors)
     good = True
@@ -105,10 +105,11 @@ def _run(gold: Path | None, texts: Path | None, options: Options) -> bool:
     for name in options.readers:
         reader = Forgiving(make_reader(name, user=options.register == "full"))
         results = compared[name] = []
-        for result in _results(gold, texts, options, reader):
-            results.append(result)
-            good &= _judged(result, name, floors, options)
-        for line in (*tally_lines(reader.reader), *reader.lines()):
+        with cost_told(reader.reader, f"{name}: "):
+            for result in _results(gold, texts, options, reader):
+                results.append(result)
+                good &= _judged(result, name, floors, options)
+        for line in reader.lines():
             say(f"{name}: {line}")
         good &= not reader.unread
         if not results:

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import sys
 from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing
 from dataclasses import dataclass, field
+from functools import partial
+from itertools import groupby
 from pathlib import Path
 from typing import IO, TYPE_CHECKING
 
@@ -12,11 +16,11 @@ import click
 
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.interfaces.cli.options import any_language, json_option, parse_apart, reader_option, workers_option
-from mercato.interfaces.cli.output import progress, say
+from mercato.interfaces.cli.output import cost_told, progress, say
 from mercato.interfaces.wording.harmless import one_line
 
 if TYPE_CHECKING:
-    from mercato.engines.batches import Reader
+    from mercato.engines.batches import Pace, Reader
     from mercato.engines.lines import LineOptions, Reading
     from mercato.model import Claim, Document
 
@@ -33,6 +37,10 @@ class Options:
     as_json: bool
     jsonl: bool
     workers: int | None
+
+    def has_lines(self, name: str) -> bool:
+        """Whether an input is JSON Lines."""
+        return "://" not in name and (self.jsonl or Path(name).suffix.lower() in LINES_SUFFIXES)
 
 
 @click.command()
@@ -79,30 +87,34 @@ def extract(
 
     check_date(date, "--date")
     from mercato.engines.lines import LineOptions
-    from mercato.interfaces.readers import make_reader, tally_lines
+    from mercato.interfaces.readers import make_reader
 
     options = Options(LineOptions(language, date, threshold or 0.0, parse_apart), as_json, jsonl, workers)
     reader = make_reader(reader_name, user=not no_user_register, threshold=threshold)
     failed = False
-    for name in inputs:
-        try:
-            failed |= _extract_one(name, reader, options)
-        except SourceUnusable as fault:
-            if len(inputs) == 1:
-                raise
-            say(f"mercato extract: {fault}")
-            failed = True
-    for line in tally_lines(reader):
-        say(line)
+    with cost_told(reader):
+        for work in _works(inputs, reader, options):
+            try:
+                failed |= work()
+            except SourceUnusable as fault:
+                if len(inputs) == 1:
+                    raise
+                say(f"mercato extract: {fault}")
+                failed = True
     if failed:
         ctx.exit(1)
 
 
-def _extract_one(name: str, reader: Reader, options: Options) -> bool:
-    """Print the claims of one input; whether anything in it failed."""
-    if "://" not in name and (options.jsonl or Path(name).suffix.lower() in LINES_SUFFIXES):
-        return _extract_lines(name, reader, options)
-    return _extract_documents(name, reader, options)
+def _works(inputs: Iterable[str], reader: Reader, options: Options) -> Iterator[Callable[[], bool]]:
+    """What prints the claims of an input, or of a run of them, and tells whether anything failed."""
+    from mercato.engines.batches import in_runs
+
+    for are_lines, names in groupby(inputs, options.has_lines):
+        if are_lines:
+            yield from (partial(_extract_lines, name, reader, options) for name in names)
+        else:
+            for run, pace in in_runs(names, reader, options.workers):
+                yield partial(_extract_documents, run, reader, options, pace)
 
 
 # -- JSON Lines ---------------------------------------------------------------------------------------------------
@@ -171,32 +183,44 @@ class Talk:
 # -- One text -----------------------------------------------------------------------------------------------------
 
 
-def _extract_documents(name: str, reader: Reader, options: Options) -> bool:
+def _extract_documents(names: list[str], reader: Reader, options: Options, pace: Pace) -> bool:
+    from mercato.engines.batches import claims_of, read_ahead
     from mercato.engines.lines import confident
-    from mercato.sources import Declared, open_source
-    from mercato.sources.skips import DateUnreadable, RecordSkipped
+    from mercato.sources.skips import RecordSkipped
 
     failed = False
-    declared = Declared(date=options.lines.date, language=options.lines.language)
-    for opened in open_source(name, declared, parse=parse_apart):
-        document = opened.document if isinstance(opened, DateUnreadable) else opened  # nothing is kept here
-        if isinstance(document, DocumentSkipped):
-            say(f"mercato extract: {document}")
-            failed = True
-            if options.as_json and isinstance(document, RecordSkipped):
-                _print_row(document.key, [])
-            continue
-        try:
-            claims = confident(reader.read(document), options.lines.threshold)
-        except DocumentSkipped as skip:
-            say(f"mercato extract: {skip}")
-            failed = True
-            continue
-        if options.as_json:
-            _print_row(_id_for(name, document), claims)
-        else:
-            _show(document, claims)
+    texts = ((name, one) for name in names for one in _opened(name, options))
+    with closing(
+        read_ahead(reader, texts, pace, lambda one: None if isinstance(one[1], Exception) else one[1])
+    ) as done:
+        for (name, document), read in done:
+            if isinstance(document, SourceUnusable) and len(names) == 1:
+                raise document
+            if isinstance(document, Exception) or isinstance(read, DocumentSkipped):
+                say(f"mercato extract: {read or document}")
+                failed = True
+                if options.as_json and isinstance(document, RecordSkipped):
+                    _print_row(document.key, [])
+                continue
+            claims = confident(claims_of(read), options.lines.threshold)
+            if options.as_json:
+                _print_row(_id_for(name, document), claims)
+            else:
+                _show(document, claims)
     return failed
+
+
+def _opened(name: str, options: Options) -> Iterator[Document | DocumentSkipped | SourceUnusable]:
+    """The texts of an input. One that breaks off tells so last: what was taken from it is still to be read."""
+    from mercato.sources import Declared, open_source
+    from mercato.sources.skips import DateUnreadable
+
+    declared = Declared(date=options.lines.date, language=options.lines.language)
+    try:
+        for opened in open_source(name, declared, parse=parse_apart):
+            yield opened.document if isinstance(opened, DateUnreadable) else opened  # nothing is kept here
+    except SourceUnusable as unusable:
+        yield unusable
 
 
 def _id_for(name: str, document: Document) -> str:

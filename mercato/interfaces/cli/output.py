@@ -52,6 +52,18 @@ def say(message: str) -> None:
     print(one_line(message), file=sys.stderr)
 
 
+@contextmanager
+def cost_told(reader: object, prefix: str = "") -> Iterator[None]:
+    """Around work in which a model may be asked: what that came to is said however the work ends."""
+    from mercato.interfaces.readers import tally_lines
+
+    try:
+        yield
+    finally:
+        for line in tally_lines(reader):
+            say(prefix + line)
+
+
 def print_json(record: Any) -> None:
     """One JSON line; letters stay letters."""
     print(json.dumps(record, ensure_ascii=False))

@@ -17,7 +17,7 @@ from mercato.interfaces.cli.options import (
     reader_option,
     workers_option,
 )
-from mercato.interfaces.cli.output import print_json, print_lines, print_marked, progress, say
+from mercato.interfaces.cli.output import cost_told, print_json, print_lines, print_marked, progress, say
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model.counting import counted
@@ -64,12 +64,16 @@ def read(
     read is passed over, named and counted.
     """
     from mercato.interfaces.ingest import Ingested, ingest
-    from mercato.interfaces.readers import make_reader, tally_lines
+    from mercato.interfaces.readers import make_reader
     from mercato.sources import open_source
 
     reader = make_reader(reader_name)
     declared = _declared(language, date, outlet)
-    with open_ledger(ledger_file, create=True) as ledger, progress("reading", prints_meanwhile=True) as step:
+    with (
+        open_ledger(ledger_file, create=True) as ledger,
+        cost_told(reader),
+        progress("reading", prints_meanwhile=True) as step,
+    ):
 
         def watch(event: Event) -> None:
             if isinstance(event, Ingested):
@@ -82,7 +86,7 @@ def read(
         report = ingest(
             inputs, reader, ledger, declared, watch=watch, open_with=opener, as_published=as_published, workers=workers
         )
-        for line in (*summary(report, ledger.place), *tally_lines(reader)):
+        for line in summary(report, ledger.place):
             say(line)
     if report.failed:
         ctx.exit(1)

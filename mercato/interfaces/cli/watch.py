@@ -14,7 +14,7 @@ import click
 from mercato.errors import DataFileError, SourceUnusable
 from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.options import json_option, ledger_option, reader_option
-from mercato.interfaces.cli.output import print_json, print_lines, say
+from mercato.interfaces.cli.output import cost_told, print_json, print_lines, say
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
 from mercato.settings import SOURCES, WATCH, watch_path
@@ -86,7 +86,7 @@ def watch(
     tells how each source does. Give sites a way to reach you: MERCATO_USER_AGENT="name (you@example.org)".
     """
     from mercato.engines.watch import EventKind, WatchState
-    from mercato.interfaces.readers import RenewedReader, tally_lines
+    from mercato.interfaces.readers import RenewedReader
     from mercato.interfaces.watching import names_no_contact, open_watch, watched
 
     watch_list, place = watched(list_file)
@@ -102,6 +102,7 @@ def watch(
     memory = state_file or watch_path()
     with (
         open_ledger(ledger_file, create=True) as ledger,
+        cost_told(reader),
         WatchState(memory) as state,
         alone_with(memory, "watch", "A second list needs a file of its own (--state)."),
         open_watch(sources, state, reader, ledger, tell, stand_in=stand_in) as running,
@@ -109,8 +110,7 @@ def watch(
         _stop_at_signals(running)
         until = datetime.now(UTC).timestamp() + seconds if seconds is not None else None
         totals = running.run(until, once)
-    for line in (summary(totals), *tally_lines(reader)):
-        say(line)
+        say(summary(totals))
     kinds = totals.kinds
     if once and kinds[EventKind.FAILED] and not kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED]:
         raise SourceUnusable("No source could be read. `mercato sources health --failing` has the reasons.")
