@@ -132,7 +132,6 @@ def test_a_value_that_the_text_does_not_hold_is_dropped_and_counted(
         {"stage": {"value": "done", "words": "[...]"}},
         {"stage": {"value": "done", "words": "(…) ..."}},
         {"to": named("Leeds United", "Manchester United")},
-        {"kind": "contract", "club": named("Manchester United"), "until": {"value": "2026", "words": "a winger"}},
         {"kind": "spell"},
     ],
 )

@@ -10,11 +10,10 @@ from dataclasses import replace
 
 from mercato.extraction.asked.names import found_in
 from mercato.extraction.finishing import NO_CURRENCY
-from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.further.quantities import Quantity, quantities
 from mercato.extraction.learned.trace import Trace
-from mercato.model import Document, Money, Span, Wage
+from mercato.model import Money, Span, Wage
 
 _ROUNDED = 0.011  # a model may write 33.3 million for a third of a hundred
 _NUMBER = re.compile(r"\d+(?:[.,]\d+)*|[^\W\d_]+")
@@ -32,9 +31,8 @@ _IN_FULL = 10_000  # from here on a bare number is no count of millions, nor a y
 class QuotedFigures:
     """The figures of one text. Each method gives None where the words do not carry what is asked for."""
 
-    def __init__(self, trace: Trace, document: Document) -> None:
-        self._text = document.text  # the rules' copy lacks what adorns a name: "£325,000-a-week Rashford"
-        self._has_tables = document.language in (None, trace.language.code)
+    def __init__(self, trace: Trace, text: str) -> None:
+        self._text = text  # the rules' copy lacks what adorns a name: "£325,000-a-week Rashford"
         self._trace = trace
         self._all = quantities(trace)
 
@@ -100,25 +98,13 @@ class QuotedFigures:
         year, told = date[1], found_in(self._trace, words, str)
         is_told = re.search(rf"{year}|[-/.'’]{year[2:]}(?!\d)", words.text) is not None
         is_near = day is not None and int(year) - day.year in (0, 1) and not _ANY_YEAR.search(words.text)
-        if not (is_told or any(one.startswith(year) for one in told) or (is_near and self._tells_time(words))):
+        if not (is_told or any(one.startswith(year) for one in told) or is_near):
             return None
         written = (figure.date for figure in self._trace.language.figures.read(words.text) if figure.date)
         months = [one[4:7] for one in (*written, *told) if one[:4] in (year, "XXXX") and one[4:]]
         if date[2] is None or date[2] in (months or _SEASON_ENDS):
             return date[0]
         return year + (months[0] if months else "")
-
-    def _tells_time(self, words: Span) -> bool:
-        """Whether the words have a date or a length of time, or the tables know them as of time or of a contract."""
-        language = self._trace.language
-        if any(figure.kind in (ItemKind.DATE, ItemKind.LENGTH) for figure in language.figures.read(words.text)):
-            return True
-        sentences = [self._trace.sentences[number] for number in self._trace.sentences_at(words.start, words.end)]
-        known = [
-            *((node.start, node.end) for one in sentences for node in one.nodes if "time" in node.categories),
-            *((mark.start, mark.end) for one in sentences for mark in one.marks),
-        ]
-        return not self._has_tables or any(start < words.end and words.start < end for start, end in known)
 
     def _among(self, words: Span) -> list[Quantity]:
         return self._between(words.start, words.end)

@@ -64,7 +64,7 @@ class Names:
             return PersonRef(people[0].name, ids[0])
         if self._is_club(written) and fold_name(written.text) not in last_names():  # there are players called Santos
             return None
-        return PersonRef(_spelt(written))
+        return PersonRef(_spelt(written, name))
 
     def club(self, name: str, span: Span) -> ClubRef | None:
         """The club that its name means, where the words mean it too or the text has one of its names elsewhere.
@@ -81,7 +81,7 @@ class Names:
             is_other = name.lower() in self.trace.language.words.get("capital_words", ()) or (
                 written is not None and any(one.person for one in found_in(self.trace, written, Being))
             )
-            return ClubRef(_spelt(written)) if written and not is_other and not _is_plain(written, name) else None
+            return ClubRef(_spelt(written, name)) if written and not is_other and not _is_plain(written, name) else None
         shown = [club.key for club in found_in(self.trace, span, ClubName) if club.club]
         shown += [entry.id for hit in self.register.index.find(span.text) for entry in hit.entries]
         id_ = next((id_ for id_ in shown if id_ in meant), None) or next(
@@ -103,7 +103,7 @@ class Names:
             return link or cited[0]
         if written is None or _is_plain(written, known[0].text if known else name):
             return None
-        name = _spelt(written)
+        name = _spelt(written, name)
         if known:
             return Link(_SOURCE_KINDS[known[0].kind], name, known[0].id, written)
         if self.register.is_club(name) and self._is_club(written):
@@ -155,9 +155,10 @@ class Names:
         return named
 
 
-def _spelt(name: Span) -> str:
-    """A name is kept as the text has it: the model's string may have marks around it."""
-    return " ".join(name.text.split())
+def _spelt(written: Span, name: str) -> str:
+    """The model's string for its capitals, where it has just these words; else it may have marks around it."""
+    words = " ".join(written.text.split())
+    return name if name.casefold() == words.casefold() else words
 
 
 def _is_plain(written: Span, name: str) -> bool:

@@ -128,7 +128,7 @@ class ModelReader:
         return _with_careers(claims, ruled if legible is document else [], document, self.version)
 
     def _claims(self, document: Document, trace: Trace, answers: Sequence[_Answer]) -> list[Claim]:
-        figures = QuotedFigures(trace, document)
+        figures = QuotedFigures(trace, document.text)
         found: list[Claim] = []
         for start, end, rows in answers:
             names = Names(self.register, trace, Placer(document, start, end))

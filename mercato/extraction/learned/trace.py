@@ -119,15 +119,11 @@ class Trace:
         speech = speech_of(self.language.code)
         return [speech.cues(self.text, one.row.start, one.row.end) for one in self.sentences]
 
-    def sentences_at(self, start: int, end: int) -> range:
-        """The numbers of the sentences that these characters touch."""
-        first = bisect(self.sentences, start, key=lambda one: one.row.end)
-        return range(first, bisect(self.sentences, end, key=lambda one: one.row.start))
-
     def among(self, start: int, end: int) -> list[Mention]:
         """The mentions that overlap these characters."""
-        numbers = self.sentences_at(start, end)
-        low, high = (bisect_left(self.mentions, n, key=lambda one: one.sentence) for n in (numbers.start, numbers.stop))
+        first = bisect(self.sentences, start, key=lambda one: one.row.end)
+        beyond = bisect(self.sentences, end, key=lambda one: one.row.start)
+        low, high = (bisect_left(self.mentions, number, key=lambda one: one.sentence) for number in (first, beyond))
         return [mention for mention in self.mentions[low:high] if mention.start < end and start < mention.end]
 
     def _welcomes(self) -> bool:
