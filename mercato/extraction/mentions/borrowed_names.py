@@ -7,7 +7,7 @@ from collections.abc import Collection, Container, Iterable
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.tokens import QUOTES
-from mercato.extraction.grammar.word_lists import last_names
+from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.club_edges import initials_end
 from mercato.extraction.mentions.name_shapes import NameShapes, opens
 from mercato.extraction.mentions.names import ClubName, PersonName
@@ -35,7 +35,7 @@ class BorrowedNames(NameShapes):
         parts, word = self.parts, first.key
         strange = self._is_name_word(text, items, at - 1) and word.isalpha() and not parts.nouns
         known = word in parts.common or parts.is_surname(word) or parts.is_given_name(word)
-        if first.kind is not ItemKind.CITY and (known or not strange):
+        if first.kind is not ItemKind.CITY and (known or not strange) and not _is_neighbour(text, first, item):
             return False
         name = ClubName(text[first.start : item.end])
         items[at - 1 : at + 1] = [Item(ItemKind.CLUB, first.start, item.end, KEYS[ItemKind.CLUB], item.names, name)]
@@ -165,3 +165,19 @@ class BorrowedNames(NameShapes):
             return False
         before = {other.key for other in items[max(at - 2, 0) : at]}
         return not before.isdisjoint(words["outlet_nouns"] | words.get("before_outlets", frozenset()) | QUOTES)
+
+
+def _is_neighbour(text: str, first: Item, ending: Item) -> bool:
+    """ "Cambridge City" are not Cambridge United: a club's first word, and then a last word that is not its own.
+
+    In "told Newcastle City's offer" there may be two clubs.
+    """
+    club = first.value.club if isinstance(first.value, ClubName) else None
+    if club is None or not club.name.startswith(f"{text[first.start : first.end]} "):
+        return False
+    if club.name.split()[-1].lower() not in name_words()["club_endings"] or text[ending.end : ending.end + 1] in (
+        "'",
+        "’",
+    ):
+        return False
+    return not any(text[ending.start : ending.end] in name for name in (club.official, *(n.text for n in club.names)))

@@ -49,6 +49,8 @@ def _only_opens(text: str, items: list[Item], at: int, parts: WordParts, inside:
     is_read = item.key in parts.vocabulary if item.kind is ItemKind.WORD else any(one.any_case for one in item.names)
     if is_read or at + 1 == len(items):
         return False
+    if item.names and not word.isascii() and all(one.text.isascii() for one in item.names):
+        return True  # an accent is often left out of a name, and never added: "Cómo" is not Como
     following, words = items[at + 1], parts.language.words
     if text[item.end : following.start].strip():
         return True  # a word follows that no table has: no verb of a name's
