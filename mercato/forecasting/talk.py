@@ -62,7 +62,7 @@ class Listener:
         for report in reports:
             entries.setdefault(report.document_id, []).append(report.entry)
         told = traced(entries.values(), {}, self._names)
-        heard = news_of(told, {one.document_id: facts_of(one, (), self._names) for one in told}, None, closes)
+        heard = news_of(told, {one.document_id: facts_of(one, (), self._names) for one in told}, (), closes)
         # Who only gathers what others report is no origin beside them.
         first = next((one for one in told if not one.gathered), told[0])
         origins = {one.document_id: (first if one.gathered else one).origin for one in told}

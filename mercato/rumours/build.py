@@ -6,7 +6,7 @@ import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from mercato.model import AT_HAND, ENDS, SETTLED, Claim, ClaimKind, Role, Stage
 from mercato.model.folding import fold
@@ -30,7 +30,14 @@ from mercato.rumours.paths import (
     with_stand_in,
 )
 from mercato.rumours.prints import Print
-from mercato.rumours.terms import conditions_of, deals_of, of_this_attempt, purchase_price, terms_of
+from mercato.rumours.terms import (
+    conditions_of,
+    deals_of,
+    of_this_attempt,
+    purchase_price,
+    terms_of,
+    without_other_deals,
+)
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
@@ -43,11 +50,6 @@ class Earlier:
 
     last: Rumour
     reports: tuple[Report, ...]
-
-    def facts_before(self, moment: datetime) -> frozenset[str] | None:
-        """What had been told of it by then; None where nothing had: a look back may be told later."""
-        told = [report.facts for report in self.reports if report.when.latest < moment]
-        return frozenset().union(*told) if told else None
 
 
 Pair = tuple[ClaimKind, str]
@@ -214,14 +216,15 @@ def _rumour(
     reports = with_stand_in(_traced(entries, copies, names))
     facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
     season = names.register.calendar.window(window, country := names.country(club))
-    heard = news_of(reports, facts, earlier.facts_before(reports[0].when.latest) if earlier else None, season.closes)
+    heard = news_of(reports, facts, earlier.reports if earlier else (), season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
     told = _reports(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
     nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts, names)
     id_, timeline = rumour_id(person, kind, club, window), _timeline(told, heard.turns)
-    current = of_this_attempt(entries, timeline)
-    fees = conflicts.fees_said(entries, told, timeline, nodes, since=current[0].when.latest.date())
+    of_this_deal = without_other_deals(entries, timeline)
+    current = of_this_attempt(of_this_deal, timeline)
+    fees = conflicts.fees_said(of_this_deal, told, timeline, nodes, since=current[0].when.latest.date())
     rumour = Rumour(
         id=id_,
         kind=kind,

@@ -126,14 +126,15 @@ class _Graph:
         if done:
             return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
         stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
-        if stays:
+        if stays and not any(r.stage not in ENDS and not r.renewed and _is_told_since(r, stays) for r in away):
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
         if around and self.day > (closes := max(r.closes for r in around)):
             return EventState.BROKEN, f"the window closed on {closes} without a move", known
         failed = [r for r in away if r.kind is ClaimKind.MOVE and r.stage in (Stage.WITHDRAWN, Stage.REJECTED)]
-        if failed and len(failed) == len(away):
+        others = (r for r in away if r not in failed)
+        if failed and all(r.kind is ClaimKind.EXIT and not all(_is_told_since(r, f) for f in failed) for r in others):
             whereto = ", ".join(f"{r.club_name} ({r.stage})" for r in failed)
             return EventState.IN_DOUBT, f"the only known way out has failed: {whereto}", failed[0].id
         return EventState.OPEN, "", known
@@ -311,6 +312,11 @@ def _words(rumour: Rumour) -> str:
 
 def _how_known(done: Rumour) -> str:
     return "shown by later reports" if done.inferred_from else "reported as done"
+
+
+def _is_told_since(rumour: Rumour, other: Rumour) -> bool:
+    """Whether a rumour had news after the last turn of another."""
+    return rumour.last_news.when.latest > other.timeline[-1].at.latest
 
 
 def _position(position: str) -> str:

@@ -56,15 +56,17 @@ def _clash(sides: Sequence[Rumour]) -> Conflict:
     return Conflict(_NEW_CLUB, tuple(values), taken.club_name, rule)
 
 
-def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Iterable[Rumour]) -> Rumour:
+def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumour]) -> Rumour:
     """The rumour with the others of its `window` on its person, and with what those or `earlier` ones have settled."""
     others = [other for other in window if other.id != rumour.id]
     done = [other for other in others if other.is_reported_done and not other.was_sooner]
     sooner = [other for other in earlier if other.is_reported_done and _is_all_before(rumour, other)]
     sooner.sort(key=lambda other: (_since(other), other.id))  # kept rumours come in any order
+    loans = [other for other in (*done, *earlier) if other.is_loan and other.is_reported_done]
     closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
     forestalling = [other for other in sooner if _forestalls(other, rumour)]
     closing += (other for other in forestalling if settles(other, rumour))
+    closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_return(other, loans)]
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
@@ -108,8 +110,16 @@ def _is_lent_on(signing: Rumour, loan: Rumour) -> bool:
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
     """Whether he has left that club again, and the rumour is told since: a coach may have two posts in one autumn."""
-    exits = (other for other in done if other.kind is ClaimKind.EXIT and other.club == arrival.club)
+    exits = (other for other in done if other.kind is not ClaimKind.STAY and other.home == arrival.club)
     return any(_since(arrival) < _since(left) and not _is_all_before(rumour, left) for left in exits)
+
+
+def _is_return(arrival: Rumour, loans: Iterable[Rumour]) -> bool:
+    """Whether he has only come back to the club that lent him: he is on the market as before."""
+    return any(
+        loan.home == arrival.club and arrival.home in (loan.club, "") and _since(loan) < _since(arrival)
+        for loan in loans
+    )
 
 
 def _forestalls(done: Rumour, rumour: Rumour) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from itertools import islice
 
 from mercato.model import ENDS, ClaimKind
@@ -14,10 +14,12 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.chain_parts import EventState
 from mercato.rumours.contracts import ContractSituation, contracts_at
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.news import from_fact
 from mercato.rumours.status import WEEK, status_of
 
 MOST = 300
 """Rumours of one kind that a view holds."""
+_LATELY = timedelta(days=30)
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,8 +105,14 @@ def _side(
             return ins
         case ClaimKind.EXIT if is_goal:
             return outs
-    sources = zip(rumour.from_keys, rumour.from_names, strict=True)
-    return outs if any(book.is_club(name, key, said) for key, said in sources) else None
+    sellers = zip(rumour.from_keys, rumour.from_names, strict=True)
+    return outs if any(book.is_club(name, key, said) and _may_be_at(rumour, key) for key, said in sellers) else None
+
+
+def _may_be_at(rumour: Rumour, club: str) -> bool:
+    """Whether it is the seller that is taken, or another that was named lately: a loan may have ended since."""
+    lately = (report for report in rumour.reports if rumour.reports[-1].when.latest - report.when.latest <= _LATELY)
+    return club == rumour.home or any(from_fact(club) in report.facts for report in lately)
 
 
 def _sought(

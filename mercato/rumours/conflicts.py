@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
-from mercato.model import ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
+from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
 from mercato.model.reports import OriginNode, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
@@ -119,8 +119,8 @@ def fees_said(
 ) -> tuple[SaidFee, ...]:
     """The fees of the move itself, each once for each origin, in the order of time; a denied one is none.
 
-    Those of an earlier round, or from before `since`, are marked as overtaken. A loan's fee and a price are not
-    compared: the later kind stands.
+    Those of an earlier round, from before `since`, or since raised are marked as overtaken. A loan's fee and a price
+    are not compared: the later kind stands.
     """
     claims = {entry.claim.id: entry.claim for entry in entries if entry.claim.kind is not ClaimKind.STAY}
     called = {node.key: node.name for node in nodes}
@@ -132,19 +132,33 @@ def fees_said(
             rounds[report.document_id],
             report.when.latest.date(),
         )
-        for paid, id_ in {fee: one for one in report.claims if one in claims and (fee := _paid(claims[one]))}.items():
+        for paid, id_ in {sum_: one for one in report.claims if one in claims and (sum_ := _paid(claims[one]))}.items():
             before = found.get((origin, paid))
             if before and report.rests_on and (before[0] == now or report.stage not in SETTLED):
                 continue  # passed on again, not said again
             if report.rests_on and any(by == origin and is_conversion(paid, said, day) for by, said in found):
                 continue  # the relay's arithmetic, not its source's word
             found.pop((origin, paid), None)
-            found[origin, paid] = (now, SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day))
+            fee = SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day)
+            found[origin, paid] = (max(now, before[0]) if before else now, fee)
     last, latest = max(reversed(found.values()), key=lambda pair: pair[0], default=(0, None))
+    current = [
+        fee for at, fee in found.values() if at == last and fee.day >= since and latest and fee.kind is latest.kind
+    ]
+    raised = set(_raised(current, claims))
     return tuple(
-        replace(fee, overtaken=round_ < last or fee.day < since or (latest is not None and fee.kind is not latest.kind))
-        for round_, fee in found.values()
+        replace(fee, overtaken=fee not in current or (fee.low, fee.currency) in raised) for _, fee in found.values()
     )
+
+
+def _raised(fees: Iterable[SaidFee], claims: Mapping[str, Claim]) -> Iterator[tuple[float, str]]:
+    """The sums of which an origin has later told a higher bid: who else names them tells of the earlier one."""
+    last: dict[tuple[str, str], SaidFee] = {}
+    for fee in fees:
+        before = last.get((fee.origin, fee.currency))
+        if before and before.day < fee.day and before.high < fee.low and claims[fee.claim].stage is Stage.BID:
+            yield before.low, before.currency
+        last[fee.origin, fee.currency] = fee
 
 
 def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dict[str, int]:
@@ -157,8 +171,8 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
         if (failed and turn in (Stage.BID, Stage.ADVANCED)) or (turn in SETTLED and standing not in SETTLED):
             now, failed = now + 1, False
         failed, standing = failed or turn is Stage.REJECTED, turn or standing
-        looks_back = report.stage in ENDS and standing not in ENDS
-        found[report.document_id] = now - looks_back
+        is_behind = standing in SETTLED and report.stage not in AT_HAND
+        found[report.document_id] = now - (is_behind or (report.stage in ENDS and standing not in ENDS))
     return found
 
 

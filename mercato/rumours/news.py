@@ -6,8 +6,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import ENDS, LADDER, Certainty, Claim, Money, Stage, rung
-from mercato.model.reports import Newness
+from mercato.model import AT_HAND, ENDS, LADDER, SETTLED, Certainty, Claim, Money, MoneyKind, Stage, rung
+from mercato.model.reports import Newness, Report
 from mercato.model.rumours import SURELY_READ
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, UNDOING, Sourced, origin_of
@@ -29,7 +29,7 @@ class Heard:
     `new` is what each document brought, `turns` are the documents that changed the stage. `said` has for each origin
     the stages that it gave, and when it last did; `done` who had it completed, and whether that was surely read;
     `announced` that a club has; `going_on` who has told of bargaining well after that. `ended` is when the deal
-    was told to be off, while it is.
+    was told to be off, while it is. `refused` are the sums that were, `offered` those told since the last refusal.
     """
 
     closes: date
@@ -44,6 +44,8 @@ class Heard:
     announced: bool = False
     going_on: set[str] = field(default_factory=set)
     last_news: datetime | None = None
+    refused: set[Money] = field(default_factory=set)
+    offered: set[Money] = field(default_factory=set)
 
     @property
     def doubtful(self) -> bool:
@@ -108,21 +110,28 @@ def is_announced(reports: Sequence[Sourced], turns: set[str]) -> bool:
 
 
 def news_of(
-    reports: Sequence[Sourced],
-    facts: Mapping[str, frozenset[str]],
-    earlier_window: frozenset[str] | None,
-    closes: date,
+    reports: Sequence[Sourced], facts: Mapping[str, frozenset[str]], earlier: Sequence[Report], closes: date
 ) -> Heard:
-    """All that some reports have brought. `earlier_window` are the facts of the same story then, if any."""
+    """All that some reports have brought. `earlier` are those of the same story in windows before."""
     heard = Heard(closes)
     by_document = {report.document_id: report for report in reports}
     for report in reports:
         _hear(heard, report, origin_of(report, by_document), facts[report.document_id])
     first = reports[0].document_id
-    is_mere_talk = reports[0].stage in (None, Stage.INTEREST, Stage.TALKS)
-    if earlier_window is not None and facts[first] <= earlier_window and is_mere_talk:
+    if _is_recycled(reports[0], facts[first], earlier):
         heard.new[first] = (Newness.RECYCLED, *(item for item in heard.new[first] if item is Newness.NEW_ORIGIN))
     return heard
+
+
+def _is_recycled(report: Sourced, facts: frozenset[str], earlier: Sequence[Report]) -> bool:
+    """Whether a window's first report only warms up what had been told by then: a look back may be told later."""
+    told = [one for one in earlier if one.when.latest < report.when.latest]
+    if not told or not facts <= frozenset().union(*(one.facts for one in told)):
+        return False
+    if told[-1].stage is Stage.REJECTED and report.when.latest - told[-1].when.latest < STALE_AFTER:
+        return False  # that they will try again
+    had_talked = any(one.stage not in (None, Stage.INTEREST, Stage.DENIED) for one in told)
+    return report.stage in (None, Stage.INTEREST) or (report.stage is Stage.TALKS and had_talked)
 
 
 def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> None:
@@ -135,7 +144,8 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     # Who writes just after an end may not have heard of it: what his source said before is then as if just said.
     lately = {step: max(when, heard.ended or when) for step, when in said.items()}
     drifts = _drifts(report, said)
-    is_word = not (drifts or _retells(report, lately, adds=adds) or (not adds and _is_behind(report, heard)))
+    is_old = _is_outbid(report, heard) or (not adds and _is_behind(report, heard))
+    is_word = not (drifts or is_old or _retells(report, lately, adds=adds))
     if is_word and _goes_on(report, heard):
         heard.going_on.add(origin)
     turns = stage is not None and (heard.stage is None or (is_word and _overturns(report, heard)))
@@ -158,6 +168,10 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
         heard.stage, heard.ended = stage, at if stage in UNDOING else None
         heard.turns.add(report.document_id)
         heard.announced, heard.done, heard.going_on = False, set(), set()  # they hold for the stage that stood
+    if stage is Stage.REJECTED and is_word:
+        heard.refused, heard.offered = heard.refused | _fees(report), set()
+    elif rung(stage) >= rung(Stage.BID):
+        heard.offered |= _fees(report)
     if stage is Stage.DONE:
         heard.announced |= report.official
         sureness = (entry.claim.confidence for entry in report.entries if entry.claim.stage is stage)
@@ -191,12 +205,34 @@ def _retells(report: Sourced, said: Mapping[Stage, datetime], *, adds: bool) -> 
 
 
 def _is_behind(report: Sourced, heard: Heard) -> bool:
-    """Whether a report at second hand tells of a step that had been reached, just after the deal was told off."""
-    if not report.gathered or heard.stage not in ENDS:
-        return False
+    """Whether a report tells of a step that had been reached, just after the deal was told off.
+
+    So does one at second hand, and after the collapse of a deal that was at hand anybody's word of mere interest.
+    """
     told = [(stage, at) for said in heard.said.values() for stage, at in said.items()]
+    has_collapsed = heard.stage is Stage.WITHDRAWN and any(stage in AT_HAND for stage, _ in told)
+    if heard.stage not in ENDS or not (report.gathered or (has_collapsed and report.stage is Stage.INTEREST)):
+        return False
     is_soon = any(stage in ENDS and report.when.latest - at <= _OLD_NEWS for stage, at in told)
     return is_soon and any(0 <= rung(report.stage) <= rung(stage) for stage, _ in told)
+
+
+def _fees(report: Sourced) -> set[Money]:
+    return {fee for entry in report.entries if (fee := entry.claim.fee) and fee.kind is MoneyKind.FEE}
+
+
+def _is_outbid(report: Sourced, heard: Heard) -> bool:
+    """Whether a refusal is of an earlier offer: less than one that stands, and known as refused or left behind.
+
+    Else it may be of that very offer, as papers differ on its size.
+    """
+    if report.stage is not Stage.REJECTED:
+        return False
+    return any(
+        fee.currency == offer.currency and fee.high < offer.low and (fee in heard.refused or heard.stage in SETTLED)
+        for fee in _fees(report)
+        for offer in heard.offered
+    )
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

@@ -11,7 +11,7 @@ from mercato.rumours.entries import Entry
 from mercato.rumours.finding import words_of
 from mercato.rumours.joining import first_seen
 
-FORM = "27"
+FORM = "28"
 """Counted up when the same ledger would give other rows; the store is then made again."""
 
 TABLES = {

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import takewhile
 
-from mercato.model import AT_HAND, PURCHASES, SETTLED, Claim, Deal
+from mercato.model import AT_HAND, LOANS, PURCHASES, SETTLED, Claim, Deal
 from mercato.model.reports import Report, ReportRole
 from mercato.model.rumours import ConditionLink, SaidFee, SaidTerms, TimelinePoint
 from mercato.rumours.conflicts import Origins
@@ -15,6 +15,21 @@ from mercato.rumours.names import Names
 
 _BARGAINING = timedelta(days=30)
 """What was said longer than this before a deal came close was said of another attempt."""
+
+
+def without_other_deals(entries: Sequence[Entry], timeline: Sequence[TimelinePoint]) -> Sequence[Entry]:
+    """The entries but for talk of a purchase after a loan is agreed, or of a loan after a purchase is."""
+    if not timeline or timeline[-1].stage not in SETTLED:
+        return entries
+    settled = [at for at, entry in enumerate(entries) if entry.claim.stage in SETTLED and entry.claim.deal]
+    if not settled:
+        return entries
+    is_loan = entries[settled[-1]].claim.deal in LOANS
+
+    def is_other(claim: Claim) -> bool:
+        return claim.deal is not None and (claim.deal in LOANS) != is_loan
+
+    return [entry for at, entry in enumerate(entries) if at < settled[-1] or not is_other(entry.claim)]
 
 
 def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint]) -> Sequence[Entry]:

@@ -1,0 +1,136 @@
+"""Reports out of turn: an old refusal, a bid after the signing, talk after a collapse or a return from loan."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Role
+from mercato.model.reports import Newness
+from mercato.model.rumours import Rumour
+from mercato.register import Register
+from mercato.rumours.chain_parts import EventState
+from mercato.rumours.club_view import club_view
+from mercato.rumours.rates import current_fees
+from tests.rumours.made import book, move, say
+from tests.rumours.test_paths import ADA, only
+from tests.rumours.test_turns import bound, statuses, step, tell
+
+LENT = move(ADA, "Everton", "Roma", "done", deal=Deal.LOAN)
+BACK = move(ADA, "Roma", "Everton", "done")
+
+
+def millions(rumour: Rumour) -> set[float]:
+    return {fee.low / 1e6 for fee in current_fees(rumour.fees)}
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "stands", "fee"),
+    [
+        (step("rejected", 40), step("bid", 55), "bid", 55),
+        (step("interest"), step("agreed", 55), "agreed", 55),
+        (step("interest"), step("bid", 45), "rejected", None),
+        (step("rejected", 40), step("bid"), "rejected", None),
+    ],
+    ids=["refused before", "left behind", "papers differ on the size", "no sum to tell by"],
+)
+def test_the_refusal_of_an_earlier_offer_ends_nothing(
+    ledger: Ledger, register: Register, first: dict[str, Any], second: dict[str, Any], stands: str, fee: float | None
+) -> None:
+    tell(ledger, ("03", "Marca", first), ("15", "Marca", second), ("19", "Bild", step("rejected", 40)))
+    rumour = only(ledger, register)
+    assert rumour.stage == stands
+    assert fee is None or millions(rumour) == {fee}
+
+
+def test_a_bid_that_is_told_after_the_signing_is_not_its_fee(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("done", 34)), ("02", "Bild", step("bid", 20)), ("03", "Marca", step("bid", 34)))
+    rumour = only(ledger, register)
+    assert (millions(rumour), rumour.conflicts) == ({34}, ())
+
+
+def test_a_raised_bid_overtakes_all_who_name_the_one_before(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("bid", 40)), ("02", "Bild", step("bid", 40)), ("03", "AS", step("bid", 52)))
+    tell(ledger, ("15", "Marca", step("bid", 55)), ("16", "Kicker", step("bid", 40)))
+    assert millions(only(ledger, register)) == {52, 55}
+
+
+@pytest.mark.parametrize(("done", "wanted"), [(Deal.LOAN, Deal.PERMANENT), (Deal.PERMANENT, Deal.LOAN)])
+def test_later_talk_does_not_change_the_form_of_a_signing(
+    ledger: Ledger, register: Register, done: Deal, wanted: Deal
+) -> None:
+    tell(ledger, ("01", "Marca", step("done", deal=done)), ("20", "Bild", step("interest", 50, deal=wanted)))
+    rumour = only(ledger, register)
+    assert (rumour.deals, rumour.fees) == ((done,), ())
+
+
+@pytest.mark.parametrize(("day", "stands"), [("09", "withdrawn"), ("25", "interest")])
+def test_mere_interest_just_after_a_collapse_does_not_undo_it(
+    ledger: Ledger, register: Register, day: str, stands: str
+) -> None:
+    tell(ledger, ("05", "Marca", step("agreed")), ("08", "Marca", step("withdrawn")), (day, "Bild", step("interest")))
+    assert only(ledger, register).stage == stands
+
+
+@pytest.mark.parametrize("lent", ["2023-08-01", "2024-07-01"])
+@pytest.mark.parametrize("seller", ["Roma", None])
+def test_who_is_back_from_a_loan_is_on_the_market(
+    ledger: Ledger, register: Register, lent: str, seller: str | None
+) -> None:
+    say(ledger, lent, "Marca", LENT)
+    tell(ledger, ("10", "Marca", BACK), ("20", "Bild", move(ADA, "Arsenal", seller, "bid")))
+    assert statuses(ledger, register)["move Arsenal"] == "open"
+
+
+def test_a_club_that_had_him_months_ago_does_not_list_him_as_leaving(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-03-10", "Marca", move(ADA, "Arsenal", "Everton"))
+    assert club_view(book(ledger, register, "2024-03-11"), "Everton").outs
+    tell(ledger, ("01", "Bild", step("talks")), ("02", "Kicker", step("bid")))
+    assert not club_view(book(ledger, register, "2024-07-03"), "Everton").outs
+
+
+@pytest.mark.parametrize(
+    ("before", "day", "now", "is_recycled"),
+    [
+        ("interest", "2024-03-10", "talks", False),
+        ("talks", "2024-03-10", "talks", True),
+        ("rejected", "2024-02-05", "interest", False),
+        ("rejected", "2024-03-10", "interest", True),
+    ],
+)
+def test_a_further_step_or_a_new_try_is_not_recycled(
+    ledger: Ledger, register: Register, before: str, day: str, now: str, is_recycled: bool
+) -> None:
+    say(ledger, "2024-01-28", "Marca", step(before))
+    say(ledger, day, "Bild", step(now))
+    (summer,) = (one for one in book(ledger, register, "2024-04-01").rumours() if one.window == "2024-summer")
+    assert (Newness.RECYCLED in summer.reports[0].new) is is_recycled
+
+
+def test_a_coach_who_agrees_just_after_the_deadline_is_not_too_late(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-09-02", "Marca", move(ADA, "Arsenal", None, "agreed", role=Role.COACH))
+    say(ledger, "2024-09-08", "Bild", move(ADA, "Arsenal", None, "done", role=Role.COACH))
+    for day, status in (("2024-09-04", "open"), ("2024-09-10", "done")):
+        held = book(ledger, register, day)
+        assert [held.standing(one).status for one in held.rumours()] == [status]
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "state"),
+    [
+        (bound(ClaimKind.STAY, "Roma", "2030", "done"), step("agreed"), EventState.OPEN),
+        (step("bid"), bound(ClaimKind.STAY, "Roma", "2030", "done"), EventState.BROKEN),
+        (move(ADA, None, "Roma", kind=ClaimKind.EXIT), step("withdrawn"), EventState.IN_DOUBT),
+        (step("withdrawn"), move(ADA, None, "Roma", kind=ClaimKind.EXIT), EventState.OPEN),
+    ],
+)
+def test_a_departure_in_a_chain_goes_by_what_was_told_last(
+    ledger: Ledger, register: Register, earlier: dict[str, Any], later: dict[str, Any], state: EventState
+) -> None:
+    leaves = Condition("if he goes", None, ClaimKind.EXIT, PersonRef(ADA), from_=ClubRef("Roma"))
+    tell(ledger, ("01", "Marca", move("Bea Lindqvist", "Roma", condition=leaves)))
+    tell(ledger, ("05", "Bild", earlier), ("20", "Bild", later))
+    (chain,) = book(ledger, register, "2024-07-25").chains("Bea Lindqvist")
+    assert [event.state for event in chain.events if event.words == f"{ADA} leaves Roma"] == [state]
