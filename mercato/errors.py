@@ -4,6 +4,7 @@
     ├── DocumentSkipped          this one input can't be read; the rest of the run goes on, the skip is counted
     │   └── ReaderFailed         it is our fault and not the input's
     ├── SourceUnusable           the whole source (file, address, feed) can't be used; other sources go on
+    │   └── ReaderUnusable       the language model can't be asked, whatever the source; reading stops
     ├── DataFileError            a data file of ours or of the user's is wrong; names file, entry and what is allowed
     ├── LedgerError              the ledger can't be opened, written or trusted
     │   ├── LedgerBusy           another writer holds the lock
@@ -60,6 +61,10 @@ class ReaderFailed(DocumentSkipped):
 
 class SourceUnusable(MercatoError):
     """A whole source can't be used (missing file, refused address, no right to read)."""
+
+
+class ReaderUnusable(SourceUnusable):
+    """The language model can't be asked (nobody there, a refused key): the next input would fare no better."""
 
 
 class DataFileError(MercatoError):

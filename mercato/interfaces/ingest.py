@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from mercato.engines.batches import Pace, Read, Reader, claims_of, in_runs, read_ahead
-from mercato.errors import DocumentSkipped, SourceUnusable
+from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
 
@@ -60,11 +60,13 @@ class Report:
     other_languages: Counter[str] = field(default_factory=Counter)
     skipped: Counter[str] = field(default_factory=Counter)
     unusable: list[str] = field(default_factory=list)
+    stopped: bool = False
+    """Whether the reader could not go on, so that the rest of all inputs is unread."""
 
     @property
     def failed(self) -> bool:
         """Whether an input could not be used at all, or nothing of what came in could be read."""
-        return bool(self.unusable) or self.documents == 0
+        return bool(self.unusable) or self.stopped or self.documents == 0
 
     def count(self, event: Event) -> None:
         """Take one event into the counts."""
@@ -82,6 +84,8 @@ class Report:
                 self.claims_new += event.appended.claims_new
             case DocumentSkipped():
                 self.skipped[event.reason] += 1
+            case ReaderUnusable():
+                self.stopped = True
             case SourceUnusable():
                 self.unusable.append(str(event))
 
@@ -179,8 +183,6 @@ def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) ->
         appended = shelf.append(document, claims, known)
     except DocumentSkipped as skip:
         return skip
-    except SourceUnusable as unusable:  # of the reader, as it came with a text
-        raise SourceUnusable(f"{unusable} Nothing was read from {document.key} on.") from unusable
     if appended.document_new:
         return Ingested(document, claims, appended, seen_later=appended.version > 1 and shelf.seen_later(document))
     kept = shelf.ledger.document(document.id).document

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import logging
+import math
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -20,6 +21,7 @@ from mercato.interfaces.ingest import Ingested, ingest
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import Document
 from mercato.settings import USER_AGENT, allowed_hosts, sources_path
+from mercato.sources.endpoint import NO_ANSWER
 from mercato.sources.fetch import Answer, Known, ask, make_client
 from mercato.sources.files import max_bytes
 from mercato.sources.watchlist import Source, WatchList, read_list, starter_list
@@ -28,6 +30,7 @@ from mercato.sources.worker import ParserWorker
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
 
+_REST = 10  # minutes
 _LOG = logging.getLogger("mercato.watch")
 
 
@@ -93,16 +96,24 @@ def ingest_into(ledger: Ledger, reader: Reader, stand_in: Reader | None = None) 
     """A function that reads one document into the ledger; DocumentSkipped where the reader fails on it.
 
     A `stand_in` then reads it, under its own name: nobody is there to ask a model again, and news does not wait.
+    Where the model is gone or silent it stands in for some minutes, as each try may take as long.
     """
+    resting_until = -math.inf
 
     def take(document: Document) -> tuple[bool, int]:
+        nonlocal resting_until
+        if stand_in is not None and time.monotonic() < resting_until:
+            return ingest_into(ledger, stand_in)(document)
         events: list[IngestEvent] = []
         ingest((document.key,), reader, ledger, watch=events.append, open_with=lambda *_: [document])
         match events:
             case [Ingested() as done]:
                 return done.appended.document_new, len(done.claims)
             case [MercatoError() as error] if stand_in is not None:
-                _LOG.warning("mercato: read by the rules alone: %s", one_line(str(error)))
+                is_gone = not isinstance(error, DocumentSkipped) or error.reason == NO_ANSWER
+                resting_until = time.monotonic() + _REST * 60 * is_gone
+                long = f" for {_REST} minutes" if is_gone else ""
+                _LOG.warning("mercato: read by the rules alone%s: %s", long, one_line(str(error)))
                 return ingest_into(ledger, stand_in)(document)
             case [DocumentSkipped() as skip]:
                 raise skip

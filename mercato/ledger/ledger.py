@@ -182,12 +182,21 @@ class Ledger(LedgerView):
         if moved:
             row = (document.key, document.id, stamp(seen), stamp(now))
             self._insert("sighting", ("key", "document_id", "seen_at", "recorded_at"), row)
-        added = sum(
-            self._append_reading(document, by, list(found), seen, now) for by, found in _by_reader(claims, reader)
-        )
+        before = self._readers(document) if known else []
+        given = {by: list(found) for by, found in _by_reader(claims, reader)}
+        new = {by: found for by, found in given.items() if by not in before}
+        for by, found in new.items():
+            self._append_reading(document, by, found, seen, now)
+        added = sum(map(len, new.values()))
         if known is None or added:
             note_names(self._database, number, names_of(document, claims))
-        return Appended(known is None, added, version, went_back=moved and known is not None)
+        since = f"{before[-1].name} {before[-1].version}" if before and not new and before[-1] not in given else ""
+        return Appended(known is None, added, version, moved and known is not None, bool(new), since)
+
+    def _readers(self, document: Document) -> list[ReaderVersion]:
+        """Those that have read a document, in their order."""
+        sql = "SELECT reader_name, reader_version FROM reading WHERE document_id = ? ORDER BY number"
+        return [ReaderVersion(str(name), str(version)) for name, version in self._database.execute(sql, (document.id,))]
 
     def _known(self, document: Document) -> tuple[int, int] | None:
         """Number and version of a document that is there."""
@@ -210,11 +219,8 @@ class Ledger(LedgerView):
 
     def _append_reading(
         self, document: Document, reader: ReaderVersion, claims: list[Claim], seen_at: datetime, now: datetime
-    ) -> int:
-        """Add one reader's claims; how many, 0 where this reader version has read the document before."""
-        known = "SELECT 1 FROM reading WHERE document_id = ? AND reader_name = ? AND reader_version = ?"
-        if self._database.value(known, (document.id, reader.name, reader.version)):
-            return 0
+    ) -> None:
+        """Add one reader's claims."""
         columns = ("document_id", "reader_name", "reader_version", "claims", "seen_at", "recorded_at")
         row = (document.id, reader.name, reader.version, len(claims), stamp(seen_at), stamp(now))
         reading = self._insert("reading", columns, row)
@@ -224,7 +230,6 @@ class Ledger(LedgerView):
             self._database.execute_many(
                 "INSERT INTO attribution_link VALUES (?, ?, ?, ?, ?, ?)", link_rows(claim, number)
             )
-        return len(claims)
 
     def _insert(self, table: str, columns: Sequence[str], row: Sequence[object]) -> int:
         """Add a row and return its number."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from mercato.model import Claim, ClaimKind, Document, Moment, ReaderVersion, Stage
@@ -13,12 +13,16 @@ class Appended:
     """What an append added: nothing where the ledger had it all. `version` counts the texts under one key from 1.
 
     `went_back` is set where the article had another text meanwhile, and has this one, which is not new, again.
+    `reading_new`: this reader had not read the text, and its reading is now the last. Else `read_since_by` names
+    the reader of the last one, where that is another.
     """
 
     document_new: bool
     claims_new: int
     version: int
     went_back: bool = False
+    reading_new: bool = field(default=False, compare=False)
+    read_since_by: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,9 +7,11 @@ import json
 import os
 import tempfile
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
+from threading import Lock
 from typing import Any
+from weakref import WeakValueDictionary
 
 import msgspec
 
@@ -26,18 +28,23 @@ class RememberedEndpoint:
 
     endpoint: Endpoint
     folder: Path
+    _asking: WeakValueDictionary[Path, Lock] = field(default_factory=WeakValueDictionary, init=False)
+    _turn: Lock = field(default_factory=Lock, init=False)
 
     def complete(
         self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any], *, fresh: bool = False
     ) -> Completion:
         """The kept answer, or a new one that is then kept; `fresh` passes over what is kept."""
         path = self._path(messages, schema)
-        if not fresh and (kept := _kept(path)) is not None:
-            return kept
-        answer = self.endpoint.complete(messages, schema)
-        if answer.finish in ("stop", "length") and answer.text and not answer.refusal:
-            _keep(path, answer)
-        return answer
+        with self._turn:
+            asking = self._asking.setdefault(path, Lock())
+        with asking:  # a thread with the same question waits for this answer
+            if not fresh and (kept := _kept(path)) is not None:
+                return kept
+            answer = self.endpoint.complete(messages, schema)
+            if answer.finish in ("stop", "length") and answer.text and not answer.refusal:
+                _keep(path, answer)
+            return answer
 
     def _path(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> Path:
         question = [self.endpoint.address, self.endpoint.model, list(messages), schema]

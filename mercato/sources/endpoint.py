@@ -20,6 +20,9 @@ import httpx2
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.sources.fetch import make_client, retry_after
 
+NO_ANSWER = "the model gave no answer"
+"""Why a text is skipped where all tries have failed."""
+
 _AGAIN = frozenset((408, 409, 425, 429))
 _LONGEST_PAUSE = 60.0
 _WHILE_LOADING = 5.0  # seconds between two questions
@@ -124,9 +127,7 @@ class Endpoint:
                 pause = min(asked if asked is not None else pause, _LONGEST_PAUSE)
             if attempt + 1 < self.attempts:
                 self.sleep(pause)
-        raise DocumentSkipped(
-            self.address, "the model gave no answer", f"{self.attempts} tries, the last: {fault}. Try again later."
-        )
+        raise DocumentSkipped(self.address, NO_ANSWER, f"{self.attempts} tries, the last: {fault}. Try again later.")
 
     def _takes_others(self, messages: Sequence[Mapping[str, str]], schema: Mapping[str, Any]) -> bool:
         """Whether the question is taken without its text: then a refusal that we don't understand was of that text."""

@@ -80,7 +80,7 @@ def test_a_newer_reader_adds_its_claims(
     capsys.readouterr()
     assert main(["read", article]) == 0
     out, err = capsys.readouterr()
-    assert "(read again by a newer reader)" in out
+    assert "(read again by another reader;" in out
     assert "1 document (0 new), 1 claim (1 new)" in err
 
 

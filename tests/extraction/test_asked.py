@@ -310,12 +310,12 @@ def test_a_refusal_is_told() -> None:
     [
         ("bid", "interest", "bid"),
         ("bid", "agreed", "agreed"),
-        ("bid", "rejected", "rejected"),
-        ("rejected", "interest", "rejected"),
-        ("rejected", "bid", "bid"),
+        ("interest", "rejected", "rejected"),
+        ("done", "rejected", "done"),
+        ("withdrawn", "bid", "withdrawn"),
     ],
 )
-def test_of_two_parts_the_last_step_holds_and_not_a_look_back(first: str, last: str, kept: str) -> None:
+def test_of_two_parts_the_first_holds_unless_the_second_goes_beyond_it(first: str, last: str, kept: str) -> None:
     early = move(stage={"value": first, "words": "made an offer"}, condition=None) | {"from": None}
     late = bare(person=named("Garnacho"), stage={"value": last, "words": "That is"})
     opening = TEXT.partition("\n")[0]
@@ -324,6 +324,12 @@ def test_of_two_parts_the_last_step_holds_and_not_a_look_back(first: str, last: 
     assert (claim.stage, claim.fee and claim.fee.low) == (kept, 40e6)
     assert EvidenceRole.FEE in {one.role for one in claim.evidence}
     assert bool(claim.attribution.sources) is (kept == first)
+
+
+def test_a_signing_does_not_take_the_fee_of_a_refused_bid() -> None:
+    done, refused = ({"value": stage, "words": "made an offer"} for stage in ("done", "rejected"))
+    (claim,), _ = reading(Model([claims(bare(stage=done), move(stage=refused))]))
+    assert (claim.stage, claim.fee) == ("done", None)
 
 
 def test_a_long_paragraph_is_asked_about_by_its_sentences() -> None:

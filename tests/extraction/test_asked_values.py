@@ -44,6 +44,7 @@ def term(name: str, value: float, words: str) -> dict[str, Any]:
         ("It is £40m. Yes, £40m.", fee(40e6, 80e6, "It is £40m"), (40e6, 40e6)),
         ("It is £4m and £4m in add-ons.", fee(4e6, 8e6, "£4m and £4m in add-ons"), (4e6, 8e6)),
         ("It is £40m.", fee(40.3e6, 40.3e6, "£40m"), (40e6, 40e6)),
+        ("It is up to £60m.", fee(0, 60e6, "up to £60m"), (60e6, 60e6)),
         ("It is £40m.", fee(10**400, 10**400, "£40m"), None),
     ],
 )
@@ -227,3 +228,35 @@ def test_a_name_has_none_of_the_marks_that_the_model_puts_around_it() -> None:
     row = bare(person=named('"Tom Harkin!', "Tom Harkin"), sources=[named("[...] Dave Smithers.", "Dave Smithers")])
     (claim,), _ = reading(Model([claims(row)]), "Napoli have made an offer for Tom Harkin. Ask Dave Smithers.")
     assert (claim.person.name, claim.attribution.sources) == ("Tom Harkin", ("Dave Smithers",))
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "person", "club", "kept"),
+    [
+        ("en", "Napoli want Josh Harkin.", named("Joshua Harkin", "Josh Harkin"), "Napoli", ("Josh Harkin", "Napoli")),
+        ("en", "Chelsea Women want Ada Harkin.", named("Ada Harkin"), "Chelsea", ("Ada Harkin", "Chelsea Women")),
+        (
+            "de",
+            "Jonathan Tahs Wechsel zu Napoli.",
+            named("Jonathan Tah", "Jonathan Tahs"),
+            "Napoli",
+            ("Jonathan Tah", "Napoli"),
+        ),
+    ],
+)
+def test_a_name_may_stand_in_another_form(
+    language: str, text: str, person: dict[str, str], club: str, kept: tuple[str, str]
+) -> None:
+    row = bare(person=person, to=named(club), stage={"value": "interest", "words": text})
+    reader = ModelReader(Model([claims(row)]), "tester", load_register(user=False))
+    (claim,) = reader.read(document_from_text(text, key="t", language=language))
+    assert (claim.person.name, claim.to and claim.to.name) == kept
+
+
+def test_add_ons_may_be_in_the_unit_of_the_fee_before_them() -> None:
+    row = bare(stage={"value": "bid", "words": "offre"}, terms=[term("add_ons", 1.5e6, "1,5 di premi")])
+    text = document_from_text(
+        "Il Napoli offre per Alejandro Garnacho 9 milioni con 1,5 di premi.", key="t", language="it"
+    )
+    (claim,) = ModelReader(Model([claims(row)]), "tester", load_register(user=False)).read(text)
+    assert [one.low for one in claim.terms.amounts] == [1.5e6]

@@ -452,3 +452,32 @@ def test_a_missing_file_does_not_cost_those_that_are_read_with_it(command: str, 
         ran = run_with(server, tmp_path, command, first, str(tmp_path / "gone"), second)
     assert (ran.exit_code, len(ran.stdout.splitlines())) == (1, 2)
     assert "gone" in ran.stderr
+
+
+def test_no_further_file_is_tried_without_a_model(tmp_path: Path) -> None:
+    with serving(says(401, {"error": "no"})) as server:
+        ran = run_with(server, tmp_path, "extract", *texts(tmp_path, 1, "rows") * 2)
+    assert (ran.exit_code, len(server.bodies)) == (1, 1)
+
+
+def test_threads_with_one_question_pay_for_it_once(tmp_path: Path) -> None:
+    def slowly(handler: BaseHTTPRequestHandler, _: dict[str, Any]) -> None:
+        time.sleep(0.2)
+        send(handler, 200, answer("yes"))
+
+    with serving(slowly) as server, ThreadPoolExecutor(3) as pool:
+        asked = RememberedEndpoint(endpoint(server)[0], tmp_path)
+        assert {one.text for one in pool.map(asked.complete, [QUESTION] * 3, [SCHEMA] * 3)} == {"yes"}
+    assert len(server.bodies) == 1
+
+
+def test_it_is_told_whose_reading_the_ledger_goes_by(tmp_path: Path) -> None:
+    read = ["read", *texts(tmp_path, 1, "files")]
+    with serving(says(200, answer(NO_NEWS))) as server:
+        settings = {"MERCATO_HOME": str(tmp_path), "MERCATO_MODEL": "tester", "MERCATO_MODEL_URL": server.address}
+        _, second, third = (
+            CliRunner(env=settings).invoke(cli, [*read, "--reader", name]).stdout
+            for name in ("rules", "model", "rules")
+        )
+    assert "the ledger now goes by this" in second
+    assert "goes by the later reading of model tester" in third

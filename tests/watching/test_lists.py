@@ -169,9 +169,15 @@ def test_the_commands_end_to_end(user: Path, capsys: pytest.CaptureFixture[str])
     assert main(["sources", "remove", address, "--list", str(listed)]) == 1
 
 
+@pytest.mark.parametrize("rest", [0, 10])
 def test_a_watch_asks_the_model_and_reads_by_rules_what_that_does_not_answer(
-    user: Path, capsys: pytest.CaptureFixture[str], caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    rest: int,
+    user: Path,
+    capsys: pytest.CaptureFixture[str],
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    monkeypatch.setattr("mercato.interfaces.watching._REST", rest)
     with Town(1) as town, serving(says(200, answer('{"claims": []}')), says(401, {"error": "expired"})) as server:
         monkeypatch.setenv("MERCATO_MODEL", "tester")
         monkeypatch.setenv("MERCATO_MODEL_URL", server.address)
@@ -183,7 +189,9 @@ def test_a_watch_asks_the_model_and_reads_by_rules_what_that_does_not_answer(
     out, err = capsys.readouterr()
     assert Counter(json.loads(line)["event"] for line in out.splitlines()) == {"polled": 1, "read": len(site.articles)}
     assert "asked once" in err
-    assert caplog.text.count("read by the rules alone") == len(site.articles) - 1 > 0
+    tried = 1 if rest else len(site.articles) - 1
+    assert caplog.text.count("read by the rules alone") == len(server.bodies) - 1 == tried
+    assert len(site.articles) > 2
 
 
 def test_the_users_list_begins_as_the_shipped_one(user: Path) -> None:

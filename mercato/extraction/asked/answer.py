@@ -178,7 +178,9 @@ class AnswerReader:
     def _fee(self, claim: Claim, row: Mapping[str, Any]) -> Claim:
         """The lower end must stand in the words; add-ons or a total may be told further on."""
         told = row.get("fee")
-        if claim.kind is ClaimKind.CONTRACT or not isinstance(told, Mapping) or not (low := _number(told.get("low"))):
+        if claim.kind is ClaimKind.CONTRACT or not isinstance(told, Mapping):
+            return claim
+        if not (low := _number(told.get("low")) or _number(told.get("high"))):  # "up to £60m" has no lower end
             return claim
         words = self.names.placer.place(told.get("words"), _near(claim))
         if words is None or not (fee := self.figures.price(low, str(told.get("currency") or "") or None, words)):

@@ -24,6 +24,8 @@ _PARTICLES = ("conjunctions", "breaks", "relatives")
 _SHORT = ("week", "month")  # periods of pay; a sum "a year" may be a loan's fee or an instalment
 _SEASON_ENDS = ("-06", "-12")
 _PERIOD = 30  # characters behind a sum in which its period stands
+_BESIDE = 40  # characters behind a sum in which its unit goes without saying
+_MILLION = 1_000_000
 _STORY = 4_000  # characters within which figures are of one story
 _IN_FULL = 10_000  # from here on a bare number is no count of millions, nor a year
 
@@ -120,8 +122,13 @@ class QuotedFigures:
         yield from alone
         sums = [(one.start, one.money) for one in self._between(words.start - _STORY, words.end + _STORY) if one.money]
         if not alone and sums:
-            _, nearest = min(sums, key=lambda pair: abs(pair[0] - words.start))
-            yield from (Money(n, n, nearest.currency) for n in self._numbers(words, bare=True) if n >= _IN_FULL)
+            at, nearest = min(sums, key=lambda pair: abs(pair[0] - words.start))
+            in_millions = 0 <= words.start - at <= _BESIDE and nearest.low >= _MILLION  # "9 milioni con 1,5 di premi"
+            for number in self._numbers(words, bare=True):
+                if number >= _IN_FULL:
+                    yield Money(number, number, nearest.currency)
+                elif in_millions and number * _MILLION <= nearest.low:
+                    yield Money(number * _MILLION, number * _MILLION, nearest.currency)
 
     def _numbers(self, words: Span, bare: bool = False) -> Iterator[float]:
         """Those of the words; if `bare`, only such as count nothing: not "60,000 fans"."""

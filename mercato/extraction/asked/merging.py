@@ -26,7 +26,7 @@ def merged(claims: Iterable[Claim]) -> list[Claim]:
         if earlier is None:
             found[key] = claim
         else:
-            found[key] = _filled(earlier, claim) if _looks_back(claim, earlier) else _filled(claim, earlier)
+            found[key] = _filled(claim, earlier) if _goes_beyond(claim, earlier) else _filled(earlier, claim)
     return list(found.values())
 
 
@@ -36,17 +36,17 @@ def _key(claim: Claim) -> tuple[str, ...]:
     return claim.kind, person, (club.id or club.name.casefold()) if club else ""
 
 
-def _looks_back(later: Claim, earlier: Claim) -> bool:
-    """Whether the later telling has no news: a text's end recalls the interest that its beginning has gone beyond."""
-    if later.stage is earlier.stage:
+def _goes_beyond(later: Claim, earlier: Claim) -> bool:
+    """Whether the later telling has the news. That mostly stands first, and what follows is how it came about."""
+    if earlier.stage is Stage.INTEREST and later.stage in ENDS:
         return True
-    if earlier.stage in ENDS:
-        return later.stage is Stage.INTEREST
-    return later.stage not in ENDS and rung(later.stage) < rung(earlier.stage)
+    return 0 <= rung(earlier.stage) < rung(later.stage)
 
 
 def _filled(claim: Claim, other: Claim) -> Claim:
     """Sources and conditions are of one step, and are taken only from a telling of the same."""
+    if other.stage in ENDS and claim.stage is not other.stage:
+        other = replace(other, deal=None, fee=None, terms=Terms())  # those of an offer that has failed
     taken = {name: value for name in _FILLED if getattr(claim, name) is None and (value := getattr(other, name))}
     roles = {_FILLED[name] for name in taken}
     if claim.stage is other.stage and not claim.attribution.chain:

@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.citations.source_names import is_persons_name
+from mercato.extraction.coreference.resolver import SHORT_FORM
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.mentions.beings import Being
@@ -47,8 +48,8 @@ class Names:
         ids = [person.id for person in people]
         beings = [*found_in(self.trace, span, Being), self.trace.resolver.known(PersonName(name, people))]
         bearer = next((being for being in beings if being is not None and _bears(being, name, ids)), None)
-        if bearer is not None and (bearer.person is not None or len(ids) != 1):
-            return bearer.ref
+        if bearer is not None:
+            return PersonRef(people[0].name, ids[0]) if bearer.person is None and len(ids) == 1 else bearer.ref
         words = name.split()
         endings = (self.placer.place(" ".join(words[at:]), span.start) for at in range(len(words)))
         written = next(filter(None, endings), None)
@@ -56,9 +57,9 @@ class Names:
             return None
         if len(written.text.split()) < len(words):
             namesakes = [one for one in found_in(self.trace, written, Being) if written.text in one.name]
-            if any(not set(fold(one.name).split()) <= set(fold(name).split()) for one in namesakes):
+            if not all(_may_be_called(one, name) for one in namesakes):
                 return None
-            if known := next((one for one in namesakes if one.person), None):
+            if known := next((one for one in namesakes if one.person or " " in one.name), None):
                 return known.ref
         if len(ids) == 1:
             return PersonRef(people[0].name, ids[0])
@@ -82,7 +83,11 @@ class Names:
                 written is not None and any(one.person for one in found_in(self.trace, written, Being))
             )
             return ClubRef(_spelt(written, name)) if written and not is_other and not _is_plain(written, name) else None
-        shown = [club.key for club in found_in(self.trace, span, ClubName) if club.club]
+        there = [one.club for one in found_in(self.trace, span, ClubName) if one.club]
+        called = tuple(f"{self.register.clubs[id_].name} " for id_ in meant)
+        if side := next((club for club in there if club.gender == "w" and club.name.startswith(called)), None):
+            return ClubRef(side.name, side.id)  # a women's team goes by its club's name
+        shown = [club.id for club in there]
         shown += [entry.id for hit in self.register.index.find(span.text) for entry in hit.entries]
         id_ = next((id_ for id_ in shown if id_ in meant), None) or next(
             (id_ for id_ in meant if id_ in self._named), None
@@ -181,3 +186,9 @@ def _bears(being: Being, name: str, ids: list[str]) -> bool:
         return True
     words = set(fold(name).split())
     return bool(words) and words <= set(fold(f"{being.name} {being.person.name if being.person else ''}").split())
+
+
+def _may_be_called(being: Being, name: str) -> bool:
+    """Whether each word of the text's name for somebody begins as one of this name: Josh is Joshua, Jobe not Jude."""
+    beginnings = {word[:SHORT_FORM] for word in fold(name).split()}
+    return all(word[:SHORT_FORM] in beginnings for word in fold(being.name).split())

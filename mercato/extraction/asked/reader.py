@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from threading import Lock
 from typing import Any, Protocol
 
-from mercato.errors import DocumentSkipped
+from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
 from mercato.extraction.asked.answer import AnswerReader, BrokenAnswer, claims_in
 from mercato.extraction.asked.conditions import with_clubs
 from mercato.extraction.asked.figures import QuotedFigures
@@ -114,7 +114,7 @@ class ModelReader:
         self._turn = Lock()  # at the rules and the tally
 
     def read(self, document: Document) -> list[Claim]:
-        """The claims of a document. Raises DocumentSkipped where no answer could be had or read."""
+        """A document's claims. Raises DocumentSkipped without a readable answer, ReaderUnusable without a model."""
         legible = document if self._rules.reads(document.language) else replace(document, language=None)
         with self._turn:
             ruled, trace = self._rules.proposed(legible)
@@ -166,6 +166,8 @@ class ModelReader:
             with self._turn:
                 self.tally.unanswered += 1
             raise DocumentSkipped(document.key, skip.reason, skip.advice) from skip
+        except SourceUnusable as unusable:
+            raise ReaderUnusable(str(unusable)) from unusable
         with self._turn:
             self.tally.count(reply)
         if _refuses(reply):

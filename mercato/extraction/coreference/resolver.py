@@ -17,7 +17,7 @@ _ASIDE_ROLES = frozenset(
     {"goal", "of", "partner", "against", "without", "agent", "former", "between", "place", "aside"}
 )
 _OFFICIALS = frozenset({"agent", "official", "owner"})
-_SHORT_FORM = 3  # letters that a given name shares with its short form: Dani and Daniel, Toni and Antonio
+SHORT_FORM = 3  # letters that a given name shares with its short form: Dani and Daniel, Toni and Antonio
 
 
 def _is_another(being: Being, mention: PersonMention, name: PersonName) -> bool:
@@ -32,7 +32,7 @@ def _called(people: tuple[Person, ...], name: str) -> tuple[Person, ...]:
     words = fold_name(name).split()
     if not words:
         return ()
-    given, last = words[0][:_SHORT_FORM], words[-1]
+    given, last = words[0][:SHORT_FORM], words[-1]
 
     def is_called(person: Person) -> bool:
         known = fold_name(" ".join((person.name, person.full_name, *(n.text for n in person.names))))

@@ -14,7 +14,7 @@ from typing import IO, TYPE_CHECKING
 
 import click
 
-from mercato.errors import DocumentSkipped, SourceUnusable
+from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
 from mercato.interfaces.cli.options import any_language, json_option, parse_apart, reader_option, workers_option
 from mercato.interfaces.cli.output import cost_told, progress, say
 from mercato.interfaces.wording.harmless import one_line
@@ -97,7 +97,7 @@ def extract(
             try:
                 failed |= work()
             except SourceUnusable as fault:
-                if len(inputs) == 1:
+                if len(inputs) == 1 or isinstance(fault, ReaderUnusable):
                     raise
                 say(f"mercato extract: {fault}")
                 failed = True

@@ -141,6 +141,8 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
         yield f"  left for later, in a language that is not read: {which}"
     for reason, count in report.skipped.most_common():
         yield f"  skipped {count:,}: {reason}"
+    if report.stopped:
+        yield "  stopped early: the rest is unread. Run it again; no answer is paid for twice"
     if report.unusable:
         yield f"  {counted(len(report.unusable), 'input')} could not be used"
 
@@ -183,4 +185,10 @@ def _news(event: Ingested) -> str:
         return f" (back to version {event.appended.version} of this article)"
     if event.appended.document_new:
         return f" (version {event.appended.version} of this article)" if event.appended.version > 1 else ""
-    return " (read before)" if not event.appended.claims_new else " (read again by a newer reader)"
+    if later := event.appended.read_since_by:
+        return f" (read before; the ledger goes by the later reading of {later})"
+    return (
+        " (read again by another reader; the ledger now goes by this)"
+        if event.appended.reading_new
+        else " (read before)"
+    )
