@@ -11,10 +11,11 @@ from mercato.ledger.dialect import Database
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.build import build_file, copies_among
+from mercato.rumours.deferring import FileKey, with_deferred, year_begins
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.finding import key_rows
 from mercato.rumours.hindsight import with_hindsight
-from mercato.rumours.joining import FileKey, earlier_of
+from mercato.rumours.joining import earlier_of
 from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import claims_numbered, marks, parts
@@ -59,10 +60,10 @@ class Filing:
         self.entries: dict[int, Entry] = {}
 
     def build(self, files: Iterable[FileKey]) -> None:
-        """Make some files anew, and the later ones of the same persons, which look back on them."""
+        """Make some files anew, with the others of their year, and the later ones of the same persons."""
         first: dict[str, int] = {}
         for person, window in files:
-            first[person] = min(order(window), first.get(person, order(window)))
+            first[person] = min(year_begins(window), first.get(person, order(window)))
         for part in parts(sorted(first)):
             claims = self._claims({person: first[person] for person in part})
             for people in _together(part, claims):
@@ -87,10 +88,11 @@ class Filing:
         numbers = [number for held in people.claims.values() for number in held]
         missing = [number for number in numbers if number not in self.entries]
         made_now = {row.number: self._maker.entry(*row) for row in claims_numbered(self._database, missing)}
-        files = {
+        as_told = {
             key: [self.entries.get(number) or made_now[number] for number in sorted(held)]
             for key, held in people.claims.items()
         }
+        files = with_deferred(as_told, self._maker.names)
         documents = [{entry.source.id for entry in held} for held in files.values()]
         compared = sorted(set().union(*(held for held in documents if len(held) > 1)))
         prints = self._prints.keep(compared)

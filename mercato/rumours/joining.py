@@ -8,15 +8,13 @@ from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.build import Earlier, Pair, build_file, copies_among
+from mercato.rumours.deferring import FileKey, with_deferred
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.people import Mention, settle
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.verdicts import Judged
-
-FileKey = tuple[str, str]
-"""Person and window: the entries that are built together."""
 
 Prints = Callable[[Sequence[str]], Mapping[str, Print]]
 
@@ -25,9 +23,10 @@ def join(rows: Iterable[ClaimRow], maker: EntryMaker, judged: Judged, prints: Pr
     """All rumours of some claims, by person and window."""
     entries = [maker.entry(*row) for row in rows]
     people = people_of(entries, judged)
-    files: dict[FileKey, list[Entry]] = {}
+    as_told: dict[FileKey, list[Entry]] = {}
     for entry in entries:
-        files.setdefault((people[entry.block, entry.node], entry.window), []).append(entry)
+        as_told.setdefault((people[entry.block, entry.node], entry.window), []).append(entry)
+    files = with_deferred(as_told, maker.names)
     by_person: dict[str, list[Rumour]] = {}
     for person, window in sorted(files, key=lambda f: (f[0], order(f[1]))):
         held = files[person, window]

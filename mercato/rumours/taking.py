@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from mercato.ledger.dialect import Database
+from mercato.rumours.deferring import FileKey
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filing import Filing
-from mercato.rumours.joining import FileKey, add_mention
+from mercato.rumours.joining import add_mention
 from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.names import PLAIN, Names, block_of
 from mercato.rumours.people import Mention, settle

@@ -7,18 +7,20 @@ from typing import Any
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Role
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Role, Timing
 from mercato.model.reports import Newness
 from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.rumours.chain_parts import EventState
 from mercato.rumours.club_view import club_view
 from mercato.rumours.rates import current_fees
+from mercato.rumours.store import RumourStore
 from tests.rumours.made import book, move, say
 from tests.rumours.test_paths import ADA, only
 from tests.rumours.test_turns import bound, statuses, step, tell
 
 LENT = move(ADA, "Everton", "Roma", "done", deal=Deal.LOAN)
+JANUARY = Timing("in January", "2025-winter")
 BACK = move(ADA, "Roma", "Everton", "done")
 
 
@@ -134,3 +136,33 @@ def test_a_departure_in_a_chain_goes_by_what_was_told_last(
     tell(ledger, ("05", "Bild", earlier), ("20", "Bild", later))
     (chain,) = book(ledger, register, "2024-07-25").chains("Bea Lindqvist")
     assert [event.state for event in chain.events if event.words == f"{ADA} leaves Roma"] == [state]
+
+
+@pytest.mark.parametrize(
+    ("day", "outlet", "report", "windows"),
+    [
+        ("21", "Bild", step("interest", cites=["Marca"]), ["2025-summer"]),
+        ("25", "Marca", step("talks"), ["2025-summer"]),
+        ("21", "Bild", step("interest"), ["2025-summer", "2025-winter"]),
+        ("05", "Bild", step("interest", cites=["Marca"]), ["2025-summer", "2025-winter"]),
+        ("21", "Bild", step("interest", cites=["Marca"], when=JANUARY), ["2025-summer", "2025-winter"]),
+    ],
+    ids=["a relay", "its own sequel", "another origin", "before it", "a time of its own"],
+)
+@pytest.mark.parametrize("source_first", [True, False])
+def test_who_passes_on_a_story_for_the_summer_does_not_make_it_januarys(
+    ledger: Ledger,
+    register: Register,
+    day: str,
+    outlet: str,
+    report: dict[str, Any],
+    windows: list[str],
+    source_first: bool,
+) -> None:
+    told = [("20", "Marca", step("interest", when=Timing("next summer", "2025-summer"))), (day, outlet, report)]
+    store = RumourStore(ledger, register)
+    for when, who, claim in told if source_first else reversed(told):
+        say(ledger, f"2024-10-{when}", who, claim)
+        store.update()
+    for rumours in (store.rumours(), book(ledger, register, "2024-11-01").rumours()):
+        assert sorted(one.window for one in rumours) == windows
