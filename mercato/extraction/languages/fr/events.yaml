@@ -954,6 +954,8 @@
     - "{jouer} ailleurs|titulaire"
     - "{aller} jouer"
     - "{échanger} .. maillot"
+    - "{sonder} le marché"
+    - "effectif|mercato|recrutement est|semble|serait désormais|déjà|quasiment? bouclé|clos|terminé"
 - name: keep
   frame: keep
   core: interest

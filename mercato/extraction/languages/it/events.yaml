@@ -145,7 +145,7 @@
     - "in forte pressing"
     - "in forte pressing su|sul|sullo|sulla|sull'|per"
     - "in agguato c' è"
-    - "sullo sfondo|piano sfondo c' è|rimane|resta"
+    - "sullo sfondo resta|restano|rimane|rimangono"
     - "{riaccendere} .. interesse|pista|fiamma per"
     - "ritorno di fiamma per"
     - "{tornare} d' attualità|attualità|moda|auge|prepotente"

@@ -598,6 +598,9 @@
     - "{continuar} a|com"
     - "{informar} que|o"
     - "{ficar} .. ligado|vinculado ao|à|aos|às"
+    - "elenco|plantel|mercado|janela não|já? está|estava|estará|fica|ficou|foi? praticamente|quase? fechado|fechada|encerrado|encerrada"
+    - "{dar} o elenco|plantel|mercado por|como fechado|encerrado"
+    - "{sondar} o mercado"
 - name: keep
   frame: keep
   core: interest
