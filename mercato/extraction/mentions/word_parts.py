@@ -20,6 +20,7 @@ _COMPOUND = 4  # items before the last of a compound, at most: two words and the
 _TIME_WORDS = 2  # before the noun: "im kommenden Sommer"
 _NEAR = 2000  # characters
 _LONGEST_VERB = 30  # letters
+_LONGEST_COMPOUND = 60  # letters
 _SHORTEST = 4  # letters of a name that takes a genitive's ending
 _NAMES = frozenset(
     {ItemKind.CLUB, ItemKind.PERSON, ItemKind.OUTLET, ItemKind.COUNTRY, ItemKind.COMPETITION, ItemKind.NAME}
@@ -57,7 +58,7 @@ class WordParts:
     def split(self, items: list[Item], text: str) -> list[Item]:
         """The items with compounds read by their head and genitives as an owner and its mark."""
         out: list[Item] = []
-        for item in self.without_hyphens(items):
+        for item in self.without_hyphens(self._with_outlets(items, text)):
             out.append(item)
             if self._is_foreign_plural(item, text):
                 item.kind, item.key, item.names = ItemKind.WORD, text[item.start : item.end].lower(), ()
@@ -83,6 +84,25 @@ class WordParts:
                 item.key = tail
                 continue
             item.key = self._head(item.key)
+        return out
+
+    def _with_outlets(self, items: list[Item], text: str) -> list[Item]:
+        """ "nach AZ-Informationen": who has the information is an outlet, be it unknown or called like a club."""
+        tails, out = self.language.words.get("outlet_tails", frozenset()), items[:1]
+        for before, item in pairwise(items):
+            out.append(item)
+            if before.key not in self.language.words.get("before_outlet_tails", ()) or not text[item.start].isupper():
+                continue
+            name, _, tail = text[item.start : item.start + _LONGEST_COMPOUND].split()[0].rstrip(".,:").rpartition("-")
+            if tail.lower() not in tails or not name or self.is_word(name) or self.is_noun(name.lower()):
+                continue
+            ours = (e.id for e in item.names if e.kind is NameKind.OUTLET and e.language in (None, self.language.code))
+            outlet, end = self.register.outlets.get(next(ours, "")), item.start + len(name)
+            if item.end > end:
+                out.append(Item(ItemKind.WORD, end + 1, item.end, tail.lower()))
+            if item.kind is ItemKind.WORD or (outlet and item.end == end):
+                item.end, item.names = end, ()
+                item.become(ItemKind.OUTLET, outlet)
         return out
 
     def _is_whose(self, first: str, tail: str) -> bool:

@@ -5,7 +5,7 @@ announces: ["bestätigt|bestätigte|bestätigten|dementiert|dementierte|dementie
 mute: ["ja|nein gesagt", "sagt|sagte .. ab|zu|ja|nein", "wird|wurde gesagt|bestätigt|verkündet", "sich teilt|teilte|teilten", "teilt|teilte|teilten sich", "willkommen zum|zur"]
 according: ["laut", ", so", "nach angaben|aussage"]
 press: ["medienberichten|berichten|gerüchten|presseberichten zufolge", "laut|nach .. medienberichten|berichten|medienbericht|medien|presse|lokalpresse|presseberichten|medieninformationen|medienangaben", "dem vernehmen nach", "medien .. berichten|melden|schreiben|spekulieren", "berichten|melden|schreiben .. medien|zeitungen", "in der .. presse", "gemunkelt|munkelt|kolportiert", "berichten nach", "die .. presse", "medienberichten|berichten aus .. zufolge", "heißt|hieß es in|aus", "medienberichten"]
-insiders: ["aus .. vereinskreisen|klubkreisen|kreisen|verhandlungskreisen", "aus dem umfeld", "insidern zufolge", "laut insidern"]
+insiders: ["aus .. vereinskreisen|klubkreisen|kreisen|verhandlungskreisen", "aus dem umfeld", "insidern zufolge", "laut insidern", "vereinskreisen|klubkreisen|clubkreisen|verhandlungskreisen|beraterkreisen|branchenkreisen|insiderkreisen|spielerkreisen|mannschaftskreisen|verbandskreisen"]
 own: ["unseren|unsere|unserer informationen|infos|recherchen|redaktion|zeitung|information", "dieser zeitung|redaktion", "diese zeitung|redaktion", "unseres portals|senders", "wir erfuhren|erfahren"]
 welcomes: ["willkommen", "unser|unsere neuzugang|neuer|neue"]
 parts: ["alles gute", "wünscht|wünschen .. viel|alles", "bedankt|bedanken"]
