@@ -16,6 +16,7 @@ _NO_SUM = 1e15  # more than is paid in any currency; some hundred digits would b
 _NUMBER = r"\d{1,3}(?:[.,'’   ]\d{3})+(?:[.,]\d{1,2})?(?!\d)|\d+['’]\d\d?(?!\d)|\d+(?:[.,]\d{1,3})?"
 _BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
 _BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
+_CLIPPED = re.compile(r"[1-8]-[2-9][05]0")  # "7-800 mila" begins at 700
 _MILLION = 1_000_000
 _ABBREVIATION = 3  # letters: "mln"
 _OPENER_REACH = 30  # characters from "between" or a bracket to its sum
@@ -26,6 +27,7 @@ _IN_FIGURES = r"(?=\S{0,3}\s?\d)"  # "para R$ 20"; the "um" of "para um valor" i
 _CLAUSE_END = re.compile(r"[.,;:)](?!\d)|$")
 _FOR_A_NAME = re.compile(r" \w{2,4} [A-ZÀ-Þ]")
 _IN_BRACKETS = re.compile(r"\([^()]*$")
+_BESIDE = re.compile(r", | \(")
 _BRACKET = re.compile(r" \(([^()]{3,60})\)")
 _WRITTEN_OUT = 10_000  # a bare number from here on is neither millions nor a year
 
@@ -85,7 +87,11 @@ class SumReader:
         self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
         self.number_words, self.in_words = _numbers_in_words(data)
         self._joined = one_of(word for word in self._magnitude if len(word) > _ABBREVIATION)  # "cinquecentomila"
-        self.begins = rf"\d|(?:{self.symbols}|{self.codes})\s?\d|(?:{self.in_words})(?:{self._joined})?(?!\w)"
+        ones = [phrase.split() for phrase in data.get("ones", ())]  # "sul milione": the article is the number
+        self._ones = dict.fromkeys((article for article, _ in ones), 1.0)
+        self._one = rf"(?:{one_of(self._ones)})(?=\s(?:{one_of({unit for _, unit in ones})})\b)"
+        spelt = rf"(?:{self.in_words})(?:{self._joined})?(?!\w)|{self._one}"
+        self.begins = rf"\d|(?:{self.symbols}|{self.codes})\s?\d|{spelt}"
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
         self._to: str = data["range_words"][0]
         self._between: dict[str, str] = data.get("range_openers", {})
@@ -103,6 +109,7 @@ class SumReader:
             rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I
         )
         self._fixed_tail = re.compile(rf"\s(?:{one_of(data.get('fixed_words', ()))})\b", re.I)
+        self._total_tail = re.compile(rf"\s(?:{one_of(data.get('total_words', ()))})\b", re.I)
         named = self._currency, self._magnitude, self.number_words, self._periods
         self.phrases = frozenset(chain(*named, data["add_on_words"], data["add_on_links"]))
 
@@ -113,7 +120,7 @@ class SumReader:
         highs = rf"{_NUMBER}|(?:{self.in_words})(?={large})"
         numbers = rf"{highs}|(?:{self.in_words})(?=(?:{links})(?:{highs})(?={large}))"  # "eight to ten million"
         return re.compile(
-            rf"(?:(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))|(?<![\w.]))(?P<low>{numbers})"
+            rf"(?:(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))|(?<![\w.]))(?P<low>{numbers}|{self._one})"
             rf"(?:\s?\+\s?(?P<plus>{_NUMBER})(?=\s?(?:{magnitudes})(?!\w)))?"
             rf"(?:(?:[\s-]?(?P<mag0>{magnitudes})(?!\w))?(?P<link>{links})(?:{symbols})?\s?(?P<high>{highs}))?"
             rf"(?:(?:[\s-]?|(?P<quote>\s['‘\"“«]))(?P<mag>{magnitudes})(?!\w)(?(quote)['’\"”»])(?P<half>{one_of(data['half'])})?)?"
@@ -128,6 +135,8 @@ class SumReader:
         rises, links = one_of(data["rising_words"]), one_of(data["add_on_links"])
         within = one_of(data["add_ons_within"])
         skip = r"\s[^\d.;:!?()]{1,45}?[\s,]" if apart else rf"(?:\s(?:{fee_words}))?{_OTHER}\s?[,(]?\s?"
+        if apart:  # the total may have a sentence of its own
+            skip = rf"(?:{skip}|\.\s(?={rises}))"
         return re.compile(rf"{skip}(?:(?P<rise>{rises})|(?P<within>{within})|(?:{links}))\s?(?=\S)", re.I)
 
     def at(self, text: str, start: int, understood: str | None) -> Figure | None:
@@ -139,7 +148,7 @@ class SumReader:
         link = self._change_link.match(text, figure.end)
         if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
             figure.money, figure.end, figure.is_changed = new.money, new.end, True
-        if not self._parts(text, figure):
+        if not (self._parts(text, figure) or self._total(text, figure)):
             self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
             figure.word, figure.end = self._periods[wage[1].lower()], wage.end()
@@ -167,7 +176,7 @@ class SumReader:
 
     def number(self, text: str) -> float:
         """A number in words or in figures, with the marks of the language for thousands and decimals."""
-        word = self.number_words.get(text.lower())
+        word = self.number_words.get(text.lower(), self._ones.get(text.lower()))
         if word is not None:
             return float(word)
         text = re.sub(r"['’](?=\d{3})", "", text)  # the Swiss "800'000"
@@ -190,7 +199,7 @@ class SumReader:
         currency = self._currency_of(match)
         magnitude = self._magnitude.get((match["mag"] or match["mag0"] or "").lower())
         before = (match["before"] or "").strip()
-        if before.isalpha() and not before.isupper() and magnitude is None:
+        if before.isalpha() and not before.isupper() and not magnitude and self.number(match["low"]) < _WRITTEN_OUT:
             return None  # "Euro 2020"
         if match["high"] and not before and re.fullmatch(r"20[0-4]\d", match["low"]):
             return None  # "fino al 2030 a 6 milioni"
@@ -225,6 +234,8 @@ class SumReader:
         first = self.number(match["low"])
         if match["mag0"]:
             return first * self._magnitude[match["mag0"].lower()]
+        if _CLIPPED.fullmatch(f"{match['low']}-{match['high']}") and magnitude < _MILLION:
+            first *= 100
         return first if match["high"] and first >= _WRITTEN_OUT else first * magnitude
 
     def _second(self, match: re.Match[str], magnitude: float) -> float:
@@ -269,6 +280,17 @@ class SumReader:
         if not parts.money.low < parts.money.high == total.low == total.high:
             return False
         figure.money, figure.end = parts.money, bracket.end()
+        return True
+
+    def _total(self, text: str, figure: Figure) -> bool:
+        """Takes in the total right behind a sum, "8 M€, 10 avec les bonus"; tells whether there is one."""
+        mark = _BESIDE.match(text, figure.end)
+        more = self._next(text, mark.end(), figure) if mark else None
+        tail = self._total_tail.match(text, more.end) if more else None
+        if not (tail and more and more.money and figure.money and figure.money.high < more.money.high):
+            return False
+        figure.money = replace(figure.money, high=more.money.high)
+        figure.end = tail.end() + ("(" in text[figure.end : more.start] and text.startswith(")", tail.end()))
         return True
 
     def _add_ons(self, text: str, figure: Figure) -> None:

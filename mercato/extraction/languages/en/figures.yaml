@@ -68,6 +68,8 @@ add_on_words: ["add-ons", "add ons", "addons", "bonuses", "bonus", "in add-ons",
 fee_words: ["fee", "fixed fee", "fixed", "transfer fee", "guaranteed", "up front", "upfront", "initial fee", "deal", "base fee"]
 fixed_words: ["guaranteed", "is guaranteed", "would be guaranteed", "will be guaranteed", "fixed", "is fixed"]
 rising_words: ["rising to", "which could rise to", "that could rise to", "potentially rising to", "which may rise to", "could rise to", "which can rise to", "and could reach"]
+# Behind a greater sum that stands right beside the fee: the total with add-ons.
+total_words: ["with add-ons", "with bonuses", "including add-ons", "including bonuses"]
 periods:
   week: ["a week", "per week", "-a-week", "p/w", "pw", "weekly", "each week", "every week", "per-week", "/week", "-per-week"]
   month: ["a month", "per month", "-a-month", "/month", "-per-month"]

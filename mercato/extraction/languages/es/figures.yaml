@@ -28,6 +28,8 @@ magnitudes:
   1000000000: ["mil millones"]
 number_words: {uno: 1, un: 1, una: 1, dos: 2, tres: 3, cuatro: 4, cinco: 5, seis: 6, siete: 7, ocho: 8, nueve: 9, diez: 10, once: 11, doce: 12, quince: 15, veinte: 20, veinticinco: 25, treinta: 30, cuarenta: 40, cincuenta: 50, sesenta: 60, setenta: 70, ochenta: 80, cien: 100, ciento: 100, trece: 13, catorce: 14, dieciséis: 16, diecisiete: 17, dieciocho: 18, diecinueve: 19, veintiún: 21, veintidós: 22, veintitrés: 23, veinticuatro: 24, veintiséis: 26, veintisiete: 27, veintiocho: 28, veintinueve: 29, doscientos: 200, trescientos: 300, cuatrocientos: 400, quinientos: 500, seiscientos: 600, setecientos: 700, ochocientos: 800, novecientos: 900, decena: 10, docena: 12, quincena: 15, veintena: 20, treintena: 30, noventa: 90, medio: 0.5}
 compound_numbers: "{tens} y {unit}"
+# One million, with an article in the place of the number.
+ones: ["el millón", "al millón", "del millón"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["a", "y", "o", "ó", "y los"]
 # A bare number before one of these is no fee.
@@ -40,7 +42,9 @@ add_ons_within: ["de los cuales", "de los que", "de ellos", "incluidos"]
 add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras", "por objetivos", "por variables", "según objetivos"]
 fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "en fijo"]
 fixed_words: ["fijos", "garantizados", "son fijos", "serían fijos", "serán fijos"]
-rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de"]
+rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de", "con variables se llega a", "con variables puede llegar a", "con las variables puede llegar a"]
+# Behind a greater sum that stands right beside the fee: the total with add-ons.
+total_words: ["con variables", "con las variables", "con bonus", "con los bonus", "con objetivos", "variables incluidas"]
 periods:
   week: ["a la semana", "por semana", "semanales", "/semana"]
   month: ["al mes", "por mes", "mensuales", "/mes"]

@@ -27,6 +27,8 @@ add_ons_within: ["waarvan", "inclusief"]
 add_on_words: ["bonussen", "aan bonussen", "bonus", "aan mogelijke bonussen", "aan variabelen", "in bonussen"]
 fee_words: ["transfersom", "vast", "gegarandeerd", "vaste transfersom"]
 rising_words: ["dat door bonussen nog kan oplopen tot", "dat kan oplopen tot", "een bedrag dat door bonussen nog kan oplopen tot", "een bedrag dat kan oplopen tot", "wat kan oplopen tot", "dat via bonussen kan oplopen tot", "dat nog kan oplopen tot", "met bonussen tot", "een bedrag dat via bonussen kan oplopen tot", "oplopend tot", "wat met bonussen kan oplopen tot", "dat met bonussen kan oplopen tot"]
+# Behind a greater sum that stands right beside the fee: the total with add-ons.
+total_words: ["met bonussen", "inclusief bonussen"]
 periods:
   week: ["per week"]
   month: ["per maand"]

@@ -24,6 +24,8 @@ magnitudes:
   1000000000: ["mil milhões", "bilhão", "bilhões", "bi"]
 number_words: {um: 1, uma: 1, dois: 2, duas: 2, três: 3, quatro: 4, cinco: 5, seis: 6, sete: 7, oito: 8, nove: 9, dez: 10, onze: 11, doze: 12, treze: 13, catorze: 14, quatorze: 14, quinze: 15, dezasseis: 16, dezesseis: 16, dezassete: 17, dezoito: 18, vinte: 20, trinta: 30, quarenta: 40, cinquenta: 50, sessenta: 60, setenta: 70, oitenta: 80, noventa: 90, cem: 100, cento: 100, duzentos: 200, trezentos: 300, quatrocentos: 400, quinhentos: 500, seiscentos: 600, setecentos: 700, oitocentos: 800, novecentos: 900, dezena: 10, dezanove: 19, dezenove: 19, meio: 0.5}
 compound_numbers: "{tens} e {unit}"
+# One million, with an article in the place of the number.
+ones: ["o milhão", "ao milhão", "do milhão", "no milhão"]
 compound_hundreds: "{hundreds} e {rest}"
 range_words: ["a", "e", "ou", "e os"]
 # A bare number before one of these is no fee.
@@ -37,7 +39,9 @@ add_ons_within: ["dos quais", "incluindo", "sendo"]
 add_on_words: ["em objetivos", "por objetivos", "objetivos", "em bónus", "de bónus", "bónus", "em bônus", "de bônus", "bônus", "em variáveis", "variáveis", "por metas", "em metas", "de metas", "em bonificações", "por metas atingidas", "mediante objetivos", "dependentes de objetivos", "em função de objetivos", "por cumprimento de objetivos", "em performance", "adicionais"]
 fee_words: ["fixos", "fixo", "à cabeça", "à vista", "garantidos", "de euros fixos", "de fixo"]
 fixed_words: ["fixos", "garantidos", "são fixos"]
-rising_words: ["valor que pode subir até aos", "valor que pode subir até", "valor que pode chegar aos", "valor que pode chegar a", "que pode subir até aos", "que podem subir até aos", "o valor pode crescer", "que podem chegar a", "que podem chegar aos", "podendo chegar aos", "podendo chegar a", "que pode chegar aos", "que pode chegar a", "que podem subir até", "que podem ascender a", "que pode ascender a", "que podem atingir", "verba que pode chegar aos", "verba que podia chegar aos", "que podiam chegar aos"]
+rising_words: ["valor que pode subir até aos", "valor que pode subir até", "valor que pode chegar aos", "valor que pode chegar a", "que pode subir até aos", "que podem subir até aos", "o valor pode crescer", "que podem chegar a", "que podem chegar aos", "podendo chegar aos", "podendo chegar a", "que pode chegar aos", "que pode chegar a", "que podem subir até", "que podem ascender a", "que pode ascender a", "que podem atingir", "verba que pode chegar aos", "verba que podia chegar aos", "que podiam chegar aos", "com bónus pode chegar aos", "com bônus pode chegar a"]
+# Behind a greater sum that stands right beside the fee: the total with add-ons.
+total_words: ["com bónus", "com bônus", "com os bónus", "com os bônus", "com objetivos", "com os objetivos", "com variáveis"]
 periods:
   week: ["por semana", "semanais", "/semana"]
   month: ["por mês", "mensais", "ao mês", "/mês"]
