@@ -2,10 +2,15 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Collection, Iterable
 from dataclasses import replace
+from itertools import pairwise
 
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.trace import Mention, Trace
+from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.terms.money_kinds import is_purchase_beside, may_top_up, topped_up
 from mercato.model import PURCHASES, Claim, Deal, Money, MoneyKind, Terms
 
@@ -31,6 +36,19 @@ def with_add_ons(
     return fee, None
 
 
+def raised_sums(trace: Trace, wordings: Iterable[Wording]) -> dict[Mention, Mention]:
+    """ "Ora ha rilanciato a 25": the new sum by the last one of the sentence before, where no other bidder is named."""
+    raised = {}
+    for wording in (one for one in wordings if one.name == "raises"):
+        near = [m for m in trace.mentions if 0 <= wording.sentence - m.sentence <= 1]
+        if any(m.sentence == wording.sentence and isinstance(m.value, (ClubName, Being)) for m in near):
+            continue
+        for (old, less), (new, more) in pairwise(_sums(near)):
+            if new.start == wording.end + 1 and old.sentence < new.sentence and less.high < more.high:
+                raised[old] = new
+    return raised
+
+
 def fee_of(sum_: Mention | None, known: Claim | None) -> Money | None:
     """A sum as the rules have it where it is theirs: they know what it pays for, and its add-ons from elsewhere."""
     if sum_ is None or not isinstance(sum_.value, Money):
@@ -54,10 +72,19 @@ def without_doubted_fee(base: Claim, fee: Money | None) -> Terms:
 
 
 def loan_fee(sum_: Mention, terms: Iterable[Mention]) -> Mention:
-    """The fee of a loan is what the loan costs, where that is told right before the price of the purchase."""
-    if not isinstance(sum_.value, Money) or sum_.value.kind not in PURCHASES:
+    """The fee of a loan is what the loan costs, where that is told right before the price of the purchase.
+
+    So too where the two are the parts of a total: "40 milioni (3 di prestito più 37 di riscatto)".
+    """
+    if not isinstance(sum_.value, Money):
         return sum_
-    before = [(told, money) for told, money in _sums(terms) if told.start < sum_.start]
+    sums = _sums(terms)
+    if sum_.value.kind not in PURCHASES:
+        match [(told, money) for told, money in sums if told.start > sum_.start and told.sentence == sum_.sentence]:
+            case [(told, loan), (_, purchase), *_] if is_purchase_beside(purchase, loan):
+                return told if math.isclose(loan.low + purchase.low, sum_.value.low) else sum_
+        return sum_
+    before = [(told, money) for told, money in sums if told.start < sum_.start]
     if before and before[-1][0].sentence == sum_.sentence and before[-1][1].kind is MoneyKind.LOAN_FEE:
         return before[-1][0]
     return sum_

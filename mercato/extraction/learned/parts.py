@@ -48,7 +48,8 @@ class Parts:
             "former_clubs": self._former_club, "buyers": self._buyer, "newcomers": self._newcomer,
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
-            "signatures": self._signature,
+            "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
+            "suitors": self._suitor, "collapsed": self._collapsed, "own_clubs": self._own_club,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -80,6 +81,12 @@ class Parts:
         if being and at is not None and not self._trace.resolver.was_at(being, club):
             self._home[at] = -math.inf
 
+    def _own_club(self, wording: Wording) -> None:
+        """No club is to another's liking: in "le Lillois plaît à Nice" it stands for its player."""
+        club, being = wording.named[0].value if wording.named else None, self._subject(wording)
+        if isinstance(club, ClubName) and club.nickname and (at := self._find(being, _MOVE, club)) is not None:
+            self._claimed[at], self._home[at] = -math.inf, max(self._home[at], _SURE)
+
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""
         club, being = wording.last(ClubName), self._subject(wording)
@@ -91,6 +98,38 @@ class Parts:
         if seller and any(m.sentence == wording.sentence and m.start < wording.start for m in self._mentions(seller)):
             self._hand_over(moves[0], buying)
             self._home[moves[0]] = _SURE
+
+    def _turned_down(self, wording: Wording) -> None:
+        """In "A get a no from B" it is B who has him, unless the register has him at A."""
+        being = self._subject(wording)
+        clubs = [one.value for one in wording.named if isinstance(one.value, ClubName)]
+        if being is None or len(clubs) != 2 or self._trace.resolver.was_at(being, clubs[0]):
+            return
+        buying, selling = (self._find(being, _MOVE, club) for club in clubs)
+        if buying is not None and selling is not None and self._likely(being, _MOVE) == [selling]:
+            self._hand_over(selling, buying)
+            self._home[selling] = _SURE
+
+    def _suitor(self, wording: Wording) -> None:
+        """In "sullo sfondo resta il Genoa" it is the club that stays, and in the race."""
+        club, being = wording.last(ClubName), self._subject(wording)
+        waiting = self._find(being, _MOVE, club) if club else None
+        if being is None or club is None or waiting is None or self._mentions(club)[0].start < wording.start:
+            return
+        self._claimed[waiting], self._home[waiting] = max(self._claimed[waiting], _SURE), -math.inf
+        self._no_stay(wording)
+
+    def _terms_agreed(self, wording: Wording) -> None:
+        """A club that has agreed with the player is beyond talks, though those with his club go on."""
+        being, club = wording.last(Being), wording.last(ClubName)
+        if club is not None and (at := self._find(being, _MOVE, club)) is not None:
+            self._ruled_out.setdefault(at, (Stage.INTEREST, Stage.TALKS))
+
+    def _collapsed(self, wording: Wording) -> None:
+        """What is told behind a move's collapse, a medical or an agreement, is how it came about."""
+        being, club = wording.last(Being), wording.last(ClubName)
+        if club is not None and (at := self._find(being, _MOVE, club)) is not None:
+            self._ruled_out[at] = LADDER
 
     def _newcomer(self, wording: Wording) -> None:
         """ "ficha a X hasta 2030" looks like a renewal: what speaks for one speaks for the signing."""

@@ -85,7 +85,7 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return not others and any(event.frame == "bid" for event in sentence.events)
         case "given_up" | "denied" | "signed" if _names_only_others(sentence, start, end, candidate):
             return False
-        case "given_up" | "denied" | "refused" | "signed" | "accepted":
+        case "given_up" | "denied" | "refused" | "too_low" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
 

@@ -259,6 +259,9 @@ parts:
     - "um <person> zu verpflichten|holen|finanzieren , muss|müsste|müssen"
     - "um <person> verpflichten|holen|finanzieren zu können"
     - "um sich <person> leisten zu können"
+  turned_down:
+    - "<club> kassiert|kassierte|erhält|erhielt|bekommt|bekam von|vom <club> eine|einen absage|abfuhr|korb für"
+    - "<club> kassiert|kassierte|erhält|erhielt|bekommt|bekam eine|einen absage|abfuhr|korb von|vom <club> für"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:

@@ -114,6 +114,7 @@ qualifiers:
     - "has failed a|his|her|the medical"
     - "did not pass|get through? a|his|her|the medical"
     - "failed a|his|her medical ahead of his|her move|transfer|switch to"
+    - "have|has put an end to the|their? talks|negotiations"
   denied:
     - "no interest in signing [who]"
     - "no interest in signing him|her"
@@ -160,6 +161,10 @@ qualifiers:
     - "agreed to part ways|company with immediate effect"
     - "have|has accepted the resignation of"
     - "have|has accepted .. <person> 's|' resignation"
+  too_low:
+    - "not enough for <club> ."
+    - "deemed|considered insufficient by <club> ."
+    - "deemed|considered too low by <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   abroad:
@@ -259,6 +264,8 @@ parts:
     - "to make room for <person>"
     - "attention|attentions|focus from <person> to <person>"
     - "<person> in favour of <person>"
+  turned_down:
+    - "<club> have|has? receive|received|get|got a no from <club> for|over|on"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:

@@ -16,6 +16,7 @@ lists:
     "lo anunció", "lo ha oficializado", "lo oficializó", "fue oficializado", "fue anunciado", "ha sido anunciado"]
   revisión: ["el reconocimiento", "la revisión", "los exámenes médicos", "las pruebas médicas", "los estudios médicos"]
   aceptado: ["ha aceptado", "han aceptado", "aceptó", "aceptaron", "acepta", "dio el sí a", "ha dado el sí a"]
+  por_él: ["por <person>", "con <person>", "con <club> por <person>", "para fichar a <person>"]
   oferta: ["oferta", "propuesta"]
   rechazado: ["ha rechazado", "han rechazado", "rechazó", "rechazaron", "rebotó", "rebotaron", "desestimó", "ha desestimado"]
   agenda: ["la agenda", "el radar", "la órbita", "carpeta", "la mira", "la lista de objetivos", "la lista de fichajes"]
@@ -103,6 +104,7 @@ qualifiers:
     - "no [aceptado] [aún] la [oferta]"
     - "espera|aguarda una|la? respuesta a|de su [oferta]"
     - "ni acepta ni rechaza la [oferta]"
+    - "puede|podría ser|resultar insuficiente|insuficientes para <club>"
   far_off:
     - "es|parece improbable ."
     - "es|parece improbable que .. cierre|fiche|firme|concrete"
@@ -140,6 +142,8 @@ qualifiers:
     - "<club> tacha|tachó a <person> de su lista"
     - "no pasó|superó [revisión] médica|médico? [fin]|con|del|de|en|por"
     - "no ha superado [revisión]"
+    - "<club> ha? pone|puso|puesto punto? fin|final a la|las|sus negociación|negociaciones|conversaciones [por_él] [fin]"
+    - "<club> ha? da|dio|dado por terminadas|rotas las negociaciones|conversaciones [por_él] [fin]"
   denied:
     - "<person> no está|figura en [agenda] de|del <club>"
     - "<club> no se plantea el fichaje de <person> ."
@@ -178,6 +182,10 @@ qualifiers:
     - "ahora ya? es oficial ."
     - "ahora ya? es oficial el|su fichaje|pase|traspaso"
     - "está|ya cerrado y anunciado"
+  too_low:
+    - "insuficiente|insuficientes para|por <club> ."
+    - "<club> la|lo|los? considera|consideró|ve|juzga insuficiente|insuficientes ."
+    - "muy|demasiado poco para <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
@@ -261,6 +269,14 @@ parts:
     - "antes de [fichar] a <person>"
     - "para [fichar] a <person> , <club> necesita|debe"
     - "para poder [fichar] a <person>"
+  turned_down:
+    - "<club> se? ha? recibe|recibió|recibido|lleva|llevó|llevado el|un|otro|la|una no|negativa de|del <club> por|para"
+    - "<club> se? ha? topa|topó|topado|choca|chocó con el|la no|negativa de|del <club> por|para"
+  terms_agreed:
+    - "<club> ya? tiene un acuerdo con <person> .|,|;|:"
+    - "<club> ya? ha? llegó|llegado a un acuerdo con <person> .|,|;|:"
+  collapsed:
+    - "se cae|cayó|rompe|rompió|frustra|frustró el|la fichaje|pase|traspaso|llegada|cesión de <person> por|al|a <club> [fin]"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -368,3 +384,5 @@ terms:
   offered_ends:
     - "ofrece|ofrecido|ofreció|propone|propuesto .. un contrato"
     - "firmará|firmaría un? contrato"
+  raises:
+    - "[sube] su|la [oferta] a|hasta los?"

@@ -85,6 +85,7 @@ qualifiers:
     - "ni acceptée|accepté ni refusée|refusé|rejetée|rejeté"
     - "attend|attendent toujours|désormais|encore? une|la réponse à [son_offre]"
     - "prend|prennent le temps d' étudier|examiner [son_offre]"
+    - "pourrait être|s' avérer? insuffisant|insuffisante pour <club>"
   far_off:
     - "peu probable que|qu' .. signe|rejoigne|aboutisse|vienne"
     - "peu de chances que|qu' .. signe|rejoigne|aboutisse|vienne|engage"
@@ -124,6 +125,8 @@ qualifiers:
     - "pas donner? suite à son|leur intérêt"
     - "a|aurait pas réussi|satisfait à? la|sa visite médicale"
     - "visite médicale [de_a]? [vers]? n' a|aurait pas été concluante"
+    - "<club> [a_fait]? met|mis un? fin|terme aux discussions|négociations|pourparlers"
+    - "<club> [a_fait]? met|mis un? fin|terme à ses discussions|négociations|pourparlers"
   denied:
     - "<person> n' a|aurait jamais été une cible|piste pour|[de] <club>"
     - "rumeur|intérêt .. n' est que du vent"
@@ -166,6 +169,10 @@ qualifiers:
     - "officiel :|! <person> portera le|les maillot|couleurs [de] <club>"
   gone:
     - "n' est officiellement|désormais? plus un? joueur [de] <club>"
+  too_low:
+    - "insuffisant|insuffisante|insuffisants pour|par <club> ."
+    - "insuffisant|insuffisante|insuffisants aux yeux [de] <club> ."
+    - "trop peu pour <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
@@ -224,6 +231,7 @@ parts:
     - "retrouvez|téléchargez .. actualité|application|appli du? mercato? sur|de? <outlet>"
     - "( <person> / <outlet> )"
     - "élu|élue|désigné|désignée .. de? l'? année|mois|match|saison par <outlet>"
+    - "<outlet> plaît|plait|plairait|intéresse|intéresserait"
   players:
     - "<person> dans le|les but|buts|cages"
     - "<person> à la pointe de l' attaque"
@@ -250,6 +258,17 @@ parts:
     - "vendre|dégraisser avant|pour de|d'? pouvoir|espérer? [attirer] <person>"
     - "pour espérer|pouvoir? [attirer] <person> , <club> doit|devra"
     - "exit <person> , place à <person>"
+  turned_down:
+    - "<club> a? reçoit|reçu|essuie|essuyé un non|refus [de] <club> pour"
+  terms_agreed:
+    - "<club> est déjà|tombé? d' accord avec <person> .|,|;|:"
+    - "<club> a déjà? trouvé? un accord avec <person> .|,|;|:"
+  collapsed:
+    - "transfert|prêt|arrivée [de_a] [vers] a|est? capote|capoté|avorte|avorté|annulé|annulée .|,|:"
+    - "transfert|prêt|arrivée [de_a] [vers] est? tombe|tombé|tombée à l' eau .|,|:"
+  own_clubs:
+    - "<club> plaît|plait|plairait aussi|également|beaucoup? [a] <club>"
+    - "<club> intéresse|intéresserait aussi|également|beaucoup? <club>"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -354,3 +373,5 @@ terms:
     - "signera|signerait un contrat|bail"
     - "contrat|bail [jusque] en <date> l'? attend"
     - "accord|entendu|entendus .. sur un contrat|bail [jusque]"
+  raises:
+    - "porté|porte|monté|relevé|augmenté [son_offre] à"

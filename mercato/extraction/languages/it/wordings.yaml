@@ -79,6 +79,7 @@ qualifiers:
     - "non ha|hanno ancora detto sì|no [all_offerta] [di]|da <club>|<money>"
     - "attende|aspetta|attendono|aspettano ancora? il sì [di] <club>|<person> [all_offerta]"
     - "sta|stanno valutando l'|la offerta|proposta [di] <club>"
+    - "potrebbe|potrebbero essere troppo? pochi|insufficiente|insufficienti per <club>"
   far_off:
     - "[difficile] .. firmi|chiuda|arrivi|vada|approdi|passi [con]|per|[a] <club>|<person>"
     - "[difficile] .. riesca a prendere|chiudere|acquistare|ingaggiare"
@@ -120,6 +121,7 @@ qualifiers:
     - "<club> ha|hanno smesso di seguire|inseguire|corteggiare|trattare <person>"
     - "non ha superato|passato le visite"
     - "bocciato alle|dalle visite"
+    - "<club> ha? pone|mette|posto|messo fine alla|alle|ai trattativa|trattative|negoziati|colloqui per|con <person> [fine]"
   denied:
     - "non è|figura [nei_radar] [di] <club> [fine]"
     - "voce|voci|indiscrezione|indiscrezioni non trova|trovano riscontro|riscontri"
@@ -157,6 +159,9 @@ qualifiers:
     - "ora|adesso è nero su bianco [fine]"
   gone:
     - "non è più un giocatore|calciatore|tesserato [di]? <club>"
+  too_low:
+    - "troppo poco|pochi|bassa per|[da] <club> ."
+    - "insufficiente|insufficienti per|[da] <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
@@ -256,6 +261,17 @@ parts:
     - "dopo il no di <person> , <club> punta|vuole|segue|cerca <person>"
     - "attenzioni|attenzione|mirino da <person> a <person>"
     - "depennato|scartato|mollato .. in|a favore di <person>"
+  turned_down:
+    - "<club> ha? riceve|ricevuto|incassa|incassato un|il no|rifiuto [da]|[di] <club> per"
+  suitors:
+    - "sullo sfondo resta|restano|rimane|rimangono sempre|anche|poi? <club>"
+    - "alla finestra resta|restano|rimane|rimangono sempre|anche|poi? <club>"
+    - "su <person> resta|restano|rimane|rimangono sempre|anche|vigile|forte? <club>"
+  terms_agreed:
+    - "<club> ha già? trovato|raggiunto? l'|un' accordo|intesa con <person> .|,|;|:"
+    - "<club> ha già? trovato|raggiunto? un accordo con <person> .|,|;|:"
+  collapsed:
+    - "salta|saltato|sfuma|sfumato il|l' passaggio|trasferimento|arrivo|approdo di <person> [a] <club> [fine]"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -346,3 +362,6 @@ terms:
     - "lo|l' aspetta|attende un [ad_anni]"
     - "per lui un [ad_anni]"
     - ": contratto|accordo fino a|al <date> a <money>"
+  raises:
+    - "rilancia|rilanciato fino? a"
+    - "alza|alzato|portato|aumentato l'|la offerta|proposta fino? a"

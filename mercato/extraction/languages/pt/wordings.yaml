@@ -95,6 +95,7 @@ qualifiers:
     - "ainda não respondeu à [oferta] do|da <club>"
     - "ainda não disse que? sim à [oferta]"
     - "não disse nem? sim nem não à [oferta]"
+    - "pode|poderá|poderia ser insuficiente|insuficientes para <club>"
   far_off:
     - "improvável|difícil que .. assine|feche|contrate|reforce com|pelo|pela? <club>|<person>"
     - "pouco provável que .. assine|feche|contrate|reforce com|pelo|pela? <club>|<person>"
@@ -132,6 +133,7 @@ qualifiers:
     - "negociação|negociações|conversações|tratativas [partes]? terminou|terminaram|termina|terminam sem acordo|sucesso|êxito"
     - "tentou|tentado contratar? <person> , mas? sem sucesso|êxito ."
     - "tentou|tentado contratar? <person> , do|da <club> , mas? sem sucesso|êxito ."
+    - "<club> põe|pôs|colocou|coloca um? ponto? fim|final às|à|nas|na [negocio] [partes] .|,"
   denied:
     - "<club> , mas a diretoria|direção|sad nega|desmente ."
     - "<club> , mas o clube nega|desmente ."
@@ -171,6 +173,10 @@ qualifiers:
     - "[negocio] [partes]? agora|já é oficial"
     - "acabou assinando ."
     - "acabou por assinar ."
+  too_low:
+    - "insuficiente|insuficientes para|pelo|pela <club> ."
+    - "considerado|considerada|considerados baixo|baixa|baixos pelo|pela <club> ."
+    - "muito pouco para <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
@@ -259,6 +265,13 @@ parts:
     - "antes de contratar <person>"
     - "para contratar|ter|trazer <person> , <club> precisa|precisará|terá|tem .. vender|liberar|libertar"
     - "atenções|foco de <person> para <person>"
+  turned_down:
+    - "<club> recebe|recebeu|ouve|ouviu|leva|levou um|o|uma? não|nega|negativa do|da|de <club> por|para"
+  terms_agreed:
+    - "<club> já? tem um? acordo com <person> .|,|;|:"
+    - "<club> já? chegou a um? acordo com <person> .|,|;|:"
+  collapsed:
+    - "cai|caiu|falha|falhou|melou a transferência|ida de <person> para|ao <club> .|,|:"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -341,3 +354,5 @@ terms:
     - "assinará|assinaria um? contrato"
     - "desenhar|preparar|prepara|preparou|preparado|separado|acena|acenou com? um novo? contrato|vínculo até"
     - "[oferta] de um? novo? contrato|vínculo|renovação válido? até"
+  raises:
+    - "[subiu] a [oferta] para os?"
