@@ -9,9 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime
 
-from mercato.model import ENDS, SETTLED, ClaimKind, Stage
+from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Stage, rung
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
 from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
@@ -126,7 +126,7 @@ class _Graph:
         if done:
             return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
         stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
-        if stays and not any(r.stage not in ENDS and not r.renewed and _is_told_since(r, stays) for r in away):
+        if stays and not any(rung(r.stage) >= rung(Stage.BID) and _turned(r) > _turned(stays) for r in away):
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
@@ -134,7 +134,7 @@ class _Graph:
             return EventState.BROKEN, f"the window closed on {closes} without a move", known
         failed = [r for r in away if r.kind is ClaimKind.MOVE and r.stage in (Stage.WITHDRAWN, Stage.REJECTED)]
         others = (r for r in away if r not in failed)
-        if failed and all(r.kind is ClaimKind.EXIT and not all(_is_told_since(r, f) for f in failed) for r in others):
+        if failed and all(_is_old_talk(r, max(map(_turned, failed))) for r in others):
             whereto = ", ".join(f"{r.club_name} ({r.stage})" for r in failed)
             return EventState.IN_DOUBT, f"the only known way out has failed: {whereto}", failed[0].id
         return EventState.OPEN, "", known
@@ -314,9 +314,14 @@ def _how_known(done: Rumour) -> str:
     return "shown by later reports" if done.inferred_from else "reported as done"
 
 
-def _is_told_since(rumour: Rumour, other: Rumour) -> bool:
-    """Whether a rumour had news after the last turn of another."""
-    return rumour.last_news.when.latest > other.timeline[-1].at.latest
+def _turned(rumour: Rumour) -> datetime:
+    """When it reached its stage."""
+    return rumour.timeline[-1].at.latest
+
+
+def _is_old_talk(rumour: Rumour, failure: datetime) -> bool:
+    """Whether it is a mere "could leave" that nobody has told since the known ways out have failed."""
+    return rumour.kind is ClaimKind.EXIT and rumour.stage not in AT_HAND and rumour.reports[-1].when.latest <= failure
 
 
 def _position(position: str) -> str:

@@ -6,11 +6,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from mercato.model import AT_HAND, SETTLED, ClaimKind, Stage
+from mercato.model import AT_HAND, SETTLED, ClaimKind, Deal, Stage
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 
 _AT_ONCE = timedelta(days=3)
 """Nobody is bought twice in so short a time; weeks later he may have been sold on."""
+_LONGEST_LOAN = timedelta(days=760)  # two seasons
 _NEW_CLUB = "new club"
 
 
@@ -110,16 +111,19 @@ def _is_lent_on(signing: Rumour, loan: Rumour) -> bool:
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
     """Whether he has left that club again, and the rumour is told since: a coach may have two posts in one autumn."""
-    exits = (other for other in done if other.kind is not ClaimKind.STAY and other.home == arrival.club)
+    ways = (
+        other for other in done if other.kind is ClaimKind.EXIT or (other.kind is ClaimKind.MOVE and not other.is_loan)
+    )
+    exits = (other for other in ways if other.home == arrival.club)
     return any(_since(arrival) < _since(left) and not _is_all_before(rumour, left) for left in exits)
 
 
 def _is_return(arrival: Rumour, loans: Iterable[Rumour]) -> bool:
     """Whether he has only come back to the club that lent him: he is on the market as before."""
-    return any(
-        loan.home == arrival.club and arrival.home in (loan.club, "") and _since(loan) < _since(arrival)
-        for loan in loans
-    )
+    if arrival.fees or Deal.PERMANENT in arrival.deals:
+        return False
+    lately = (loan for loan in loans if timedelta() < _since(arrival) - _since(loan) <= _LONGEST_LOAN)
+    return any(loan.home == arrival.club and arrival.home in (loan.club, "") for loan in lately)
 
 
 def _forestalls(done: Rumour, rumour: Rumour) -> bool:

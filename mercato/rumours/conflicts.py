@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import NamedTuple
 
-from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage
+from mercato.model import ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage, rung
 from mercato.model.reports import OriginNode, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
@@ -139,16 +139,25 @@ def fees_said(
             if report.rests_on and any(by == origin and is_conversion(paid, said, day) for by, said in found):
                 continue  # the relay's arithmetic, not its source's word
             found.pop((origin, paid), None)
-            fee = SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day)
-            found[origin, paid] = (max(now, before[0]) if before else now, fee)
+            found[origin, paid] = (now, SaidFee(paid.low, paid.high, paid.currency, paid.kind, origin, id_, day))
     last, latest = max(reversed(found.values()), key=lambda pair: pair[0], default=(0, None))
     current = [
         fee for at, fee in found.values() if at == last and fee.day >= since and latest and fee.kind is latest.kind
     ]
+    if timeline and timeline[-1].stage in SETTLED:
+        current = [fee for fee in current if not _is_short(fee, claims)]
     raised = set(_raised(current, claims))
     return tuple(
         replace(fee, overtaken=fee not in current or (fee.low, fee.currency) in raised) for _, fee in found.values()
     )
+
+
+def _is_short(fee: SaidFee, claims: Mapping[str, Claim]) -> bool:
+    """Whether a sum of the bargaining is below the last that the deal was agreed at: it is told late."""
+    if not 0 <= rung(claims[fee.claim].stage) <= rung(Stage.BID):
+        return False
+    agreed = next(filter(None, (_paid(one) for one in reversed([*claims.values()]) if one.stage in SETTLED)), None)
+    return agreed is not None and (agreed.currency, agreed.kind) == (fee.currency, fee.kind) and fee.high < agreed.low
 
 
 def _raised(fees: Iterable[SaidFee], claims: Mapping[str, Claim]) -> Iterator[tuple[float, str]]:
@@ -171,8 +180,8 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
         if (failed and turn in (Stage.BID, Stage.ADVANCED)) or (turn in SETTLED and standing not in SETTLED):
             now, failed = now + 1, False
         failed, standing = failed or turn is Stage.REJECTED, turn or standing
-        is_behind = standing in SETTLED and report.stage not in AT_HAND
-        found[report.document_id] = now - (is_behind or (report.stage in ENDS and standing not in ENDS))
+        looks_back = report.stage in ENDS and standing not in ENDS
+        found[report.document_id] = now - looks_back
     return found
 
 

@@ -6,9 +6,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import AT_HAND, ENDS, LADDER, SETTLED, Certainty, Claim, Money, MoneyKind, Stage, rung
+from mercato.model import AT_HAND, ENDS, LADDER, Certainty, Claim, Money, MoneyKind, Stage, rung
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import SURELY_READ
+from mercato.rumours.conflicts import SAME_FEE
 from mercato.rumours.names import Names
 from mercato.rumours.paths import RETOLD_WITHIN, UNDOING, Sourced, origin_of
 from mercato.rumours.rates import is_conversion
@@ -222,17 +223,10 @@ def _fees(report: Sourced) -> set[Money]:
 
 
 def _is_outbid(report: Sourced, heard: Heard) -> bool:
-    """Whether a refusal is of an earlier offer: less than one that stands, and known as refused or left behind.
-
-    Else it may be of that very offer, as papers differ on its size.
-    """
-    if report.stage is not Stage.REJECTED:
-        return False
-    return any(
-        fee.currency == offer.currency and fee.high < offer.low and (fee in heard.refused or heard.stage in SETTLED)
-        for fee in _fees(report)
-        for offer in heard.offered
-    )
+    """Whether a refusal is of an earlier offer: known as refused, and clearly less than one that was told since."""
+    refused = _fees(report) & heard.refused if report.stage is Stage.REJECTED else ()
+    pairs = ((fee, offer) for fee in refused for offer in heard.offered if fee.currency == offer.currency)
+    return any(fee.high < (1 - SAME_FEE) * offer.low for fee, offer in pairs)
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

@@ -21,15 +21,11 @@ def without_other_deals(entries: Sequence[Entry], timeline: Sequence[TimelinePoi
     """The entries but for talk of a purchase after a loan is agreed, or of a loan after a purchase is."""
     if not timeline or timeline[-1].stage not in SETTLED:
         return entries
-    settled = [at for at, entry in enumerate(entries) if entry.claim.stage in SETTLED and entry.claim.deal]
-    if not settled:
-        return entries
-    is_loan = entries[settled[-1]].claim.deal in LOANS
-
-    def is_other(claim: Claim) -> bool:
-        return claim.deal is not None and (claim.deal in LOANS) != is_loan
-
-    return [entry for at, entry in enumerate(entries) if at < settled[-1] or not is_other(entry.claim)]
+    at_hand = [entry for entry in entries if entry.claim.stage in AT_HAND]
+    forms = [entry.claim.deal in LOANS for entry in at_hand if entry.claim.deal]
+    since = (entry for entry in entries if forms and entry.order > at_hand[-1].order and entry.claim.deal)
+    others = {entry.number for entry in since if (entry.claim.deal in LOANS) != forms[-1]}
+    return [entry for entry in entries if entry.number not in others]
 
 
 def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint]) -> Sequence[Entry]:

@@ -8,7 +8,6 @@ from tests.extraction.reading import steps
 
 DAY = "2025-07-10"
 ES_BID = "El Celta ofreció 4 millones por Luis Mora."
-IT_BID = "Il Parma ha offerto 4 milioni per Luca Verdi."
 
 
 @pytest.mark.parametrize(
@@ -23,13 +22,13 @@ IT_BID = "Il Parma ha offerto 4 milioni per Luca Verdi."
         ("es", "El Celta puso fin a las conversaciones por Luis Mora.", "withdrawn"),
         ("es", f"{ES_BID} Insuficiente para el Elche.", "rejected"),
         ("en", "Leeds bid £5m for Tom Harkin. Not enough for Hull.", "rejected"),
-        ("it", "Sfuma il passaggio di Luca Verdi al Parma. Aveva già svolto le visite mediche.", "withdrawn"),
         ("es", "El Celta tiene un acuerdo con Luis Mora. Los clubes siguen negociando.", "advanced"),
         # Near misses.
         ("es", "El Celta sigue a Luis Mora. Hoy se cierra el fichaje.", "agreed"),
         ("es", "El Celta no pone fin a las negociaciones por Luis Mora.", "talks"),
         ("es", "El Celta pone fin a las negociaciones por Luis Mora con un acuerdo total.", "agreed"),
         ("es", f"{ES_BID} Podría ser insuficiente para el Elche.", "bid"),
+        ("en", "Leeds have made a second bid for Tom Harkin. Their first was deemed too low by Hull.", "bid"),
         ("es", "El Celta tiene un acuerdo con Luis Mora para negociar en junio.", "talks"),
     ],
 )
@@ -57,17 +56,13 @@ def test_which_club_has_which_part(language: str, text: str, told: list[str]) ->
     ("language", "text", "low", "high"),
     [
         ("it", "Il Parma ha offerto 5-600 mila euro per Luca Verdi.", 0.5, 0.6),
-        ("it", "Il Parma ha offerto una cifra vicina al milione e mezzo per Luca Verdi.", 1.5, 1.5),
         ("it", "Il Parma ha acquistato Luca Verdi per euro 750.000.", 0.75, 0.75),
         ("en", "Leeds have signed Tom Harkin for £8m (£10m with add-ons).", 8, 10),
         ("it", "Il Parma prende Luca Verdi per 12 milioni. Con i bonus si arriva a 15.", 12, 15),
         ("it", "Il Parma prende Luca Verdi per 20 milioni (2 di prestito più 18 di riscatto).", 2, 2),
-        ("it", f"{IT_BID} Ora ha rilanciato a 6 milioni.", 6, 6),
-        ("pt", "O Braga ofereceu 6 milhões por Rui Teles. Agora subiu a proposta para 8 milhões.", 8, 8),
         # Near misses.
         ("it", "Il Parma ha offerto 50-200 mila euro per Luca Verdi.", 0.05, 0.2),
         ("it", "Luca Verdi al Pisa in prestito con obbligo di riscatto a 30 milioni: 5 di bonus e 25 fissi.", 30, 30),
-        ("es", f"{ES_BID} El Betis ha subido su oferta a 6.", 4, 4),
     ],
 )
 def test_the_fee_in_millions(language: str, text: str, low: float, high: float) -> None:

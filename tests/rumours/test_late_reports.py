@@ -32,11 +32,12 @@ def millions(rumour: Rumour) -> set[float]:
     ("first", "second", "stands", "fee"),
     [
         (step("rejected", 40), step("bid", 55), "bid", 55),
-        (step("interest"), step("agreed", 55), "agreed", 55),
-        (step("interest"), step("bid", 45), "rejected", None),
+        (step("rejected", 40), step("agreed", 55), "agreed", 55),
+        (step("interest"), step("agreed", 55), "rejected", None),
+        (step("rejected", 40), step("bid", 42), "rejected", None),
         (step("rejected", 40), step("bid"), "rejected", None),
     ],
-    ids=["refused before", "left behind", "papers differ on the size", "no sum to tell by"],
+    ids=["raised", "agreed", "not known as refused", "papers differ on the size", "no sum to tell by"],
 )
 def test_the_refusal_of_an_earlier_offer_ends_nothing(
     ledger: Ledger, register: Register, first: dict[str, Any], second: dict[str, Any], stands: str, fee: float | None
@@ -86,6 +87,20 @@ def test_who_is_back_from_a_loan_is_on_the_market(
     assert statuses(ledger, register)["move Arsenal"] == "open"
 
 
+@pytest.mark.parametrize(
+    "signings",
+    [
+        [LENT, BACK | {"deal": Deal.PERMANENT}],
+        [move(ADA, "Lazio", "Roma", "done"), move(ADA, "Roma", "Lazio", "done", deal=Deal.LOAN)],
+    ],
+    ids=["bought back", "sold and lent back"],
+)
+def test_a_sale_is_no_return(ledger: Ledger, register: Register, signings: list[dict[str, Any]]) -> None:
+    say(ledger, "2023-08-01" if signings[0] is LENT else "2024-07-05", "Marca", signings[0])
+    tell(ledger, ("10", "Marca", signings[1]), ("20", "Bild", move(ADA, "Arsenal", None, "bid")))
+    assert statuses(ledger, register)["move Arsenal"] == "elsewhere"
+
+
 def test_a_club_that_had_him_months_ago_does_not_list_him_as_leaving(ledger: Ledger, register: Register) -> None:
     say(ledger, "2024-03-10", "Marca", move(ADA, "Arsenal", "Everton"))
     assert club_view(book(ledger, register, "2024-03-11"), "Everton").outs
@@ -123,6 +138,8 @@ def test_a_coach_who_agrees_just_after_the_deadline_is_not_too_late(ledger: Ledg
     ("earlier", "later", "state"),
     [
         (bound(ClaimKind.STAY, "Roma", "2030", "done"), step("agreed"), EventState.OPEN),
+        (bound(ClaimKind.STAY, "Roma", "2030", "done"), step("interest"), EventState.BROKEN),
+        (move(ADA, None, "Roma", "agreed", kind=ClaimKind.EXIT), step("rejected"), EventState.OPEN),
         (step("bid"), bound(ClaimKind.STAY, "Roma", "2030", "done"), EventState.BROKEN),
         (move(ADA, None, "Roma", kind=ClaimKind.EXIT), step("withdrawn"), EventState.IN_DOUBT),
         (step("withdrawn"), move(ADA, None, "Roma", kind=ClaimKind.EXIT), EventState.OPEN),
@@ -146,8 +163,9 @@ def test_a_departure_in_a_chain_goes_by_what_was_told_last(
         ("21", "Bild", step("interest"), ["2025-summer", "2025-winter"]),
         ("05", "Bild", step("interest", cites=["Marca"]), ["2025-summer", "2025-winter"]),
         ("21", "Bild", step("interest", cites=["Marca"], when=JANUARY), ["2025-summer", "2025-winter"]),
+        ("25", "Marca", step("bid"), ["2025-summer", "2025-winter"]),
     ],
-    ids=["a relay", "its own sequel", "another origin", "before it", "a time of its own"],
+    ids=["a relay", "its own sequel", "another origin", "before it", "a time of its own", "a bid"],
 )
 @pytest.mark.parametrize("source_first", [True, False])
 def test_who_passes_on_a_story_for_the_summer_does_not_make_it_januarys(

@@ -87,11 +87,7 @@ class SumReader:
         self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
         self.number_words, self.in_words = _numbers_in_words(data)
         self._joined = one_of(word for word in self._magnitude if len(word) > _ABBREVIATION)  # "cinquecentomila"
-        ones = [phrase.split() for phrase in data.get("ones", ())]  # "sul milione": the article is the number
-        self._ones = dict.fromkeys((article for article, _ in ones), 1.0)
-        self._one = rf"(?:{one_of(self._ones)})(?=\s(?:{one_of({unit for _, unit in ones})})\b)"
-        spelt = rf"(?:{self.in_words})(?:{self._joined})?(?!\w)|{self._one}"
-        self.begins = rf"\d|(?:{self.symbols}|{self.codes})\s?\d|{spelt}"
+        self.begins = rf"\d|(?:{self.symbols}|{self.codes})\s?\d|(?:{self.in_words})(?:{self._joined})?(?!\w)"
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
         self._to: str = data["range_words"][0]
         self._between: dict[str, str] = data.get("range_openers", {})
@@ -120,7 +116,7 @@ class SumReader:
         highs = rf"{_NUMBER}|(?:{self.in_words})(?={large})"
         numbers = rf"{highs}|(?:{self.in_words})(?=(?:{links})(?:{highs})(?={large}))"  # "eight to ten million"
         return re.compile(
-            rf"(?:(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))|(?<![\w.]))(?P<low>{numbers}|{self._one})"
+            rf"(?:(?P<before>(?:{symbols})\s?|\b(?:{codes})\s?(?=\d))|(?<![\w.]))(?P<low>{numbers})"
             rf"(?:\s?\+\s?(?P<plus>{_NUMBER})(?=\s?(?:{magnitudes})(?!\w)))?"
             rf"(?:(?:[\s-]?(?P<mag0>{magnitudes})(?!\w))?(?P<link>{links})(?:{symbols})?\s?(?P<high>{highs}))?"
             rf"(?:(?:[\s-]?|(?P<quote>\s['‘\"“«]))(?P<mag>{magnitudes})(?!\w)(?(quote)['’\"”»])(?P<half>{one_of(data['half'])})?)?"
@@ -176,7 +172,7 @@ class SumReader:
 
     def number(self, text: str) -> float:
         """A number in words or in figures, with the marks of the language for thousands and decimals."""
-        word = self.number_words.get(text.lower(), self._ones.get(text.lower()))
+        word = self.number_words.get(text.lower())
         if word is not None:
             return float(word)
         text = re.sub(r"['’](?=\d{3})", "", text)  # the Swiss "800'000"

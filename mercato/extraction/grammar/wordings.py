@@ -76,7 +76,6 @@ MEANINGS = {
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "buyers": Meaning("parts"),
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
-    "collapsed": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "former_clubs": Meaning("parts"),
     "kept": Meaning("parts", Trait.AFFIRMS),
     "newcomers": Meaning("parts", Trait.NO_STAY),
@@ -95,7 +94,6 @@ MEANINGS = {
     "no_fees": Meaning("terms"),
     "offered_ends": Meaning("terms"),
     "old_ends": Meaning("terms"),
-    "raises": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
 }
 """By the name of the entry."""
 

@@ -18,14 +18,7 @@ from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
 from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others
-from mercato.extraction.learned.fees import (
-    fee_of,
-    loan_fee,
-    raised_sums,
-    with_add_ons,
-    with_purchase,
-    without_doubted_fee,
-)
+from mercato.extraction.learned.fees import fee_of, loan_fee, with_add_ons, with_purchase, without_doubted_fee
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
@@ -98,7 +91,6 @@ class Decisions:
         wordings = wordings_of(found.trace)
         self._vetoes = Vetoes(found, wordings)
         self._other_expiries = expiries_of_others(found.trace, wordings)
-        self._raised = raised_sums(found.trace, wordings)
         self._home: list[float] = scores.home.tolist()
         self._parts = Parts(found, wordings, self._claimed, self._home)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
@@ -232,7 +224,6 @@ class Decisions:
         if kind is ClaimKind.MOVE and stage is Stage.DONE:
             terms = {tie: term for tie, term in terms.items() if not self._vetoes.is_new_clause(term)}
         sum_ = self._term(terms, Money, _BELONGS) if priced else None
-        sum_ = self._raised.get(sum_, sum_) if sum_ and kind is ClaimKind.MOVE else sum_
         sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
         date = self._term(terms, str, _BELONGS) if dated else None
         ruled = known.until if known and dated and known.until not in [m.value for m in other_expiries] else None

@@ -5,12 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Collection, Iterable
 from dataclasses import replace
-from itertools import pairwise
 
-from mercato.extraction.learned.trace import Mention, Trace
-from mercato.extraction.learned.wordings import Wording
-from mercato.extraction.mentions.beings import Being
-from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.learned.trace import Mention
 from mercato.extraction.terms.money_kinds import is_purchase_beside, may_top_up, topped_up
 from mercato.model import PURCHASES, Claim, Deal, Money, MoneyKind, Terms
 
@@ -34,19 +30,6 @@ def with_add_ons(
         if told in besides and may_top_up(more, fee, deal):
             return topped_up(fee, more, behind), told
     return fee, None
-
-
-def raised_sums(trace: Trace, wordings: Iterable[Wording]) -> dict[Mention, Mention]:
-    """ "Ora ha rilanciato a 25": the new sum by the last one of the sentence before, where no other bidder is named."""
-    raised = {}
-    for wording in (one for one in wordings if one.name == "raises"):
-        near = [m for m in trace.mentions if 0 <= wording.sentence - m.sentence <= 1]
-        if any(m.sentence == wording.sentence and isinstance(m.value, (ClubName, Being)) for m in near):
-            continue
-        for (old, less), (new, more) in pairwise(_sums(near)):
-            if new.start == wording.end + 1 and old.sentence < new.sentence and less.high < more.high:
-                raised[old] = new
-    return raised
 
 
 def fee_of(sum_: Mention | None, known: Claim | None) -> Money | None:

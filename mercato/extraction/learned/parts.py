@@ -49,7 +49,7 @@ class Parts:
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
-            "suitors": self._suitor, "collapsed": self._collapsed, "own_clubs": self._own_club,
+            "suitors": self._suitor, "own_clubs": self._own_club,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -124,12 +124,6 @@ class Parts:
         being, club = wording.last(Being), wording.last(ClubName)
         if club is not None and (at := self._find(being, _MOVE, club)) is not None:
             self._ruled_out.setdefault(at, (Stage.INTEREST, Stage.TALKS))
-
-    def _collapsed(self, wording: Wording) -> None:
-        """What is told behind a move's collapse, a medical or an agreement, is how it came about."""
-        being, club = wording.last(Being), wording.last(ClubName)
-        if club is not None and (at := self._find(being, _MOVE, club)) is not None:
-            self._ruled_out[at] = LADDER
 
     def _newcomer(self, wording: Wording) -> None:
         """ "ficha a X hasta 2030" looks like a renewal: what speaks for one speaks for the signing."""

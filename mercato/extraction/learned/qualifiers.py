@@ -83,9 +83,11 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return not any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)
         case "refused_before":  # else the club may have turned to him after a refusal in another deal
             return not others and any(event.frame == "bid" for event in sentence.events)
+        case "too_low":  # only as a verdict by itself, "Valor considerado baixo": else it may be on an earlier offer
+            return sum(item.start < wording.start for item in sentence.row.items) <= 1
         case "given_up" | "denied" | "signed" if _names_only_others(sentence, start, end, candidate):
             return False
-        case "given_up" | "denied" | "refused" | "too_low" | "signed" | "accepted":
+        case "given_up" | "denied" | "refused" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
 

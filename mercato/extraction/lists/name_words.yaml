@@ -12,6 +12,8 @@ renowned: [united, city]
 common_clubs: [inter, atlético, atletico, athletic, real, rayo, grêmio, nacional, racing, sporting, deportivo, dynamo, dinamo, estudiantes, independiente, gimnasia, hertha, werder]
 # Last words of clubs' names: behind a town or a strange word they make another club of it.
 club_endings: [united, city, town, rovers, wanderers, county, albion, athletic]
+# Further ones that are surnames or plain words too: they count only behind the first word of such a club's name.
+rare_endings: [vale, borough, argyle, harriers, thistle, swifts]
 # What stands behind a club's name for its second team.
 second_teams: [ii, b, promesas]
 # Nicknames that are everyday words or names, translations, or borne by clubs all over the world: they stand for a club

@@ -114,7 +114,7 @@ qualifiers:
     - "has failed a|his|her|the medical"
     - "did not pass|get through? a|his|her|the medical"
     - "failed a|his|her medical ahead of his|her move|transfer|switch to"
-    - "have|has put an end to the|their? talks|negotiations"
+    - "have|has put an end to the|their? talks|negotiations with|for|over"
   denied:
     - "no interest in signing [who]"
     - "no interest in signing him|her"

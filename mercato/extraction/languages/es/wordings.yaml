@@ -142,8 +142,8 @@ qualifiers:
     - "<club> tacha|tachó a <person> de su lista"
     - "no pasó|superó [revisión] médica|médico? [fin]|con|del|de|en|por"
     - "no ha superado [revisión]"
-    - "<club> ha? pone|puso|puesto punto? fin|final a la|las|sus negociación|negociaciones|conversaciones [por_él] [fin]"
-    - "<club> ha? da|dio|dado por terminadas|rotas las negociaciones|conversaciones [por_él] [fin]"
+    - "<club> ha? pone|puso|puesto punto? fin|final a la|las|sus negociación|negociaciones|conversaciones [por_él] ."
+    - "<club> ha? da|dio|dado por terminadas|rotas las negociaciones|conversaciones [por_él] ."
   denied:
     - "<person> no está|figura en [agenda] de|del <club>"
     - "<club> no se plantea el fichaje de <person> ."
@@ -275,8 +275,6 @@ parts:
   terms_agreed:
     - "<club> ya? tiene un acuerdo con <person> .|,|;|:"
     - "<club> ya? ha? llegó|llegado a un acuerdo con <person> .|,|;|:"
-  collapsed:
-    - "se cae|cayó|rompe|rompió|frustra|frustró el|la fichaje|pase|traspaso|llegada|cesión de <person> por|al|a <club> [fin]"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -384,5 +382,3 @@ terms:
   offered_ends:
     - "ofrece|ofrecido|ofreció|propone|propuesto .. un contrato"
     - "firmará|firmaría un? contrato"
-  raises:
-    - "[sube] su|la [oferta] a|hasta los?"

@@ -31,8 +31,6 @@ magnitudes:
 # "proche du million d'euros": behind words that approximate, the article is a one.
 number_words: {un: 1, une: 1, deux: 2, trois: 3, quatre: 4, cinq: 5, six: 6, sept: 7, huit: 8, neuf: 9, dix: 10, onze: 11, douze: 12, treize: 13, quatorze: 14, quinze: 15, seize: 16, dix-sept: 17, dix-huit: 18, dix-neuf: 19, vingt: 20, vingt-deux: 22, vingt-cinq: 25, trente: 30, trente-cinq: 35, quarante: 40, quarante-cinq: 45, cinquante: 50, soixante: 60, soixante-cinq: 65, soixante-dix: 70, soixante-douze: 72, soixante-treize: 73, soixante-quatorze: 74, soixante-quinze: 75, soixante-seize: 76, quatre-vingts: 80, quatre-vingt: 80, quatre-vingt-dix: 90, quatre-vingt-douze: 92, quatre-vingt-treize: 93, quatre-vingt-quatorze: 94, quatre-vingt-quinze: 95, quatre-vingt-seize: 96, cent: 100, deux cent: 200, deux cents: 200, trois cent: 300, cinq cent: 500, dizaine: 10, quinzaine: 15, vingtaine: 20, trentaine: 30, quarantaine: 40, cinquantaine: 50, soixantaine: 60, centaine: 100, douzaine: 12, un demi: 0.5, avoisinant le: 1, avoisine le: 1, dépassant le: 1, dépasse le: 1, près du: 1, autour du: 1}
 compound_numbers: "{tens}-{unit}"
-# One million, with an article in the place of the number.
-ones: ["le million", "au million", "du million"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["à", "et", "ou"]
 range_openers: {"et": "entre"}

@@ -263,9 +263,6 @@ parts:
   terms_agreed:
     - "<club> est déjà|tombé? d' accord avec <person> .|,|;|:"
     - "<club> a déjà? trouvé? un accord avec <person> .|,|;|:"
-  collapsed:
-    - "transfert|prêt|arrivée [de_a] [vers] a|est? capote|capoté|avorte|avorté|annulé|annulée .|,|:"
-    - "transfert|prêt|arrivée [de_a] [vers] est? tombe|tombé|tombée à l' eau .|,|:"
   own_clubs:
     - "<club> plaît|plait|plairait aussi|également|beaucoup? [a] <club>"
     - "<club> intéresse|intéresserait aussi|également|beaucoup? <club>"
@@ -373,5 +370,3 @@ terms:
     - "signera|signerait un contrat|bail"
     - "contrat|bail [jusque] en <date> l'? attend"
     - "accord|entendu|entendus .. sur un contrat|bail [jusque]"
-  raises:
-    - "porté|porte|monté|relevé|augmenté [son_offre] à"

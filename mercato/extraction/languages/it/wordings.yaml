@@ -121,7 +121,7 @@ qualifiers:
     - "<club> ha|hanno smesso di seguire|inseguire|corteggiare|trattare <person>"
     - "non ha superato|passato le visite"
     - "bocciato alle|dalle visite"
-    - "<club> ha? pone|mette|posto|messo fine alla|alle|ai trattativa|trattative|negoziati|colloqui per|con <person> [fine]"
+    - "<club> ha? pone|mette|posto|messo fine alla|alle|ai trattativa|trattative|negoziati|colloqui per|con <person> ."
   denied:
     - "non è|figura [nei_radar] [di] <club> [fine]"
     - "voce|voci|indiscrezione|indiscrezioni non trova|trovano riscontro|riscontri"
@@ -264,14 +264,12 @@ parts:
   turned_down:
     - "<club> ha? riceve|ricevuto|incassa|incassato un|il no|rifiuto [da]|[di] <club> per"
   suitors:
-    - "sullo sfondo resta|restano|rimane|rimangono sempre|anche|poi? <club>"
-    - "alla finestra resta|restano|rimane|rimangono sempre|anche|poi? <club>"
+    - "sullo sfondo resta|restano|rimane|rimangono sempre|anche|poi? <club> ."
+    - "alla finestra resta|restano|rimane|rimangono sempre|anche|poi? <club> ."
     - "su <person> resta|restano|rimane|rimangono sempre|anche|vigile|forte? <club>"
   terms_agreed:
     - "<club> ha già? trovato|raggiunto? l'|un' accordo|intesa con <person> .|,|;|:"
     - "<club> ha già? trovato|raggiunto? un accordo con <person> .|,|;|:"
-  collapsed:
-    - "salta|saltato|sfuma|sfumato il|l' passaggio|trasferimento|arrivo|approdo di <person> [a] <club> [fine]"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -362,6 +360,3 @@ terms:
     - "lo|l' aspetta|attende un [ad_anni]"
     - "per lui un [ad_anni]"
     - ": contratto|accordo fino a|al <date> a <money>"
-  raises:
-    - "rilancia|rilanciato fino? a"
-    - "alza|alzato|portato|aumentato l'|la offerta|proposta fino? a"

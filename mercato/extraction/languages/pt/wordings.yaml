@@ -133,7 +133,7 @@ qualifiers:
     - "negociação|negociações|conversações|tratativas [partes]? terminou|terminaram|termina|terminam sem acordo|sucesso|êxito"
     - "tentou|tentado contratar? <person> , mas? sem sucesso|êxito ."
     - "tentou|tentado contratar? <person> , do|da <club> , mas? sem sucesso|êxito ."
-    - "<club> põe|pôs|colocou|coloca um? ponto? fim|final às|à|nas|na [negocio] [partes] .|,"
+    - "<club> põe|pôs|colocou|coloca um? ponto? fim|final às|à|nas|na [negocio] [partes] ."
   denied:
     - "<club> , mas a diretoria|direção|sad nega|desmente ."
     - "<club> , mas o clube nega|desmente ."
@@ -270,8 +270,6 @@ parts:
   terms_agreed:
     - "<club> já? tem um? acordo com <person> .|,|;|:"
     - "<club> já? chegou a um? acordo com <person> .|,|;|:"
-  collapsed:
-    - "cai|caiu|falha|falhou|melou a transferência|ida de <person> para|ao <club> .|,|:"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   no_deals:
@@ -354,5 +352,3 @@ terms:
     - "assinará|assinaria um? contrato"
     - "desenhar|preparar|prepara|preparou|preparado|separado|acena|acenou com? um novo? contrato|vínculo até"
     - "[oferta] de um? novo? contrato|vínculo|renovação válido? até"
-  raises:
-    - "[subiu] a [oferta] para os?"
