@@ -133,16 +133,14 @@ class EntryMaker:
 
 def _lag(claim: Claim, day: date) -> timedelta:
     """For how long after a deadline such a claim is still of the window that has closed."""
-    if claim.role is Role.COACH:
-        return timedelta()  # no deadline binds him, and a window that has closed would end the story
-    if claim.kind is not ClaimKind.STAY and claim.stage in _FAILED:
+    if claim.kind is not ClaimKind.STAY and claim.role is Role.PLAYER and claim.stage in _FAILED:
         return timedelta(days=7)  # what has fallen through is told for days, and nobody bids for the next window yet
     if claim.kind is not ClaimKind.STAY and claim.stage is Stage.INTEREST:
         return timedelta()  # who only watches on the morning after looks to the next window
     if claim.kind is ClaimKind.STAY or claim.stage not in SETTLED:
         return timedelta(days=1)  # the morning's papers were written on deadline day
-    # Free agents sign at any time, and in February clubs do sign for the summer.
-    sold = claim.to and claim.from_ and claim.deal is not Deal.FREE
+    # Coaches and free agents sign at any time, and in February clubs do sign for the summer.
+    sold = claim.role is Role.PLAYER and claim.to and claim.from_ and claim.deal is not Deal.FREE
     if sold and claim.stage is Stage.DONE:
         return timedelta(days=30 if day.month in _AUTUMN else 7)
     return timedelta(days=4)

@@ -28,7 +28,7 @@ ES_BID = "El Celta ofreció 4 millones por Luis Mora."
         ("es", "El Celta no pone fin a las negociaciones por Luis Mora.", "talks"),
         ("es", "El Celta pone fin a las negociaciones por Luis Mora con un acuerdo total.", "agreed"),
         ("es", f"{ES_BID} Podría ser insuficiente para el Elche.", "bid"),
-        ("en", "Leeds have made a second bid for Tom Harkin. Their first was deemed too low by Hull.", "bid"),
+        ("en", "Leeds have made a new £8m bid for Tom Harkin after £5m was deemed too low by Hull.", "bid"),
         ("es", "El Celta tiene un acuerdo con Luis Mora para negociar en junio.", "talks"),
     ],
 )

@@ -35,6 +35,7 @@ def test_it_is_one_person_with_the_whole_name(language: str, text: str, person: 
         ("en", "Fulham have signed Tom Harkin from Inter Turku.", "Inter Turku"),
         ("en", "Fulham have signed Tom Harkin from Cambridge City.", "Cambridge City"),
         ("en", "Fulham have signed Tom Harkin from Newcastle Town.", "Newcastle Town"),
+        ("en", "After losing to Newcastle City have made a bid for Bruno Guimaraes.", "Newcastle United"),
         ("en", "Fulham have signed Tom Harkin from Ipswich Vale.", "Ipswich Vale"),
         ("en", "Fulham have signed Tom Harkin from Brighton Albion.", "Brighton & Hove Albion"),
         ("es", "Cómo fichará el Betis a Tom Harkin, del Girona.", "Girona"),

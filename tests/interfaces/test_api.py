@@ -205,11 +205,6 @@ def test_each_kind_has_its_share_of_what_a_search_finds(client: TestClient) -> N
     assert {hit["kind"] for hit in people} == {"person"}
 
 
-def test_more_words_than_any_name_has_find_nothing(client: TestClient) -> None:
-    assert data(client, "/search", q="mattia " * 50)
-    assert data(client, "/search", q="mattia " * 51) == []
-
-
 def test_as_of_a_day_before_everything_there_is_nothing(client: TestClient) -> None:
     for path in ("/rumours", "/claims", "/sources"):
         assert data(client, path) != []

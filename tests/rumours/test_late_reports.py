@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Role, Timing
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Timing
 from mercato.model.reports import Newness
 from mercato.model.rumours import Rumour
 from mercato.register import Register
@@ -124,14 +124,6 @@ def test_a_further_step_or_a_new_try_is_not_recycled(
     say(ledger, day, "Bild", step(now))
     (summer,) = (one for one in book(ledger, register, "2024-04-01").rumours() if one.window == "2024-summer")
     assert (Newness.RECYCLED in summer.reports[0].new) is is_recycled
-
-
-def test_a_coach_who_agrees_just_after_the_deadline_is_not_too_late(ledger: Ledger, register: Register) -> None:
-    say(ledger, "2024-09-02", "Marca", move(ADA, "Arsenal", None, "agreed", role=Role.COACH))
-    say(ledger, "2024-09-08", "Bild", move(ADA, "Arsenal", None, "done", role=Role.COACH))
-    for day, status in (("2024-09-04", "open"), ("2024-09-10", "done")):
-        held = book(ledger, register, day)
-        assert [held.standing(one).status for one in held.rumours()] == [status]
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from collections.abc import Collection, Container, Iterable
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.tokens import QUOTES
-from mercato.extraction.grammar.word_lists import last_names, name_words
+from mercato.extraction.grammar.word_lists import last_names
 from mercato.extraction.mentions.club_edges import initials_end
 from mercato.extraction.mentions.name_shapes import NameShapes, opens
 from mercato.extraction.mentions.names import ClubName, PersonName
@@ -28,7 +28,7 @@ class BorrowedNames(NameShapes):
         item, first = items[at], items[at - 1]
         if at == 0 or text[first.end : item.start] != " " or not text[item.start].isupper():
             return False
-        ending, is_neighbour = text[item.start : item.end].lower(), _is_neighbour(text, first, item)
+        ending, is_neighbour = text[item.start : item.end].lower(), self._is_neighbour(text, first, item)
         if ending not in self.words["club_endings"] and not (is_neighbour and ending in self.words["rare_endings"]):
             return False
         if at + 1 < len(items) and items[at + 1].kind is ItemKind.CLUB and items[at + 1].start == item.end + 1:
@@ -41,6 +41,21 @@ class BorrowedNames(NameShapes):
         name = ClubName(text[first.start : item.end])
         items[at - 1 : at + 1] = [Item(ItemKind.CLUB, first.start, item.end, KEYS[ItemKind.CLUB], item.names, name)]
         return True
+
+    def _is_neighbour(self, text: str, first: Item, ending: Item) -> bool:
+        """ "Cambridge City" are not Cambridge United: a club's first word, and then a last word that is not its own.
+
+        Behind a club of a top division, City is the famous one and a comma is missing: "unlike Newcastle City want".
+        """
+        club, last = first.value.club if isinstance(first.value, ClubName) else None, text[ending.start : ending.end]
+        if club is None or not club.name.startswith(f"{text[first.start : first.end]} "):
+            return False
+        if club.name.split()[-1].lower() not in self.words["club_endings"] or text.startswith(("'", "’"), ending.end):
+            return False
+        league = self.register.competitions.get(club.league)
+        if last.lower() in self.words["renowned"] and league is not None and league.tier == 1:
+            return False
+        return not any(last in name for name in (club.official, *(one.text for one in club.names)))
 
     def _is_noun_here(self, text: str, items: list[Item], at: int) -> bool:
         """ "im Sturm", "der gebürtige Hamburger", "Rapid-Kicker": a name that is a plain word where it stands."""
@@ -166,19 +181,3 @@ class BorrowedNames(NameShapes):
             return False
         before = {other.key for other in items[max(at - 2, 0) : at]}
         return not before.isdisjoint(words["outlet_nouns"] | words.get("before_outlets", frozenset()) | QUOTES)
-
-
-def _is_neighbour(text: str, first: Item, ending: Item) -> bool:
-    """ "Cambridge City" are not Cambridge United: a club's first word, and then a last word that is not its own.
-
-    In "told Newcastle City's offer" there may be two clubs.
-    """
-    club = first.value.club if isinstance(first.value, ClubName) else None
-    if club is None or not club.name.startswith(f"{text[first.start : first.end]} "):
-        return False
-    if club.name.split()[-1].lower() not in name_words()["club_endings"] or text[ending.end : ending.end + 1] in (
-        "'",
-        "’",
-    ):
-        return False
-    return not any(text[ending.start : ending.end] in name for name in (club.official, *(n.text for n in club.names)))
