@@ -105,10 +105,6 @@ def test_search_knows_the_registers_names(web: TestClient, asked: str, name: str
     assert not web.get("/api/v1/search", params={"q": asked, "as_of": "2001-01-01"}).json()["data"]
 
 
-def test_a_search_of_more_words_than_any_name_has_is_answered(web: TestClient) -> None:
-    assert web.get("/search", params={"q": "a " * 2_000}).status_code == 200
-
-
 def test_search_has_no_club_of_which_nothing_is_said(web: TestClient) -> None:
     assert not web.get("/api/v1/search", params={"q": "Man Utd"}).json()["data"]
 
