@@ -187,9 +187,8 @@ def _read_waiting(
 ) -> Generator[Reading]:
     """Where the time goes into waiting for a model, lines are opened here, HTML too, and the threads only ask."""
     opened = (_opened(*line, options) for line in numbered)
-    with closing(
-        read_ahead(reader, opened, pace, lambda one: one.document if isinstance(one, _Text) else None)
-    ) as done:
+    done = read_ahead(reader, opened, pace, lambda one: one.document if isinstance(one, _Text) else None)
+    with closing(done):
         for one, read in done:
             yield _reading(one, read, options.threshold) if isinstance(one, _Text) else one
 

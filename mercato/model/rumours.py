@@ -250,6 +250,11 @@ class Rumour:
         return bool(self.deals) and self.deals[0] in LOANS
 
     @property
+    def turned_at(self) -> datetime:
+        """When it reached its stage. Raises IndexError where it has none."""
+        return self.timeline[-1].at.latest
+
+    @property
     def may_be_misread(self) -> bool:
         """Whether no text surely tells of it, and no list bears it out."""
         is_borne_out = self.outcome is not None and self.outcome.came_true

@@ -126,7 +126,7 @@ class _Graph:
         if done:
             return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
         stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
-        if stays and not any(rung(r.stage) >= rung(Stage.BID) and _turned(r) > _turned(stays) for r in away):
+        if stays and not any(rung(r.stage) >= rung(Stage.BID) and r.turned_at > stays.turned_at for r in away):
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
@@ -134,7 +134,7 @@ class _Graph:
             return EventState.BROKEN, f"the window closed on {closes} without a move", known
         failed = [r for r in away if r.kind is ClaimKind.MOVE and r.stage in (Stage.WITHDRAWN, Stage.REJECTED)]
         others = (r for r in away if r not in failed)
-        if failed and all(_is_old_talk(r, max(map(_turned, failed))) for r in others):
+        if failed and all(_is_old_talk(r, max(one.turned_at for one in failed)) for r in others):
             whereto = ", ".join(f"{r.club_name} ({r.stage})" for r in failed)
             return EventState.IN_DOUBT, f"the only known way out has failed: {whereto}", failed[0].id
         return EventState.OPEN, "", known
@@ -212,7 +212,7 @@ class _Graph:
         arrivals = [
             (signed, _words(rumour))
             for rumour in self._signings.get(need.club, ())
-            if (signed := rumour.timeline[-1].at.latest) > since and _position(rumour.position) == need.position
+            if (signed := rumour.turned_at) > since and _position(rumour.position) == need.position
         ]
         return min(arrivals)[1] if arrivals else None
 
@@ -312,11 +312,6 @@ def _words(rumour: Rumour) -> str:
 
 def _how_known(done: Rumour) -> str:
     return "shown by later reports" if done.inferred_from else "reported as done"
-
-
-def _turned(rumour: Rumour) -> datetime:
-    """When it reached its stage."""
-    return rumour.timeline[-1].at.latest
 
 
 def _is_old_talk(rumour: Rumour, failure: datetime) -> bool:

@@ -29,12 +29,12 @@ def with_one_signing(window: Sequence[Rumour]) -> list[Rumour]:
 
 
 def _weight(signing: Rumour) -> tuple[bool, int, datetime, str]:
-    return signing.announced, len(signing.independent_origins), _since(signing), signing.id
+    return signing.announced, len(signing.independent_origins), signing.turned_at, signing.id
 
 
 def _excludes(one: Rumour, other: Rumour) -> bool:
     is_final = not (one.is_loan or other.is_loan)
-    return is_final and abs(_since(one) - _since(other)) <= _AT_ONCE and settles(one, other) and settles(other, one)
+    return is_final and abs(one.turned_at - other.turned_at) <= _AT_ONCE and settles(one, other) and settles(other, one)
 
 
 def _clash(sides: Sequence[Rumour]) -> Conflict:
@@ -53,7 +53,7 @@ def _clash(sides: Sequence[Rumour]) -> Conflict:
     elif len(taken.independent_origins) > len(next_.independent_origins):
         rule = "most independent origins tell of it"
     else:
-        rule = "it is the latest" if _since(taken) > _since(next_) else "a tie: neither origins nor dates decide"
+        rule = "it is the latest" if taken.turned_at > next_.turned_at else "a tie: neither origins nor dates decide"
     return Conflict(_NEW_CLUB, tuple(values), taken.club_name, rule)
 
 
@@ -62,7 +62,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     others = [other for other in window if other.id != rumour.id]
     done = [other for other in others if other.is_reported_done and not other.was_sooner]
     sooner = [other for other in earlier if other.is_reported_done and _is_all_before(rumour, other)]
-    sooner.sort(key=lambda other: (_since(other), other.id))  # kept rumours come in any order
+    sooner.sort(key=lambda other: (other.turned_at, other.id))  # kept rumours come in any order
     loans = [other for other in (*done, *earlier) if other.is_loan and other.is_reported_done]
     closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
     forestalling = [other for other in sooner if _forestalls(other, rumour)]
@@ -85,14 +85,14 @@ def is_candidate(rumour: Rumour) -> bool:
 def with_appointments(candidate: Rumour, appointments: Iterable[Rumour]) -> Rumour:
     """A candidate's rumour with that appointment, of those of its club and window, which has ended it."""
     ending = (one for one in appointments if one.post == candidate.post and _is_overtaken(candidate, one))
-    first = min(ending, key=lambda one: (_since(one), one.id), default=None)
+    first = min(ending, key=lambda one: (one.turned_at, one.id), default=None)
     return replace(candidate, taken=first.id) if first else candidate
 
 
 def settles(done: Rumour, rumour: Rumour) -> bool:
     """Whether what is done ends a rumour. An arrival doesn't settle whether he stays there, or is lent from there."""
     if done.kind is ClaimKind.EXIT and rumour.kind is ClaimKind.STAY:
-        return done.club == rumour.club and rumour.last_news.when.latest <= _since(done)
+        return done.club == rumour.club and rumour.last_news.when.latest <= done.turned_at
     is_other = done.kind is ClaimKind.MOVE and done.club not in (rumour.club, *rumour.from_keys[:1])
     return is_other and not _is_lent_on(rumour, done) and not _is_lent_on(done, rumour)
 
@@ -105,24 +105,22 @@ def _is_lent_on(signing: Rumour, loan: Rumour) -> bool:
         return False
     if signing.is_reported_done and loan.is_reported_done:
         return True
-    is_told = loan.stage in SETTLED or loan.reports[-1].when.latest > _since(signing)
+    is_told = loan.stage in SETTLED or loan.reports[-1].when.latest > signing.turned_at
     return is_told and (not loan.from_keys or signing.club in loan.from_keys)
 
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
     """Whether he has left that club again, and the rumour is told since: a coach may have two posts in one autumn."""
-    ways = (
-        other for other in done if other.kind is ClaimKind.EXIT or (other.kind is ClaimKind.MOVE and not other.is_loan)
-    )
-    exits = (other for other in ways if other.home == arrival.club)
-    return any(_since(arrival) < _since(left) and not _is_all_before(rumour, left) for left in exits)
+    there = (other for other in done if other.home == arrival.club)
+    exits = (one for one in there if one.kind is ClaimKind.EXIT or (one.kind is ClaimKind.MOVE and not one.is_loan))
+    return any(arrival.turned_at < left.turned_at and not _is_all_before(rumour, left) for left in exits)
 
 
 def _is_return(arrival: Rumour, loans: Iterable[Rumour]) -> bool:
     """Whether he has only come back to the club that lent him: he is on the market as before."""
     if arrival.fees or Deal.PERMANENT in arrival.deals:
         return False
-    lately = (loan for loan in loans if timedelta() < _since(arrival) - _since(loan) <= _LONGEST_LOAN)
+    lately = (loan for loan in loans if timedelta() < arrival.turned_at - loan.turned_at <= _LONGEST_LOAN)
     return any(loan.home == arrival.club and arrival.home in (loan.club, "") for loan in lately)
 
 
@@ -140,13 +138,9 @@ def _binds(done: Rumour, rumour: Rumour) -> bool:
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     """Whether a rumour is not told since a step. The articles on the step itself look back on other suitors."""
     telling = {report.document_id for report in done.reports if report.stage is Stage.DONE}
-    since = (report for report in rumour.reports if report.when.latest >= _since(done))
+    since = (report for report in rumour.reports if report.when.latest >= done.turned_at)
     return all(report.document_id in telling and report.stage not in AT_HAND for report in since)
 
 
 def _is_all_before(rumour: Rumour, done: Rumour) -> bool:
-    return rumour.reports[-1].when.latest < _since(done)
-
-
-def _since(done: Rumour) -> datetime:
-    return done.timeline[-1].at.latest
+    return rumour.reports[-1].when.latest < done.turned_at

@@ -110,7 +110,7 @@ def _has_gone(rumour: Rumour, club: str) -> bool:
 def _has_ended(rumour: Rumour, contract: Entry) -> bool:
     """Whether a release or a renewal at that club came after a contract was told."""
     is_there = rumour.kind is not ClaimKind.MOVE and rumour.club == contract.club and not rumour.is_loan
-    return is_there and rumour.is_reported_done and rumour.timeline[-1].at.latest > contract.when.latest
+    return is_there and rumour.is_reported_done and rumour.turned_at > contract.when.latest
 
 
 def _has_left(rumour: Rumour) -> bool:

@@ -55,7 +55,7 @@ def _filled(claim: Claim, other: Claim) -> Claim:
     if claim.stage is other.stage and claim.condition is None:
         taken["condition"] = other.condition
         roles.add(EvidenceRole.CONDITION)
-    if claim.terms == Terms():
+    if claim.terms == Terms() != other.terms:
         taken["terms"] = other.terms
         roles |= _OF_TERMS
     words = (one for one in other.evidence if one.role in roles and one not in claim.evidence)

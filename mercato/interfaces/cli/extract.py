@@ -190,9 +190,8 @@ def _extract_documents(names: list[str], reader: Reader, options: Options, pace:
 
     failed = False
     texts = ((name, one) for name in names for one in _opened(name, options))
-    with closing(
-        read_ahead(reader, texts, pace, lambda one: None if isinstance(one[1], Exception) else one[1])
-    ) as done:
+    done = read_ahead(reader, texts, pace, lambda one: None if isinstance(one[1], Exception) else one[1])
+    with closing(done):
         for (name, document), read in done:
             if isinstance(document, SourceUnusable) and len(names) == 1:
                 raise document

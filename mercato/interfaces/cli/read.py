@@ -142,7 +142,7 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
     for reason, count in report.skipped.most_common():
         yield f"  skipped {count:,}: {reason}"
     if report.stopped:
-        yield "  stopped early: the rest is unread. Run it again; no answer is paid for twice"
+        yield "  stopped early: the rest is unread. Run it again; answers that have come are kept"
     if report.unusable:
         yield f"  {counted(len(report.unusable), 'input')} could not be used"
 
@@ -187,8 +187,6 @@ def _news(event: Ingested) -> str:
         return f" (version {event.appended.version} of this article)" if event.appended.version > 1 else ""
     if later := event.appended.read_since_by:
         return f" (read before; the ledger goes by the later reading of {later})"
-    return (
-        " (read again by another reader; the ledger now goes by this)"
-        if event.appended.reading_new
-        else " (read before)"
-    )
+    if event.appended.reading_new:
+        return " (read again by another reader; the ledger now goes by this)"
+    return " (read before)"
