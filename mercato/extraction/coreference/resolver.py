@@ -312,7 +312,8 @@ class Resolver(Fitting):
         """The latest first; for a lone surname a player before a relative of his."""
         if len(candidates) < 2:
             return candidates
-        return sorted(candidates, key=lambda b: (lone and b.role == "official", -self.beings.index(b)))
+        latest_first = (being for being in reversed(self.beings) if being in candidates)
+        return sorted(latest_first, key=lambda being: lone and being.role == "official")
 
     def _learn(self, being: Being, mention: PersonMention) -> None:
         if mention.age is not None:
