@@ -210,9 +210,11 @@ def _is_behind(report: Sourced, heard: Heard) -> bool:
 
     So does one at second hand, and after the collapse of a deal that was at hand anybody's word of mere interest.
     """
+    if heard.stage not in ENDS:
+        return False
     told = [(stage, at) for said in heard.said.values() for stage, at in said.items()]
     has_collapsed = heard.stage is Stage.WITHDRAWN and any(stage in AT_HAND for stage, _ in told)
-    if heard.stage not in ENDS or not (report.gathered or (has_collapsed and report.stage is Stage.INTEREST)):
+    if not (report.gathered or (has_collapsed and report.stage is Stage.INTEREST)):
         return False
     is_soon = any(stage in ENDS and report.when.latest - at <= _OLD_NEWS for stage, at in told)
     return is_soon and any(0 <= rung(report.stage) <= rung(stage) for stage, _ in told)

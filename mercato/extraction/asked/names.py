@@ -89,9 +89,8 @@ class Names:
             return ClubRef(side.name, side.id)  # a women's team goes by its club's name
         shown = [club.id for club in there]
         shown += [entry.id for hit in self.register.index.find(span.text) for entry in hit.entries]
-        id_ = next((id_ for id_ in shown if id_ in meant), None) or next(
-            (id_ for id_ in meant if id_ in self._named), None
-        )
+        id_ = next((id_ for id_ in shown if id_ in meant), None)
+        id_ = id_ or next((id_ for id_ in meant if id_ in self._clubs_named), None)
         if id_ is None and not shown:
             id_ = next((id_ for id_ in meant if _is_form_of(span.text, self.register.clubs[id_].name)), None)
         return ClubRef(self.register.clubs[id_].name, id_) if id_ else None
@@ -147,7 +146,7 @@ class Names:
         return [*self.register.index.ids(name, *_CLUB_KINDS), *(id_ for id_ in teams if id_ in self.register.clubs)]
 
     @cached_property
-    def _named(self) -> set[str]:
+    def _clubs_named(self) -> set[str]:
         """The clubs that these words name beyond doubt: "United" names none, unless the rules have settled it."""
         part = self.placer.document.span(self.placer.start, self.placer.end)
         named = {club.key for club in (*found_in(self.trace, part, ClubName), self.trace.resolver.publisher) if club}

@@ -28,15 +28,16 @@ class BorrowedNames(NameShapes):
         item, first = items[at], items[at - 1]
         if at == 0 or text[first.end : item.start] != " " or not text[item.start].isupper():
             return False
-        ending, is_neighbour = text[item.start : item.end].lower(), self._is_neighbour(text, first, item)
-        if ending not in self.words["club_endings"] and not (is_neighbour and ending in self.words["rare_endings"]):
+        ending = text[item.start : item.end].lower()
+        if ending not in self.words["club_endings"] and ending not in self.words["rare_endings"]:
             return False
         if at + 1 < len(items) and items[at + 1].kind is ItemKind.CLUB and items[at + 1].start == item.end + 1:
             return False  # "Cape Town Spurs" goes on
         parts, word = self.parts, first.key
         strange = self._is_name_word(text, items, at - 1) and word.isalpha() and not parts.nouns
         known = word in parts.common or parts.is_surname(word) or parts.is_given_name(word)
-        if first.kind is not ItemKind.CITY and (known or not strange) and not is_neighbour:
+        is_new = ending in self.words["club_endings"] and (first.kind is ItemKind.CITY or (strange and not known))
+        if not (is_new or self._is_neighbour(text, first, item)):
             return False
         name = ClubName(text[first.start : item.end])
         items[at - 1 : at + 1] = [Item(ItemKind.CLUB, first.start, item.end, KEYS[ItemKind.CLUB], item.names, name)]

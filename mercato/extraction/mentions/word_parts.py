@@ -88,7 +88,9 @@ class WordParts:
 
     def _with_outlets(self, items: list[Item], text: str) -> list[Item]:
         """ "nach AZ-Informationen": who has the information is an outlet, be it unknown or called like a club."""
-        tails, out = self.language.words.get("outlet_tails", frozenset()), items[:1]
+        tails, out = self.language.words.get("outlet_tails"), items[:1]
+        if not tails:
+            return items
         for before, item in pairwise(items):
             out.append(item)
             if before.key not in self.language.words.get("before_outlet_tails", ()) or not text[item.start].isupper():
