@@ -54,6 +54,7 @@ class Report:
     claims: int = 0
     claims_new: int = 0
     further_versions: int = 0
+    readings_changed: int = 0
     undated: int = 0
     not_corrected: int = 0
     seen_later: int = 0
@@ -75,6 +76,7 @@ class Report:
                 self.documents += 1
                 self.documents_new += event.appended.document_new
                 self.further_versions += event.appended.document_new and event.appended.version > 1
+                self.readings_changed += event.appended.reading_changed
                 self.undated += event.document.published is None
                 self.not_corrected += bool(event.not_kept)
                 self.seen_later += event.seen_later
@@ -92,14 +94,18 @@ class Report:
 
 @dataclass(frozen=True, slots=True)
 class Shelf:
-    """A ledger to read into. `as_published`: a text counts as seen when it was published, where that is known."""
+    """A ledger to read into.
+
+    `as_published`: a text counts as seen when it was published, where that is known. `go_back` as for `Ledger.append`.
+    """
 
     ledger: Ledger
     as_published: bool = False
+    go_back: bool = True
 
     def append(self, document: Document, claims: list[Claim], version: ReaderVersion | None) -> Appended:
         """Store a document with its claims."""
-        return self.ledger.append(document, claims, self._seen(document), version)
+        return self.ledger.append(document, claims, self._seen(document), version, go_back=self.go_back)
 
     def seen_later(self, document: Document) -> bool:
         """Whether the article's last text, this or another, was seen after the date on which this is to count."""
@@ -121,12 +127,14 @@ def ingest(
     watch: Watcher | None = None,
     open_with: Opener | None = None,
     as_published: bool = False,
+    go_back: bool = True,
     workers: int | None = 1,
 ) -> Report:
     """Read every document of every input into the ledger; `watch` is told of each as it is done.
 
     With `as_published` a text counts as seen on its date: for archives that are read in later. `workers` is the
-    number of processes that read, None for what `pace_for` chooses; this one alone writes.
+    number of processes that read, None for what `pace_for` chooses; this one alone writes. Without `go_back`, a text
+    that this reader has read before stays with the reading it goes by.
 
     A document is in the ledger, safely, before `watch` hears of it. Raises LedgerError where the ledger itself fails:
     then nothing more can be kept, and what was acknowledged stays.
@@ -134,7 +142,7 @@ def ingest(
     report = Report()
     for names, pace in in_runs(inputs, reader, workers):
         items = (item for what in names for item in _opened(open_with or _opener(), what, declared))
-        with closing(_events(items, reader, Shelf(ledger, as_published), pace)) as events:
+        with closing(_events(items, reader, Shelf(ledger, as_published, go_back), pace)) as events:
             for event in events:
                 report.count(event)
                 if watch is not None:

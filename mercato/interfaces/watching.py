@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from mercato.engines.batches import Reader
 from mercato.engines.watch import Event, Policy, Watch, WatchState
 from mercato.engines.watch.loop import Clock, Fetcher, Ingest, Tools
-from mercato.errors import DocumentSkipped, MercatoError
+from mercato.errors import DocumentSkipped, MercatoError, NotFound
 from mercato.interfaces.ingest import Event as IngestEvent
 from mercato.interfaces.ingest import Ingested, ingest
 from mercato.interfaces.wording.harmless import one_line
@@ -97,15 +97,16 @@ def ingest_into(ledger: Ledger, reader: Reader, stand_in: Reader | None = None) 
 
     A `stand_in` then reads it, under its own name: nobody is there to ask a model again, and news does not wait.
     Where the model is gone or silent it stands in for some minutes, as each try may take as long.
+    A page that is merely seen again never goes back to an earlier reading.
     """
     resting_until = -math.inf
 
     def take(document: Document) -> tuple[bool, int]:
         nonlocal resting_until
         if stand_in is not None and time.monotonic() < resting_until:
-            return ingest_into(ledger, stand_in)(document)
+            return _stand_in_for(ledger, stand_in, document)
         events: list[IngestEvent] = []
-        ingest((document.key,), reader, ledger, watch=events.append, open_with=lambda *_: [document])
+        ingest((document.key,), reader, ledger, watch=events.append, open_with=lambda *_: [document], go_back=False)
         match events:
             case [Ingested() as done]:
                 return done.appended.document_new, len(done.claims)
@@ -114,12 +115,22 @@ def ingest_into(ledger: Ledger, reader: Reader, stand_in: Reader | None = None) 
                 resting_until = time.monotonic() + _REST * 60 * is_gone
                 long = f" for {_REST} minutes" if is_gone else ""
                 _LOG.warning("mercato: read by the rules alone%s: %s", long, one_line(str(error)))
-                return ingest_into(ledger, stand_in)(document)
+                return _stand_in_for(ledger, stand_in, document)
             case [DocumentSkipped() as skip]:
                 raise skip
         raise MercatoError(f"{document.key}: the ledger took {len(events)} documents for one. Please report this.")
 
     return take
+
+
+def _stand_in_for(ledger: Ledger, stand_in: Reader, document: Document) -> tuple[bool, int]:
+    """Read a text that is new. A known one keeps its reading: the model, once it is back, would not take it again."""
+    try:
+        ledger.document(document.id)
+    except NotFound:
+        return ingest_into(ledger, stand_in)(document)
+    ledger.append(document, [])  # the article may have had another text meanwhile
+    return False, len(ledger.claims_of(document.id))
 
 
 def with_outlet_names(sources: list[Source], reader: Reader) -> list[Source]:

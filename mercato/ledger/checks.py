@@ -112,6 +112,18 @@ def problems_with_rows(database: Database) -> list[str]:
             "WHERE s.number IS NULL",
             "the text {} has no moment at which it was seen",
         ),
+        *_listed(
+            database,
+            "SELECT r.number FROM reading r LEFT JOIN choice h ON h.document_id = r.document_id "
+            "AND h.reading = r.number WHERE h.number IS NULL",
+            "reading {} has no moment from which it counts",
+        ),
+        *_listed(
+            database,
+            "SELECT h.number FROM choice h JOIN reading r ON r.number = h.reading "
+            "WHERE r.document_id <> h.document_id OR r.seen_at > h.seen_at",
+            "choice {} is of a reading that its text did not have then",
+        ),
     ]
 
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from mercato.errors import DocumentSkipped, LedgerError
 from mercato.ledger.checks import check_reading, problems_with_rows
+from mercato.ledger.choices import choose, choose_again, readings_of
 from mercato.ledger.dialect import Database
 from mercato.ledger.lock import DEFAULT_WAIT
 from mercato.ledger.moments import stamp
@@ -104,20 +105,29 @@ class Ledger(LedgerView):
         claims: Sequence[Claim],
         seen_at: datetime | None = None,
         reader: ReaderVersion | None = None,
+        *,
+        go_back: bool = True,
     ) -> Appended:
         """Store a document with what one reading (or several) found in it; when this returns it is safe on disk.
 
         What is there already is not added again: the same text, or the same reader version on it. `seen_at` is when
         it became known to us (now, unless an archive is being read in). `reader` says who read it where that found
-        nothing at all. Raises DocumentSkipped where document and claims don't fit together, LedgerBusy, LedgerError.
+        nothing at all.
+
+        The ledger then goes by this reader's reading, also by one that it had made before another's. What runs
+        unattended turns that off with `go_back=False`, so that two readers don't take a text from each other for ever.
+
+        Raises DocumentSkipped where document and claims don't fit together, LedgerBusy, LedgerError.
         """
-        return self.append_batch([(document, claims)], seen_at, reader)[0]
+        return self.append_batch([(document, claims)], seen_at, reader, go_back=go_back)[0]
 
     def append_batch(
         self,
         batch: Sequence[tuple[Document, Sequence[Claim]]],
         seen_at: datetime | None = None,
         reader: ReaderVersion | None = None,
+        *,
+        go_back: bool = True,
     ) -> list[Appended]:
         """Store many documents as `append` does, in one transaction: all of them or, where an error is raised, none.
 
@@ -127,7 +137,7 @@ class Ledger(LedgerView):
             check_reading(document, claims)
         now = datetime.now(UTC)
         with self._transaction():
-            return [self._append_one(document, claims, seen_at or now, now, reader) for document, claims in batch]
+            return [self._append_one(*one, reader, (seen_at or now, now), go_back) for one in batch]
 
     def record_skip(self, skipped: DocumentSkipped) -> None:
         """Note an input that could not be read, and why."""
@@ -173,16 +183,22 @@ class Ledger(LedgerView):
                 raise
 
     def _append_one(
-        self, document: Document, claims: Sequence[Claim], seen: datetime, now: datetime, reader: ReaderVersion | None
+        self,
+        document: Document,
+        claims: Sequence[Claim],
+        reader: ReaderVersion | None,
+        moments: tuple[datetime, datetime],
+        go_back: bool,
     ) -> Appended:
-        """Store a document with its claims in the open transaction."""
+        """Store a document with its claims in the open transaction; `moments` are when it was seen, and now."""
+        seen, now = moments
         known = self._known(document)
         number, version = known or self._append_document(document, seen, now)
         moved = known is None or self._went_back(document, stamp(seen))
         if moved:
             row = (document.key, document.id, stamp(seen), stamp(now))
             self._insert("sighting", ("key", "document_id", "seen_at", "recorded_at"), row)
-        before = self._readers(document) if known else []
+        before = readings_of(self._database, document.id) if known else {}
         given = {by: list(found) for by, found in _by_reader(claims, reader)}
         new = {by: found for by, found in given.items() if by not in before}
         for by, found in new.items():
@@ -190,13 +206,10 @@ class Ledger(LedgerView):
         added = sum(map(len, new.values()))
         if known is None or added:
             note_names(self._database, number, names_of(document, claims))
-        since = f"{before[-1].name} {before[-1].version}" if before and not new and before[-1] not in given else ""
-        return Appended(known is None, added, version, moved and known is not None, bool(new), since)
-
-    def _readers(self, document: Document) -> list[ReaderVersion]:
-        """Those that have read a document, in their order."""
-        sql = "SELECT reader_name, reader_version FROM reading WHERE document_id = ? ORDER BY number"
-        return [ReaderVersion(str(name), str(version)) for name, version in self._database.execute(sql, (document.id,))]
+        changed = bool(before and new)
+        if go_back and given and not new:
+            changed = choose_again(self._database, document.id, [before[by] for by in given], stamp(seen), stamp(now))
+        return Appended(known is None, added, version, moved and known is not None, changed)
 
     def _known(self, document: Document) -> tuple[int, int] | None:
         """Number and version of a document that is there."""
@@ -220,10 +233,11 @@ class Ledger(LedgerView):
     def _append_reading(
         self, document: Document, reader: ReaderVersion, claims: list[Claim], seen_at: datetime, now: datetime
     ) -> None:
-        """Add one reader's claims."""
+        """Add one reader's claims, and go by them."""
         columns = ("document_id", "reader_name", "reader_version", "claims", "seen_at", "recorded_at")
         row = (document.id, reader.name, reader.version, len(claims), stamp(seen_at), stamp(now))
         reading = self._insert("reading", columns, row)
+        choose(self._database, document.id, reading, stamp(seen_at), stamp(now))
         for place, claim in enumerate(claims):
             number = self._insert("claim", CLAIM_COLUMNS, claim_row(claim, reading, place, seen_at, now))
             self._database.execute_many("INSERT INTO evidence VALUES (?, ?, ?, ?, ?, ?)", evidence_rows(claim, number))

@@ -157,11 +157,29 @@ def _names(dialect: Dialect) -> Iterable[str]:
         yield from dialect.forbid_changes(table)
 
 
+def _choices(dialect: Dialect) -> Iterable[str]:
+    # A text can go back to an earlier reading: which one it goes by is told by the last choice, not the last reading.
+    yield f"""CREATE TABLE choice (
+        number {dialect.number_key},
+        document_id TEXT NOT NULL REFERENCES document (id),
+        reading INTEGER NOT NULL REFERENCES reading (number),
+        seen_at TEXT NOT NULL,
+        recorded_at TEXT NOT NULL)"""
+    # With the readings' own numbers: a derived store that noted how far it had got goes on from there.
+    yield (
+        "INSERT INTO choice (number, document_id, reading, seen_at, recorded_at) "
+        "SELECT number, document_id, number, seen_at, recorded_at FROM reading ORDER BY number"
+    )
+    yield "CREATE INDEX choice_document ON choice (document_id, number, seen_at, reading)"
+    yield from dialect.forbid_changes("choice")
+
+
 MIGRATIONS: tuple[Migration, ...] = (
     Migration("documents, readings and claims", _documents_and_claims),
     Migration("skips and verdicts", _skips_and_verdicts),
     Migration("sightings of texts", _sightings),
     Migration("an index of names", _names, note_all_names),
+    Migration("choices of readings", _choices, lambda database: database.after_copy("choice")),
 )
 
 

@@ -78,13 +78,16 @@ def documents_by_date_query(
 
 
 def claim_by_prefix_query(prefix: str, moment: datetime | None) -> tuple[str, list[object]]:
-    """All readings of the claims whose id starts with `prefix`, the latest reading first."""
+    """All readings of the claims whose id starts with `prefix`, first the chosen one, then the latest."""
     where = Where()
     _add_visible_claims(where, moment)
     where.add("c.id >= ?", prefix)
     where.add("c.id < ?", prefix + "\U0010ffff")
-    sql = f"{_SELECT} FROM claim c JOIN document d ON d.id = c.document_id{where.sql} ORDER BY c.reading DESC, c.id"
-    return sql, where.parameters
+    chosen = Where()
+    chosen_reading(chosen, moment)
+    order = f"ORDER BY ({chosen.conditions[0]}) DESC, c.reading DESC, c.id"
+    sql = f"{_SELECT} FROM claim c JOIN document d ON d.id = c.document_id{where.sql} {order}"
+    return sql, [*where.parameters, *chosen.parameters]
 
 
 def visible_documents(where: Where, moment: datetime | None, alias: str = "d") -> None:
@@ -107,6 +110,16 @@ def latest_version(where: Where, moment: datetime | None) -> None:
         f"d.id = (SELECT s.document_id FROM sighting s{join}{inner.sql} "
         "ORDER BY s.seen_at DESC, s.number DESC LIMIT 1)",
         *inner.parameters,
+    )
+
+
+def chosen_reading(where: Where, moment: datetime | None) -> None:
+    """Only claims `c` of the reading that their text `d` goes by: of the choices made by `moment`, the last written."""
+    inner = Where(["h.document_id = d.id"])
+    if moment is not None:
+        inner.add("h.seen_at <= ?", stamp(moment))
+    where.add(
+        f"c.reading = (SELECT h.reading FROM choice h{inner.sql} ORDER BY h.number DESC LIMIT 1)", *inner.parameters
     )
 
 
@@ -133,11 +146,7 @@ def _add_reader(where: Where, reader: str | ReaderVersion, moment: datetime | No
     if isinstance(reader, ReaderVersion):
         where.add("c.reader_name = ? AND c.reader_version = ?", reader.name, reader.version)
     elif reader == "latest":
-        inner = Where()
-        inner.add("r.document_id = c.document_id")
-        if moment is not None:
-            inner.add("r.seen_at <= ?", stamp(moment))
-        where.add(f"c.reading = (SELECT max(r.number) FROM reading r{inner.sql})", *inner.parameters)
+        chosen_reading(where, moment)
     elif reader != "all":
         raise ValueError(f'reader is "latest", "all" or a ReaderVersion, not {reader!r}')
 

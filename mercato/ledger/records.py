@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime
 
 from mercato.model import Claim, ClaimKind, Document, Moment, ReaderVersion, Stage
@@ -13,16 +13,14 @@ class Appended:
     """What an append added: nothing where the ledger had it all. `version` counts the texts under one key from 1.
 
     `went_back` is set where the article had another text meanwhile, and has this one, which is not new, again.
-    `reading_new`: this reader had not read the text, and its reading is now the last. Else `read_since_by` names
-    the reader of the last one, where that is another.
+    `reading_changed` is set where the text went by another reader's reading, and now goes by this one's.
     """
 
     document_new: bool
     claims_new: int
     version: int
     went_back: bool = False
-    reading_new: bool = field(default=False, compare=False)
-    read_since_by: str = field(default="", compare=False)
+    reading_changed: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +87,7 @@ class ClaimFilter:
     - `person`, `club`, `outlet`: an id, or a name of which these are whole words, folded ("perin" finds Mattia Perin).
       A club counts in any role; an outlet counts as publisher and as cited outlet or journalist.
     - `since`, `until`: days, both inclusive, of publication, or of first sight where that is not known.
-    - `reader`: "latest" (each document's last reading), "all", or one ReaderVersion.
+    - `reader`: "latest" (the reading that each document goes by), "all", or one ReaderVersion.
     - `versions`: "latest" (each article's last text) or "all".
     - `limit`: the newest so many.
     - `language`: the ISO 639 code of the texts they are in, "it".

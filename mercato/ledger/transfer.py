@@ -32,6 +32,7 @@ TABLES: dict[str, str] = {
     "skip": "number",
     "verdict": "number",
     "sighting": "number",
+    "choice": "number",
 }
 """What a copy holds, and the column by whose ranges it is read; parents before those that name them."""
 _RANGE = 2_000

@@ -90,7 +90,7 @@ class LedgerView:
         return found[: wanted.limit]
 
     def claims_of(self, document_id: str) -> list[StoredClaim]:
-        """The claims of one text by its last reading, in the order of the text; none where there is no such text."""
+        """The claims of one text in the reading it goes by, in their order; none where there is no such text."""
         number = self._database.value("SELECT number FROM document WHERE id = ?", (document_id,))
         if number is None:
             return []
@@ -130,7 +130,7 @@ class LedgerView:
             size, start = _PAGE, start + size
 
     def claim(self, prefix: str) -> tuple[StoredClaim, StoredDocument]:
-        """A claim by its id or the beginning of it, in its latest reading, with its document.
+        """A claim by its id or the beginning of it, with its document; of several readings, in the one that counts.
 
         NotFound where no claim begins so; Misused where several do.
         """

@@ -11,8 +11,7 @@ import msgspec
 
 from mercato.ledger import DocumentHead
 from mercato.ledger.dialect import Database
-from mercato.ledger.moments import stamp
-from mercato.ledger.queries import Where, latest_version, visible_documents
+from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 from mercato.ledger.rows import HEAD_COLUMNS, document_head
 from mercato.model import Block, Claim
 
@@ -45,7 +44,7 @@ class Text(NamedTuple):
 def claims_in_force(
     database: Database, moment: datetime | None = None, articles: Sequence[str] | None = None
 ) -> Iterator[ClaimRow]:
-    """The claims of each article's last text in its last reading, at a moment; of all articles or of some."""
+    """The claims of each article's last text in its chosen reading, at a moment; of all articles or of some."""
     if articles is None:
         yield from _claims(database, moment, None)
         return
@@ -59,11 +58,7 @@ def _claims(database: Database, moment: datetime | None, articles: Sequence[str]
         where.add(f"d.key IN ({marks(articles)})", *articles)
     visible_documents(where, moment)
     latest_version(where, moment)
-    inner = Where(["r.document_id = d.id"])
-    if moment is not None:
-        inner.add("r.seen_at <= ?", stamp(moment))
-        where.add("c.seen_at <= ?", stamp(moment))
-    where.add(f"c.reading = (SELECT max(r.number) FROM reading r{inner.sql})", *inner.parameters)
+    chosen_reading(where, moment)
     sql = f"SELECT c.number, c.body, {_HEAD} FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
     yield from map(_row, database.execute(sql, where.parameters))
 
@@ -86,18 +81,18 @@ def texts(database: Database, ids: Sequence[str]) -> Iterator[Text]:
             yield Text(str(id_), cast("str | None", language), str(text), _BLOCKS.decode(str(blocks)))
 
 
-def articles_since(database: Database, reading: int, sighting: int) -> list[str]:
-    """Keys of the articles with a reading or a sighting later than these numbers, in the order of the ledger."""
+def articles_since(database: Database, choice: int, sighting: int) -> list[str]:
+    """Keys of the articles with a choice of a reading or a sighting after these numbers, in the ledger's order."""
     sql = (
-        "SELECT d.key, min(d.number) FROM document d WHERE d.id IN (SELECT document_id FROM reading WHERE number > ?) "
+        "SELECT d.key, min(d.number) FROM document d WHERE d.id IN (SELECT document_id FROM choice WHERE number > ?) "
         "OR d.key IN (SELECT key FROM sighting WHERE number > ?) GROUP BY d.key ORDER BY min(d.number)"
     )
-    return [str(row[0]) for row in database.execute(sql, (reading, sighting))]
+    return [str(row[0]) for row in database.execute(sql, (choice, sighting))]
 
 
 def state_of(database: Database) -> State:
-    """What changes whenever the ledger grows: the numbers of its last sighting, reading and verdict."""
-    counted = (f"(SELECT max(number) FROM {table})" for table in ("sighting", "reading", "verdict"))
+    """What changes whenever the ledger grows: the numbers of its last sighting, choice and verdict."""
+    counted = (f"(SELECT max(number) FROM {table})" for table in ("sighting", "choice", "verdict"))
     return tuple(database.execute(f"SELECT {', '.join(counted)}")[0])
 
 

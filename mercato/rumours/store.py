@@ -227,12 +227,12 @@ class RumourStore:
 
     def _wanted_state(self) -> dict[str, str]:
         database = self._ledger.database
-        sighting, reading, last_verdict = (number or 0 for number in state_of(database))
+        sighting, choice, last_verdict = (number or 0 for number in state_of(database))
         return {
             "form": _FORM,
             "register": self._fingerprint,
             "verdicts": str(last_verdict),
-            "reading": str(reading),
+            "reading": str(choice),
             "sighting": str(sighting),
         }
 
@@ -256,7 +256,7 @@ class RumourStore:
 
 
 def _numbers(held: Mapping[str, str]) -> tuple[int, int]:
-    """The last reading and the last sighting that a state took in."""
+    """The last choice of a reading and the last sighting that a state took in."""
     return int(held.get("reading", "0")), int(held.get("sighting", "0"))
 
 

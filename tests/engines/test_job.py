@@ -30,6 +30,7 @@ from mercato.engines.archive.rows import SCHEMA
 from mercato.engines.archive.shard import Course, read_shard
 from mercato.errors import Misused, SourceUnusable
 from mercato.ledger import Ledger
+from mercato.model import ReaderVersion
 from tests.cli.support import mercato
 from tests.engines.archives import CLAIM, PLAIN, jsonl, mixed_warc, page, put, word_tools
 
@@ -213,6 +214,16 @@ def test_what_is_imported_twice_is_there_once(tmp_path: Path) -> None:
         stored = [c.seen_at.isoformat() for c in ledger.claims()]
         assert set(stored) == {"2025-06-09T10:00:00+00:00"}
         assert ledger.integrity_check() == []
+
+
+def test_importing_again_does_not_take_a_later_reading_back(tmp_path: Path) -> None:
+    out = str(tmp_path / "out")
+    run_job(shards(tmp_path / "in", 1), out, local_engine(word_tools(), 1), word_tools())
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        assert import_results(out, ledger).claims_new
+        ledger.append_batch([(one.document, []) for one in ledger.documents()], reader=ReaderVersion("model", "1"))
+        import_results(out, ledger)
+        assert ledger.claims() == []
 
 
 def test_other_parquet_is_no_result(tmp_path: Path) -> None:

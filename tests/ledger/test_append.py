@@ -46,7 +46,7 @@ def test_a_newer_reader_adds_its_claims_beside_the_older(ledger: Ledger) -> None
     stored = document()
     ledger.append(stored, [claim(stored)])
     newer = [claim(stored, reader=RULES_2), claim(stored, "Mike Maignan", reader=RULES_2)]
-    assert ledger.append(stored, newer) == Appended(False, 2, 1)
+    assert ledger.append(stored, newer) == Appended(False, 2, 1, reading_changed=True)
 
     assert [c.claim for c in ledger.claims()] == newer
     assert [c.claim for c in ledger.claims(reader=RULES_1)] == [claim(stored)]
@@ -64,7 +64,7 @@ def test_a_claim_may_keep_its_id_under_a_newer_reader(ledger: Ledger) -> None:
 def test_a_newer_reader_that_finds_nothing_outdates_the_older(ledger: Ledger) -> None:
     stored = document()
     ledger.append(stored, [claim(stored)])
-    assert ledger.append(stored, [], reader=RULES_2) == Appended(False, 0, 1)
+    assert ledger.append(stored, [], reader=RULES_2) == Appended(False, 0, 1, reading_changed=True)
     assert ledger.claims() == []
     assert len(ledger.claims(reader="all")) == 1
     assert ledger.counts().readings == 2
@@ -162,7 +162,7 @@ def test_skips_are_kept_with_their_reasons(ledger: Ledger) -> None:
 
 TABLES = [
     "document", "reading", "claim", "evidence", "attribution_link", "skip", "verdict", "migration", "sighting",
-    "name", "name_word", "name_document",
+    "choice", "name", "name_word", "name_document",
 ]  # fmt: skip
 
 

@@ -209,15 +209,18 @@ def _make_old(place: Path | str, step: int) -> None:
     for statement in rows:
         if '"migration"' not in statement:
             database.execute(statement)
-    for table in ("document", "reading", "claim"):
+    for table in filter(database.has_table, _PARENTS_FIRST[1:]):
         database.after_copy(table)
     database.close()
 
 
-_PARENTS_FIRST = ["migration", "document", "reading", "claim", "evidence", "attribution_link", "skip"]
+_PARENTS_FIRST = [
+    "migration", "document", "reading", "claim", "evidence", "attribution_link", "skip", "sighting",
+    "name", "name_word", "name_document",
+]  # fmt: skip
 
 
-@pytest.mark.parametrize("step", [1, 2])
+@pytest.mark.parametrize("step", [1, 2, 4])
 def test_an_older_ledger_is_upgraded_and_keeps_its_rows(place: Path | str, step: int) -> None:
     _make_old(place, step)
     with Ledger.open(place) as ledger:
@@ -234,6 +237,17 @@ def test_an_older_ledger_is_upgraded_and_keeps_its_rows(place: Path | str, step:
         early = ledger.as_of(datetime(2025, 6, 3, 12, tzinfo=UTC))
         assert [c.source.version for c in early.claims(person="perin")] == [1]
         assert ledger.append(document("Another.", key="new"), []).version == 1
+
+
+def test_an_upgraded_ledger_goes_by_the_same_readings_and_can_go_back(place: Path | str) -> None:
+    _make_old(place, 4)
+    with Ledger.open(place) as ledger:
+        text = next(ledger.documents()).document
+        views = [ledger.as_of(datetime(2025, 6, 2, 12, tzinfo=UTC)), ledger]
+        first, last = ([one.claim for one in view.claims_of(text.id)] for view in views)
+        assert [claim.reader.version for claim in (*first, *last)] == ["1", "2"]
+        assert ledger.append(text, first).reading_changed
+        assert [one.claim for one in ledger.claims_of(text.id)] == first
 
 
 def test_every_step_is_in_the_old_forms_but_the_last() -> None:

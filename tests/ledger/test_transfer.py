@@ -18,7 +18,7 @@ from mercato.ledger import Ledger, transfer
 from mercato.ledger.sqlite import Sqlite
 from mercato.rumours.verdicts import VerdictKind, record
 from tests.ledger.cluster import Cluster
-from tests.ledger.made import RULES_2, at, claim, document, full_claim
+from tests.ledger.made import RULES_1, RULES_2, at, claim, document, full_claim
 
 
 def fill(ledger: Ledger) -> None:
@@ -81,6 +81,22 @@ def test_a_copy_goes_over_nothing(place: Path | str, other_place: Path | str) ->
     with pytest.raises(LedgerError, match=r"there already|with content"):
         transfer.copy(place, other_place)
     assert rows(other_place) == before
+
+
+@pytest.mark.parametrize("other_place", ["sqlite", "postgresql"], indirect=True)
+def test_a_text_that_went_back_to_a_reading_is_so_in_a_restored_backup(
+    place: Path | str, other_place: Path | str, tmp_path: Path
+) -> None:
+    text = document()
+    with Ledger.open(place) as ledger:
+        for day, reader in enumerate((RULES_1, RULES_2, RULES_1), start=11):
+            ledger.append(text, [claim(text, reader=reader)], seen_at=at(f"2025-06-{day}T00:00"))
+    transfer.backup(place, tmp_path / "backup.sqlite")
+    transfer.restore(tmp_path / "backup.sqlite", other_place)
+    with Ledger.open(other_place) as made:
+        views = (made.as_of(at("2025-06-12T12:00")), made)
+        assert [one.claim.reader for view in views for one in view.claims()] == [RULES_2, RULES_1]
+        assert made.append(text, [claim(text, reader=RULES_2)]).reading_changed
 
 
 def test_a_copy_that_fails_leaves_nothing(place: Path | str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -15,7 +15,7 @@ import pytest
 from mercato.errors import LedgerError, Misused
 from mercato.extraction import RuleReader
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ReaderVersion, Stage
+from mercato.model import ClaimKind, ClubRef, ReaderVersion, Stage
 from mercato.register import Register
 from mercato.rumours.book import RumourBook
 from mercato.rumours.build import build_file
@@ -24,7 +24,7 @@ from mercato.rumours.rates import load_rates
 from mercato.rumours.store import Due, RumourStore
 from mercato.rumours.verdicts import VerdictKind, record, verdicts, withdraw
 from mercato.sources import document_from_text
-from tests.rumours.made import book, move, say, tables
+from tests.rumours.made import at, book, move, say, tables
 from tests.rumours.saga import fill, reports
 from tests.shared_data import SHARED, needs_shared
 
@@ -94,6 +94,24 @@ def test_a_newer_reading_takes_the_place_of_the_older(ledger: Ledger, register: 
     newer = ReaderVersion("made", "2")
     ledger.append(document, [], reader=newer)
     assert held.rumours() == []
+
+
+def test_going_back_to_a_reading_brings_its_rumours_back(ledger: Ledger, register: Register) -> None:
+    document = say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Arsenal"))
+    say(ledger, "2024-07-02", "Kicker", move("Ada Novello", "Arsenal"))
+    store, (first,) = RumourStore(ledger, register), (one.claim for one in ledger.claims_of(document.id))
+    store.update()
+    before = tables(ledger)
+    misread = replace(first, id="misread", to=ClubRef("Chelsea"), reader=ReaderVersion("model", "1"))
+    ledger.append(document, [misread], seen_at=at("2024-07-05"))
+    store.update()
+    ledger.append(document, [first], seen_at=at("2024-07-07"))
+    assert store.update() == 1
+    assert tables(ledger) == before
+    store.rebuild()
+    assert tables(ledger) == before
+    then, later = ({r.club_name for r in book(ledger, register, day).rumours()} for day in ("2024-07-06", "2024-07-08"))
+    assert (then, later) == ({"Arsenal", "Chelsea"}, {"Arsenal"})
 
 
 def test_a_changed_article_takes_the_place_of_its_older_text(ledger: Ledger, register: Register) -> None:

@@ -475,9 +475,12 @@ def test_it_is_told_whose_reading_the_ledger_goes_by(tmp_path: Path) -> None:
     read = ["read", *texts(tmp_path, 1, "files")]
     with serving(says(200, answer(NO_NEWS))) as server:
         settings = {"MERCATO_HOME": str(tmp_path), "MERCATO_MODEL": "tester", "MERCATO_MODEL_URL": server.address}
-        _, second, third = (
-            CliRunner(env=settings).invoke(cli, [*read, "--reader", name]).stdout
-            for name in ("rules", "model", "rules")
+        _, second, third, fourth = (
+            CliRunner(env=settings).invoke(cli, [*read, "--reader", name])
+            for name in ("rules", "model", "rules", "rules")
         )
-    assert "the ledger now goes by this" in second
-    assert "goes by the later reading of model tester" in third
+    for changed in (second, third):
+        assert "the ledger now goes by this" in changed.stdout
+        assert "1 read by another reader before" in changed.stderr
+    assert "(read before)" in fourth.stdout
+    assert "another reader" not in fourth.stderr

@@ -84,7 +84,8 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
             raise ValueError("its id does not belong to its text")
         check_published(document)
         reader = ReaderVersion(row["reader"], row["reader_version"])
-        appended = ledger.append(document, claims, seen_at=document.fetched, reader=reader)
+        # Results tell of a reading in the past: importing them once more is no wish to return to it.
+        appended = ledger.append(document, claims, seen_at=document.fetched, reader=reader, go_back=False)
     except DocumentSkipped as skip:
         report.skipped[skip.reason] += 1
     except (msgspec.DecodeError, ValueError, TypeError) as fault:

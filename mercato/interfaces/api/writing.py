@@ -90,7 +90,8 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
     )  # fmt: skip
     claims, version = desk.read(document)
     with desk.book() as book:
-        appended = book.ledger.append(document, claims, reader=version)
+        # The sender can't name a reader, so a text that is sent again is no wish for the rules' reading.
+        appended = book.ledger.append(document, claims, reader=version, go_back=False)
         stored = document_of(book.ledger, document.id)
         found = [claim_record(claim) for claim in claims_of_document(book, stored)]
     said = {

@@ -111,7 +111,9 @@ def read_samples(
                 later[str(document.language)] += 1
 
     with ledger.writing():
-        report = ingest(rows, reader, ledger, watch=_say_skip, open_with=readable, as_published=as_published)
+        report = ingest(
+            rows, reader, ledger, watch=_say_skip, open_with=readable, as_published=as_published, go_back=False
+        )
     return report, later
 
 

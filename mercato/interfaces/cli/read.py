@@ -60,8 +60,9 @@ def read(
     """Read articles into the ledger and show what was found in them.
 
     FILE is a text, an HTML page or JSON Lines; URL an address of a page; "-" standard input. Reading the same article
-    again adds nothing, nor another date or outlet; a changed one becomes a new version beside the old. What can't be
-    read is passed over, named and counted.
+    again adds nothing, nor another date or outlet; a changed one becomes a new version beside the old. The ledger goes
+    by the reader that read a text last, also where that one had read it before. What can't be read is passed over,
+    named and counted.
     """
     from mercato.interfaces.ingest import Ingested, ingest
     from mercato.interfaces.readers import make_reader
@@ -124,6 +125,8 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
             f"  {report.further_versions:,} with the id, path or address of an earlier text, whose claims no longer "
             "count: another article needs an id of its own, across all files"
         )
+    if report.readings_changed:
+        yield f"  {report.readings_changed:,} read by another reader before: the ledger now goes by this one"
     if report.undated:
         yield f"  {report.undated:,} without a date, taken as today's news; --date gives one at the first reading"
     if report.not_corrected:
@@ -185,8 +188,6 @@ def _news(event: Ingested) -> str:
         return f" (back to version {event.appended.version} of this article)"
     if event.appended.document_new:
         return f" (version {event.appended.version} of this article)" if event.appended.version > 1 else ""
-    if later := event.appended.read_since_by:
-        return f" (read before; the ledger goes by the later reading of {later})"
-    if event.appended.reading_new:
+    if event.appended.reading_changed:
         return " (read again by another reader; the ledger now goes by this)"
     return " (read before)"
