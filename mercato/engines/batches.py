@@ -68,15 +68,23 @@ class Pace:
 ONE_BY_ONE = Pace(texts=1)
 
 
+def waiting_pace(reader: Reader, workers: int | None) -> Pace | None:
+    """That of a reader that waits, whatever the input; None for another.
+
+    Its workers are threads, as a model's tally of tokens is kept in this process. They are only there if asked for, as
+    a server of one's own may take one question at a time.
+    """
+    return Pace(texts=1, workers=workers or 1, threads=True) if isinstance(reader, WaitingReader) else None
+
+
 def pace_for(name: str, reader: Reader, workers: int | None = None) -> Pace:
     """The pace for an input; without a number of `workers` a file gets one for each core, up to four.
 
     What comes through a pipe is answered text by text, as its writer may be waiting, unless workers are asked for.
-    A reader without batches stays in this process, where a model's tally of tokens is kept: its workers are threads,
-    and only there if asked for, as a server of one's own may take one question at a time.
+    A reader without batches stays in this process.
     """
-    if isinstance(reader, WaitingReader):
-        return Pace(texts=1, workers=workers or 1, threads=True)
+    if waiting := waiting_pace(reader, workers):
+        return waiting
     if not isinstance(reader, BatchReader):
         return ONE_BY_ONE
     if workers is not None and workers > 1:

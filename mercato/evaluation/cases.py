@@ -4,20 +4,21 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from enum import StrEnum
 from importlib.resources import files
 from pathlib import Path
 from typing import Any
 
-from mercato.engines.batches import Reader
+from mercato.engines.batches import ONE_BY_ONE, Pace, Reader, claims_of, read_ahead
 from mercato.engines.lines import row_document
 from mercato.errors import DataFileError
 from mercato.evaluation.matching import ClaimRow, place, same_claim, same_club, same_fee, same_outlet, same_person
 from mercato.evaluation.runner import GoldSet
 from mercato.evaluation.scoring import Share
 from mercato.evaluation.texts import digest, json_rows
-from mercato.model import ClaimKind, Deal, Document, Role, Stage, claims_to_row
+from mercato.model import Claim, ClaimKind, Deal, Document, Role, Stage, claims_to_row
 
 
 class Strength(StrEnum):
@@ -167,18 +168,16 @@ def _check_word(where: str, name: str, value: str, allowed: type[StrEnum]) -> No
         raise DataFileError(f'{where}: {name} "{value}" is unknown; known: {", ".join(words)}.')
 
 
-def run_table(path: Path, reader: Reader) -> TableResult:
-    """Read every row of a table and say what is wrong with each."""
-    return TableResult(
-        name=f"cases/{path.stem}",
-        digest=digest([path]),
-        results=tuple(CaseResult(case, tuple(case_faults(case, reader))) for case in load_cases(path)),
-    )
+def run_table(path: Path, reader: Reader, pace: Pace | None = None) -> TableResult:
+    """Read every row of a table and say what is wrong with each; without a `pace` one by one."""
+    with closing(read_ahead(reader, load_cases(path), pace or ONE_BY_ONE, lambda case: row_document(case.row))) as done:
+        results = tuple(CaseResult(case, tuple(case_faults(case, claims_of(read)))) for case, read in done)
+    return TableResult(name=f"cases/{path.stem}", digest=digest([path]), results=results)
 
 
-def case_faults(case: Case, reader: Reader) -> Iterator[str]:
+def case_faults(case: Case, claims: list[Claim]) -> Iterator[str]:
     """What is wrong with the reading of one case, in words."""
-    rest: list[ClaimRow] = claims_to_row(case.id, reader.read(row_document(case.row)))["claims"]
+    rest: list[ClaimRow] = claims_to_row(case.id, claims)["claims"]
     for wanted in case.claims:
         twin = next((claim for claim in rest if same_claim(wanted, claim)), None)
         if twin is None:

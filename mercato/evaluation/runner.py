@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass, field
 from functools import partial
 from importlib.resources import files
@@ -182,18 +183,18 @@ def _sample_documents(paths: Sequence[Path], known: Mapping[str, Declared]) -> I
             yield (document.key if path.suffix == ".jsonl" else path.stem), document
 
 
-def evaluate_set(annotated: GoldSet, reader: Reader) -> Result:
-    """Read each annotated text and score."""
+def evaluate_set(annotated: GoldSet, reader: Reader, pace: Pace | None = None) -> Result:
+    """Read each annotated text and score; without a `pace` in batches, in this process."""
     system: dict[str, list[ClaimRow]] = {}
     languages: dict[str, list[str]] = defaultdict(list)
     missing: list[str] = []
-    done = read_ahead(reader, map(annotated.document, annotated.gold), Pace())
-    for text_id, (document, read) in zip(annotated.gold, done, strict=True):
-        if document is None:
-            missing.append(text_id)
-            continue
-        system[text_id] = claims_to_row(text_id, claims_of(read))["claims"]
-        languages[document.language or UNKNOWN_LANGUAGE].append(text_id)
+    with closing(read_ahead(reader, map(annotated.document, annotated.gold), pace or Pace())) as done:
+        for text_id, (document, read) in zip(annotated.gold, done, strict=True):
+            if document is None:
+                missing.append(text_id)
+                continue
+            system[text_id] = claims_to_row(text_id, claims_of(read))["claims"]
+            languages[document.language or UNKNOWN_LANGUAGE].append(text_id)
     return Result(
         name=annotated.name,
         digest=annotated.digest,

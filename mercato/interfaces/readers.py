@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
+from threading import Lock
 from typing import TYPE_CHECKING, cast
 
 from mercato import settings
@@ -98,6 +99,7 @@ class Forgiving:
 
     reader: Reader
     unread: Counter[str] = field(default_factory=Counter)
+    _turn: Lock = field(default_factory=Lock, init=False)  # a model is asked from several threads
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document; none where it can't be read."""
@@ -108,7 +110,8 @@ class Forgiving:
         from mercato.engines.batches import claims_of, read_together
 
         found = read_together(self.reader, documents)
-        self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
+        with self._turn:
+            self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
         return [[] if isinstance(read, DocumentSkipped) else claims_of(read) for read in found]
 
     def lines(self) -> Iterator[str]:

@@ -437,6 +437,26 @@ def test_workers_put_their_questions_at_once_and_all_are_counted(command: str, f
     assert ids == [f"t{number}" for number in range(count)]
 
 
+@pytest.mark.parametrize("name", ["cases/nl", "gold"])
+def test_evaluate_puts_questions_at_once_too(name: str, tmp_path: Path) -> None:
+    together = threading.Barrier(3, timeout=20)
+
+    def waits(handler: BaseHTTPRequestHandler, _: dict[str, Any]) -> None:
+        together.wait()
+        send(handler, 200, answer(NO_NEWS))
+
+    texts(tmp_path, FIRST_BATCHES + together.parties, "rows")
+    (gold := tmp_path / "gold").mkdir()
+    rows = (json.dumps({"id": f"t{number}", "claims": []}) for number in range(FIRST_BATCHES + together.parties))
+    (gold / "gold.jsonl").write_text("\n".join(rows))
+    arguments = "--gold", str(gold), "--texts", str(tmp_path), "--set", name
+    at_once = says(200, answer(NO_NEWS))
+    with serving(*[at_once] * FIRST_BATCHES, *[waits] * together.parties, at_once) as server:
+        ran = run_with(server, tmp_path, "evaluate", *arguments, "--workers", str(together.parties))
+    assert (ran.exit_code, together.broken) == (0, False)
+    assert f"asked {len(server.bodies)} times" in ran.stderr
+
+
 @pytest.mark.parametrize(("command", "form"), [("extract", "rows"), ("extract", "files"), ("read", "files")])
 def test_a_run_that_loses_its_model_stops_and_tells_what_it_has_cost(command: str, form: str, tmp_path: Path) -> None:
     with serving(says(200, answer(NO_NEWS)), says(401, {"error": "no"})) as server:

@@ -16,10 +16,10 @@ from mercato.interfaces.cli.output import cost_told, print_json, print_lines, sa
 from mercato.interfaces.readers import ReaderName
 
 if TYPE_CHECKING:
-    from mercato.engines.batches import Reader
     from mercato.evaluation.cases import TableResult
     from mercato.evaluation.floors import Floor, Verdict
     from mercato.evaluation.runner import GoldSet, Result
+    from mercato.interfaces.readers import Forgiving
 
 FOLDER = click.Path(exists=True, file_okay=False, path_type=Path)
 
@@ -36,6 +36,7 @@ class Options:
     set_floors: bool
     allow_lower: bool
     readers: tuple[str, ...]
+    workers: int | None
 
 
 @click.command()
@@ -58,6 +59,12 @@ class Options:
     type=click.Choice([str(name) for name in ReaderName]),
     help="Which reader; given several times, they are compared on the same texts. Floors are those of the rules.",
 )
+@click.option(
+    "--workers",
+    metavar="N",
+    type=click.IntRange(1, 256),
+    help="With a model, questions that are put at once.  [default: 1]",
+)
 @click.option("--floors", type=click.Path(dir_okay=False, path_type=Path), help="Another file of floors.")
 @click.option("--set-floors", is_flag=True, help="Raise the floors to these figures; none is lowered.")
 @click.option("--allow-lower", is_flag=True, help="With --set-floors: lower floors too.")
@@ -71,6 +78,7 @@ def evaluate(
     as_json: bool,
     register: str,
     readers: tuple[str, ...],
+    workers: int | None,
     floors: Path | None,
     set_floors: bool,
     allow_lower: bool,
@@ -89,7 +97,7 @@ def evaluate(
     named = tuple(dict.fromkeys(readers)) or (str(ReaderName.RULES),)
     if set_floors and named != (ReaderName.RULES,):
         raise Misused("Floors are those of the rules. Leave out --set-floors, or ask for --reader rules alone.")
-    options = Options(sets, errors, as_json, register, floors or FLOORS_FILE, set_floors, allow_lower, named)
+    options = Options(sets, errors, as_json, register, floors or FLOORS_FILE, set_floors, allow_lower, named, workers)
     if not _run(gold, texts, options):
         ctx.exit(1)
 
@@ -141,16 +149,20 @@ def _wanted(name: str, sets: tuple[str, ...]) -> bool:
     return not sets or any(name == wanted or name.startswith(f"{wanted}/") for wanted in sets)
 
 
-def _results(gold: Path | None, texts: Path | None, options: Options, reader: Reader) -> Iterator[TableResult | Result]:
+def _results(
+    gold: Path | None, texts: Path | None, options: Options, reader: Forgiving
+) -> Iterator[TableResult | Result]:
+    from mercato.engines.batches import waiting_pace
     from mercato.evaluation.cases import case_files, run_table
     from mercato.evaluation.runner import evaluate_set
 
+    pace = waiting_pace(reader.reader, options.workers)
     for path in case_files():
         if _wanted(f"cases/{path.stem}", options.sets):
-            yield run_table(path, reader)
+            yield run_table(path, reader, pace)
     for annotated in _gold_sets(gold, texts):
         if _wanted(annotated.name, options.sets):
-            yield evaluate_set(annotated, reader)
+            yield evaluate_set(annotated, reader, pace)
 
 
 def _gold_sets(gold: Path | None, texts: Path | None) -> Iterator[GoldSet]:
