@@ -148,6 +148,12 @@ def _model_of(reader: object) -> ModelReader | None:
     return cast("ModelReader", model) if hasattr(model, "tally") else None
 
 
+def stop_asking(reader: object) -> None:
+    """End a run's questions, if it has put any, so that its tally is whole."""
+    if model := _model_of(reader):
+        model.close()
+
+
 def tally_lines(reader: object) -> Iterator[str]:
     """What the asking came to, for people: how often, at which cost, what was not in the text."""
     if (model := _model_of(reader)) is None:

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from mercato.errors import DocumentSkipped
+from mercato.errors import DocumentSkipped, ReaderUnusable
 from mercato.extraction import RuleReader
 from mercato.extraction.asked import CombinedReader, ModelReader
 from mercato.extraction.asked.schema import answer_schema, instructions
@@ -372,6 +372,15 @@ def test_the_models_reading_holds_where_the_rules_are_in_doubt_and_only_there(
     assert len(model.asked) == stages.count("bid")
     assert {claim.reader for claim in found} == {combined.version}
     assert len({claim.id for claim in found}) == len(found)
+
+
+def test_nothing_is_asked_once_the_cost_has_been_told() -> None:
+    model = Model([claims(move())])
+    _, reader = reading(model)
+    reader.close()
+    with pytest.raises(ReaderUnusable):
+        reader.read(document())
+    assert len(model.asked) == 1
 
 
 def test_the_form_asked_for_names_every_field_and_forbids_others() -> None:

@@ -466,6 +466,33 @@ def test_a_run_that_loses_its_model_stops_and_tells_what_it_has_cost(command: st
 
 
 @pytest.mark.parametrize("command", ["extract", "read"])
+@pytest.mark.parametrize(
+    ("seconds", "told"),
+    [(0.5, "asked 6 times, 0 answers kept from before; 42 tokens in"), (60, "though they may be charged: 2")],
+)
+def test_questions_under_way_when_the_model_is_lost_are_counted(
+    command: str, seconds: float, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("mercato.extraction.asked.reader.LAST_ANSWERS", 10 if seconds < 1 else 0.1)
+    together, ended = threading.Barrier(3, timeout=20), threading.Event()
+
+    def refuses_the_first(handler: BaseHTTPRequestHandler, body: dict[str, Any]) -> None:
+        together.wait()
+        if f"t{FIRST_BATCHES} says" in body["messages"][-1]["content"]:
+            send(handler, 401, {"error": "no"})
+        else:
+            ended.wait(seconds)
+            send(handler, 200, answer(NO_NEWS))
+
+    with serving(*[says(200, answer(NO_NEWS))] * FIRST_BATCHES, refuses_the_first) as server:
+        ran = run_with(server, tmp_path, command, *texts(tmp_path, FIRST_BATCHES + 3, "files"), "--workers", "3")
+        ended.set()
+    assert ran.exit_code == 1
+    assert told in ran.stderr
+    assert ("may be charged" in ran.stderr) == ("may be charged" in told)
+
+
+@pytest.mark.parametrize("command", ["extract", "read"])
 def test_a_missing_file_does_not_cost_those_that_are_read_with_it(command: str, tmp_path: Path) -> None:
     first, second = texts(tmp_path, 2, "files")
     with serving(says(200, answer(NO_NEWS))) as server:

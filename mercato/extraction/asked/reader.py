@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from threading import Lock
+from threading import Condition
 from typing import Any, Protocol
 
 from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
@@ -29,6 +29,8 @@ PART_CHARACTERS = 8_000
 """A question holds at most so much of a text: two to three thousand tokens in the languages read here."""
 TRIES = 2
 """How often a part is asked about whose answer has not the form asked for."""
+LAST_ANSWERS = 30.0
+"""Seconds that a run which has lost its model waits for the answers under way; one takes a few."""
 _LOOP = 1_500  # characters at the end of an answer that stand in it before, too: more than any two claims share
 _Answer = tuple[int, int, list[Mapping[str, Any]]]  # from where to where it was asked, and the rows
 
@@ -72,7 +74,10 @@ class Ask(Protocol):
 
 @dataclass(slots=True)
 class Tally:
-    """What the asking came to. `dropped` counts by field the values that the text did not bear out."""
+    """What the asking came to. `dropped` counts by field the values that the text did not bear out.
+
+    `unanswered` are questions that have no answer, also those that are still under way.
+    """
 
     asked: int = 0
     cached: int = 0
@@ -111,7 +116,9 @@ class ModelReader:
         self.version = ReaderVersion(f"model {model}", prompt_version())
         self.tally = Tally()
         self._rules = RuleReader(register, judge=False)
-        self._turn = Lock()  # at the rules and the tally
+        self._turn = Condition()  # at the rules and the tally
+        self._under_way = 0
+        self._was_lost = self._is_closed = False
 
     def read(self, document: Document) -> list[Claim]:
         """A document's claims. Raises DocumentSkipped without a readable answer, ReaderUnusable without a model."""
@@ -126,6 +133,12 @@ class ModelReader:
         with self._turn:
             claims = self._claims(document, trace, answers)
         return _with_careers(claims, ruled if legible is document else [], document, self.version)
+
+    def close(self) -> None:
+        """Put no further question. Where the model was lost, wait for those under way: they are paid for."""
+        with self._turn:
+            self._is_closed = True
+            self._turn.wait_for(lambda: not (self._was_lost and self._under_way), LAST_ANSWERS)
 
     def _claims(self, document: Document, trace: Trace, answers: Sequence[_Answer]) -> list[Claim]:
         figures = QuotedFigures(trace, document.text)
@@ -161,21 +174,39 @@ class ModelReader:
 
     def _reply(self, document: Document, question: Sequence[Mapping[str, str]], fresh: bool) -> Reply:
         try:
-            reply = self.ask(question, answer_schema(), fresh=fresh)
+            reply = self._counted(question, fresh)
         except DocumentSkipped as skip:  # who asks knows the server, and not the text
-            with self._turn:
-                self.tally.unanswered += 1
             raise DocumentSkipped(document.key, skip.reason, skip.advice) from skip
-        except SourceUnusable as unusable:
-            raise ReaderUnusable(str(unusable)) from unusable
-        with self._turn:
-            self.tally.count(reply)
         if _refuses(reply):
             why = f"It said: {' '.join((reply.refusal or 'filtered').split())[:200]}"
             raise DocumentSkipped(document.key, "the model refused", f"{why}. Read it with --reader rules.")
         if reply.finish == "length" and reply.text and reply.text[-_LOOP:] in reply.text[:-1]:
             raise DocumentSkipped(document.key, "the model repeats itself without end", "Try a larger model.")
         return reply
+
+    def _counted(self, question: Sequence[Mapping[str, str]], fresh: bool) -> Reply:
+        """A question is in the tally from when it is put, as the run may end before its answer has come."""
+        with self._turn:
+            if self._is_closed:
+                raise ReaderUnusable("The run has ended, and the model is asked no more.")
+            self._under_way += 1
+            self.tally.unanswered += 1
+        try:
+            reply = self.ask(question, answer_schema(), fresh=fresh)
+        except SourceUnusable as unusable:
+            with self._turn:
+                self._was_lost = True
+                self.tally.unanswered -= 1  # it was not taken, and costs nothing
+            raise ReaderUnusable(str(unusable)) from unusable
+        else:
+            with self._turn:
+                self.tally.unanswered -= 1
+                self.tally.count(reply)
+            return reply
+        finally:
+            with self._turn:
+                self._under_way -= 1
+                self._turn.notify_all()
 
 
 def _halves(document: Document, part: Offsets, sentences: Sequence[Offsets], reply: Reply) -> tuple[Offsets, Offsets]:

@@ -55,13 +55,16 @@ def say(message: str) -> None:
 @contextmanager
 def cost_told(reader: object, prefix: str = "") -> Iterator[None]:
     """Around work in which a model may be asked: what that came to is said however the work ends."""
-    from mercato.interfaces.readers import tally_lines
+    from mercato.interfaces.readers import stop_asking, tally_lines
 
     try:
         yield
     finally:
-        for line in tally_lines(reader):
-            say(prefix + line)
+        try:
+            stop_asking(reader)
+        finally:  # Ctrl-C ends the waiting for the last answers
+            for line in tally_lines(reader):
+                say(prefix + line)
 
 
 def print_json(record: Any) -> None:
