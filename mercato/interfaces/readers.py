@@ -48,9 +48,11 @@ def make_reader(
     if name == ReaderName.MODEL:
         return _model_reader(register)
     if name == ReaderName.COMBINED:
-        from mercato.extraction.asked import CombinedReader
+        from mercato.extraction.asked.combined import HARDLY, CombinedReader
+        from mercato.extraction.confidence import least
 
-        return CombinedReader(RuleReader(register, threshold=0.0), _model_reader(register))
+        threshold = least(HARDLY) if threshold is None else threshold
+        return CombinedReader(RuleReader(register, threshold=0.0), _model_reader(register), threshold)
     return RuleReader(register, threshold=threshold)
 
 

@@ -350,11 +350,20 @@ def test_what_is_empty_beside_a_claim_does_not_cost_it(said: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("confidences", "stages"),
-    [((0.9, 0.9), ["talks", "talks"]), ((0.9, 0.1), ["talks"]), ((0.9, 0.5), ["bid"]), ((0.1, None), ["talks"])],
+    ("confidences", "given", "stages"),
+    [
+        ((0.9, 0.9), {}, ["talks", "talks"]),
+        ((0.9, 0.1), {}, ["talks"]),
+        ((0.9, 0.5), {}, ["bid"]),
+        ((0.1, None), {}, ["talks"]),
+        ((0.99, 0.9), {"threshold": 0.95}, ["bid"]),
+        ((0.9, 0.15), {"threshold": 0.1}, ["bid"]),
+        ((0.9, 0.3), {"threshold": 0.5}, ["bid"]),
+        ((0.9, 0.6), {"threshold": 0.5}, ["bid"]),
+    ],
 )
 def test_the_models_reading_holds_where_the_rules_are_in_doubt_and_only_there(
-    confidences: tuple[float | None, ...], stages: list[str]
+    confidences: tuple[float | None, ...], given: dict[str, Any], stages: list[str]
 ) -> None:
     register = load_register(user=False)
     first = replace(RuleReader(register).read(document())[0], stage=Stage.TALKS)
@@ -366,7 +375,7 @@ def test_the_models_reading_holds_where_the_rules_are_in_doubt_and_only_there(
             return [replace(first, id=str(at), confidence=one) for at, one in enumerate(confidences)]
 
     model = Model([claims(move())])
-    combined = CombinedReader(Rules(), ModelReader(model, "tester", register))
+    combined = CombinedReader(Rules(), ModelReader(model, "tester", register), **given)
     found = combined.read(document())
     assert [claim.stage for claim in found] == stages
     assert len(model.asked) == stages.count("bid")

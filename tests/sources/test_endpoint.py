@@ -528,3 +528,18 @@ def test_it_is_told_whose_reading_the_ledger_goes_by(tmp_path: Path) -> None:
         )
     assert "the ledger now goes by this" in second
     assert "goes by the later reading of model tester" in third
+
+
+@pytest.mark.parametrize(
+    ("setting", "option", "questions"),
+    [("", [], 0), ("1", [], 1), ("", ["--threshold", "1"], 1), ("1", ["--threshold", "0.5"], 0)],
+)
+def test_combined_asks_about_what_is_under_the_threshold(
+    setting: str, option: list[str], questions: int, tmp_path: Path
+) -> None:
+    (tmp_path / "t.txt").write_text("Chelsea are interested in Manchester City defender Ruben Dias.")
+    with serving(says(200, answer(NO_NEWS))) as server:
+        settings = {"HOME": str(tmp_path), "MODEL": "tester", "MODEL_URL": server.address, "THRESHOLD": setting}
+        runner = CliRunner(env={f"MERCATO_{name}": value for name, value in settings.items()})
+        ran = runner.invoke(cli, ["extract", str(tmp_path / "t.txt"), "--reader", "combined", *option])
+    assert (ran.exit_code, len(server.bodies)) == (0, questions)

@@ -30,12 +30,16 @@ class CombinedReader:
 
     The model's reading then holds whole: in such a text the rules are often wrong where they are sure, too. They must
     be asked for claims of any confidence. Several threads may read at once.
+
+    No claim under the `threshold` is told. One that lies outside the range of doubt widens it: a claim that is likely,
+    and yet not sure enough to be told, is asked about and not just lost.
     """
 
     waits = True
 
     rules: Rules
     model: ModelReader
+    threshold: float = HARDLY
     _turn: Lock = field(default_factory=Lock, init=False)
 
     @property
@@ -46,7 +50,8 @@ class CombinedReader:
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document. Raises DocumentSkipped where the model was needed and gave no answer."""
+        hardly, surely = min(HARDLY, self.threshold), max(SURELY, self.threshold)
         with self._turn:
-            possible = [c for c in self.rules.read(document) if c.confidence is None or c.confidence >= HARDLY]
-        is_in_doubt = any(claim.confidence is not None and claim.confidence < SURELY for claim in possible)
+            possible = [c for c in self.rules.read(document) if c.confidence is None or c.confidence >= hardly]
+        is_in_doubt = any(claim.confidence is not None and claim.confidence < surely for claim in possible)
         return read_by(self.version, self.model.read(document) if is_in_doubt else possible, document)
