@@ -15,6 +15,11 @@ _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
 
 
+def publisher(outlet: str | None, author: str | None) -> str | None:
+    """The outlet; where that is a platform, the author: a post is its writer's."""
+    return author if author and (outlet or "").lower().removesuffix(".com") in cues().platforms else outlet
+
+
 def is_top_line(line: str, first: bool = False) -> bool:
     """Whether a line is a date, a byline, or both. Behind a name may stand a post or an outlet, but no sentence.
 

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from mercato.errors import DocumentSkipped
 from mercato.model import Block, BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
-from mercato.sources.bylines import author_in, moment_in
+from mercato.sources.bylines import author_in, moment_in, publisher
 from mercato.sources.canonical import leads_away
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
@@ -256,15 +256,16 @@ def _assemble(
         raise skipped(name, Reason.SCRIPTS_ONLY)
     address = _canonical(head.address, declared.address, key)
     canonical, site = address or key, address or head.address
+    author = declared.author or head.author
     return Document(
         id=document_id(canonical, text),
         key=canonical,
         text=text,
         blocks=blocks,
         address=address,
-        outlet=declared.outlet or head.outlet or (_host(site) if site else None),
+        outlet=publisher(declared.outlet or head.outlet or (_host(site) if site else None), author),
         title=next((words for kind, words in parts if kind is BlockKind.HEADLINE), None),
-        author=declared.author or head.author or author_in(text, blocks),
+        author=author or author_in(text, blocks),
         published=(parse_moment(declared.date) if declared.date else None) or _published(head, text, blocks),
         fetched=declared.fetched,
         language=language_code(declared.language) or _language(text, blocks, page_language),

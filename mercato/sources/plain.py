@@ -7,8 +7,7 @@ from datetime import datetime
 
 from mercato.model import Document, document_id
 from mercato.sources.blocks import blocks_of
-from mercato.sources.bylines import author_in, moment_in
-from mercato.sources.cues import cues
+from mercato.sources.bylines import author_in, moment_in, publisher
 from mercato.sources.dates import parse_moment
 from mercato.sources.language import language_code, language_of
 from mercato.sources.mending import mended
@@ -61,7 +60,7 @@ def document_from_text(
         text=text,
         blocks=blocks,
         address=address,
-        outlet=author if author and (outlet or "").lower().removesuffix(".com") in cues().platforms else outlet,
+        outlet=publisher(outlet, author),
         title=heading or None,
         author=author or author_in(text, blocks),
         published=parse_moment(date) if date else moment_in(text, blocks),

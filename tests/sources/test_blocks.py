@@ -9,8 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from mercato.model import Block, BlockKind, Document
-from mercato.sources import document_from_text
+from mercato.sources import Declared, document_from_text
 from mercato.sources.blocks import blocks_of
+from mercato.sources.html import document_from_html
 from mercato.sources.mending import mended
 
 PROSE = "Milan would like to sign Mattia Perin of Juventus before the season begins."
@@ -176,6 +177,10 @@ def test_a_byline_names_the_author_and_is_not_read(line: str, author: str | None
 )
 def test_a_post_is_its_authors_and_not_the_platforms(outlet: str, author: str | None, publisher: str) -> None:
     assert document_from_text(PROSE, key="a", outlet=outlet, author=author).outlet == publisher
+    page = f"<html><body><article><p>{PROSE}</p><p>{MORE}</p></article></body></html>"
+    assert (
+        document_from_html(page.encode(), key="a", declared=Declared(outlet=outlet, author=author)).outlet == publisher
+    )
 
 
 def test_a_headline_that_begins_like_a_byline() -> None:

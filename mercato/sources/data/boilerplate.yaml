@@ -11,7 +11,8 @@
 # Upper and lower case don't matter. For all languages:
 #   agencies     picture agencies as they are credited
 #   wires        agencies of news and pictures: a credit only behind a slash, elsewhere a source
-#   platforms    where one is asked to follow somebody; they publish nothing, a post is its author's
+#   platforms    where one is asked to follow somebody; they publish nothing, a post is its author's.
+#                Not those of extraction's name_words.yaml, which are single words: "on X" and "Google" are none there
 #   joiners      small words inside a name and between two names
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
 platforms: [Twitter, X.com, on X, su X, en X, auf X, sur X, no X, op X, Facebook, Instagram, TikTok, WhatsApp, Telegram, YouTube, Threads, Bluesky, Google, Twitch, social media]
