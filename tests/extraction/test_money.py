@@ -387,3 +387,28 @@ def test_the_hour_of_the_deadline_is_no_fee() -> None:
         "He has been used mainly from the bench. Bolton have until 11pm on Friday to complete their business."
     )
     assert {claim.fee.low for claim in steps(text) if claim.fee} == {350_000}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Arsenal want Jonathan David and had a bid of £60m a month ago rejected."),
+        ("it", "La Juventus vuole Jonathan David, per cui ha offerto 60 milioni l'anno scorso."),
+        ("fr", "Le PSG veut Jonathan David, pour qui il a offert 60 M€ la semaine dernière."),
+        ("de", "Bayern will Jonathan David und bot 60 Millionen Euro die Woche zuvor."),
+    ],
+)
+def test_a_time_behind_a_sum_does_not_make_it_pay(language: str, text: str) -> None:
+    claim = move(language, text)
+    assert (claim.fee and claim.fee.low, claim.terms.wage) == (60e6, None)
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [("en", "£5m a year ago"), ("es", "5 millones al mes siguiente"), ("de", "5 Millionen im Jahr zuvor")],
+)
+def test_a_time_behind_a_sum_is_not_its_period(language: str, text: str) -> None:
+    figures = load_language(language).figures
+    (sum_,) = (one for one in figures.read(text) if one.money)
+    assert not sum_.word
+    assert figures.loose.period(text, (sum_.start, sum_.end)) is None

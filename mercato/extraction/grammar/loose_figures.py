@@ -28,7 +28,7 @@ class LooseFigures:
         self._shares: dict[str, float] = loose.get("shares", {})
         self._periods = {word: period for period, words in loose.get("periods", {}).items() for word in words}
         stems = one_of(word for word in self._periods if " " not in word)
-        self._period = re.compile(rf"\b(?:(?:{one_of(self._periods)})\b|{stems})", re.I)
+        self._period = re.compile(rf"\b(?:(?:{one_of(self._periods)})\b{sums.not_a_time}|{stems})", re.I)
         self._no_pay = re.compile(rf"\b(?:{one_of(loose.get('no_pay', ()))})", re.I)
         self._length = self._length_pattern(data, loose)
         self._share = self._share_pattern(data, loose)

@@ -97,7 +97,8 @@ class SumReader:
         self._number_word = re.compile(rf"(?P<low>{self.in_words})\b", re.I)
         self._after = self._after_pattern(data)
         self._later = self._after_pattern(data, apart=True)
-        self._wage = re.compile(rf"\s?({one_of(self._periods)})\b", re.I)
+        self.not_a_time = rf"(?!\s(?:{one_of(data.get('no_period_before', ()))})(?!\w))"  # "£60m a month ago"
+        self._wage = re.compile(rf"\s?({one_of(self._periods)})\b{self.not_a_time}", re.I)
         self._change, self._no_change = (_before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
         self._counted = re.compile(rf"\s?(?:{one_of(data.get('counted', ()))})\b", re.I)
         self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s{_IN_FIGURES}", re.I)

@@ -48,6 +48,8 @@ periods:
   month: ["pro monat", "monatlich", "im monat", "/monat"]
   year: ["pro jahr", "jährlich", "im jahr", "jahresgehalt", "netto pro jahr", "brutto pro jahr", "/jahr"]
   season: ["pro saison", "pro spielzeit", "gehalt", "/saison"]
+# Before one of these a period tells when, and is none of pay: "60 Millionen im Jahr zuvor".
+no_period_before: ["zuvor", "davor", "darauf"]
 age_suffixes: ["-jährige", "-jähriger", "-jährigen", "-jährigem", "-jähriges", " jahre alte", " jahre alten", " jahre alter", " jahre alt", " jahre junge", " jahre jungen", " jahren", "-jährig"]
 born_suffixes: []
 born_prefixes: ["jahrgang "]

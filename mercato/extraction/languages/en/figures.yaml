@@ -75,6 +75,8 @@ periods:
   month: ["a month", "per month", "-a-month", "/month", "-per-month"]
   year: ["a year", "per year", "-a-year", "annually", "per annum", "/year", "-per-year"]
   season: ["a season", "per season", "-a-season", "/season", "-per-season"]
+# Before one of these a period tells when, and is none of pay: "£60m a month ago". "£90,000 a week earlier in his career" is pay.
+no_period_before: ["ago", "or so ago", "or two ago", "and a half ago", "earlier.", "earlier,", "later.", "later,"]
 age_suffixes: ["-year-old", " year old", " years old", "-years-old", "-year old", "yo", " year-old", "-year-olds"]
 born_suffixes: [" born", "-born"]
 length_suffixes:

@@ -48,6 +48,8 @@ periods:
   month: ["al mes", "por mes", "mensuales", "/mes"]
   year: ["al año", "por año", "anuales", "brutos anuales", "netos anuales", "netos al año", "brutos al año", "/año"]
   season: ["por temporada", "por curso", "netos por temporada", "brutos por temporada", "por campaña", "netos por curso", "/temporada"]
+# Before one of these a period tells when, and is none of pay: "60 millones al año siguiente".
+no_period_before: ["siguiente"]
 age_suffixes: [" años"]
 born_suffixes: ["-nacido"]
 length_suffixes:

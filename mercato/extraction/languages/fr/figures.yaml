@@ -53,6 +53,8 @@ periods:
   month: ["par mois", "mensuels", "bruts mensuels", "bruts par mois", "nets par mois", "mensuel", "/mois"]
   year: ["par an", "annuels", "l'an", "bruts par an", "nets par an", "bruts annuels", "nets annuels", "à l'année", "de salaire", "de salaire annuel", "/an"]
   season: ["par saison", "nets par saison", "bruts par saison", "la saison", "nets", "/saison"]
+# Before one of these a period tells when, and is none of pay: "60 M€ l'an dernier".
+no_period_before: ["dernier", "dernière", "passé", "passée", "prochain", "prochaine", "précédente", "suivante"]
 age_suffixes: [" ans"]
 born_suffixes: []
 born_prefixes: ["né en "]

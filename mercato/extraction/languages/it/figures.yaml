@@ -48,6 +48,8 @@ periods:
   month: ["al mese", "mensili", "/mese"]
   year: ["all'anno", "l'anno", "annui", "annuali", "netti all'anno", "netti l'anno", "netti annui", "lordi all'anno", "/anno"]
   season: ["a salire", "più bonus a stagione", "netti a salire", "a stagione più bonus", "a stagione", "netti a stagione", "per stagione", "lordi a stagione", "netti", "di ingaggio", "d'ingaggio", "di stipendio", "/stagione"]
+# Before one of these a period tells when, and is none of pay: "60 milioni l'anno scorso".
+no_period_before: ["scorso", "passato", "prossimo", "precedente", "successivo"]
 age_suffixes: ["enne", "-enne", " anni di età", "enni", " anni"]
 born_suffixes: []
 born_prefixes: ["classe ", "classe '", "classe ’", "nato nel ", "del "]
