@@ -22,6 +22,7 @@ DAY = "2025-07-10"
         ("de", "Werder-Star Romano Schulz wechselt zu Fulham.", "Romano Schulz"),
         ("it", "Secondo Romano Tom Harkin ha un accordo con il Torino.", "Tom Harkin"),
         ("de", "Zorzettos Wechsel zu Fulham ist perfekt.", "Zorzetto"),
+        ("es", "Son cedido al Betis.", "Son"),  # a plain word too, but a step follows
         ("fr", "Lens a fait une offre pour le Diable Rouge Tom Harkin.", "Tom Harkin"),
     ],
 )

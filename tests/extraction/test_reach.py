@@ -88,6 +88,10 @@ def test_what_describes_an_outlet_is_no_source_and_no_suitor(language: str, text
     assert sources(text, language) == {"Mainz": cited}
 
 
+def test_a_man_with_his_post_is_no_outlet() -> None:
+    assert sources("Laut Trainer Tom Harkin will Mainz Jannes Rehbein verpflichten.", "de") == {"Mainz": ()}
+
+
 def test_a_birthplace_is_no_source() -> None:
     text = "El Sevilla quiere a Ana Mosquera, nacida en Quibdó, según Marca."
     assert sources(text, "es") == {"Sevilla": ("Marca",)}

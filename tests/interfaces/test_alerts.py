@@ -383,6 +383,14 @@ def test_a_receiver_that_is_none_is_refused_at_once() -> None:
 # -- The command --------------------------------------------------------------------------------------------------
 
 
+def test_an_id_of_bytes_that_are_no_text_is_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    assert main(["alerts", "again", "0123abcd\udcff"]) == 2
+    assert "no id" in capsys.readouterr().err
+
+
 def test_the_way_through_the_command(
     ledger_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -49,6 +49,11 @@ def test_as_of_a_day_before_everything_there_is_nothing(questions: Questions) ->
     assert questions.rumours(as_of="2001-01-01")["rumours"] == []
 
 
+def test_more_words_than_any_name_has_find_nothing(questions: Questions) -> None:
+    assert questions.find("perin " * 3)["found"]
+    assert questions.find("perin " * 2_000)["found"] == []
+
+
 def test_limits_hold_and_what_is_wrong_is_said(questions: Questions) -> None:
     assert len(questions.rumours(limit=10_000)["rumours"]) <= 50
     with pytest.raises(Misused, match="no window"):

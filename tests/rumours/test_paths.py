@@ -9,6 +9,7 @@ from mercato.model.reports import Newness, ReportRole
 from mercato.model.rumours import Momentum, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.names import Names
 from tests.rumours.made import book, move, say
 
 ADA = "Ada Novello"
@@ -67,6 +68,12 @@ def test_a_post_is_its_writers_and_not_the_platforms(ledger: Ledger, register: R
     for day, account in (("2024-07-01", "FabrizioRomano"), ("2024-07-02", "ada_watch"), ("2024-07-03", "Ada_Watch")):
         say(ledger, day, "twitter.com", move(ADA, "Arsenal"), address=f"https://twitter.com/{account}/status/1")
     assert [node.name for node in only(ledger, register).independent_origins] == ["Fabrizio Romano", "@ada_watch"]
+
+
+def test_an_outlet_is_known_without_its_article_unless_one_word_is_left(register: Register) -> None:
+    key = Names(register).outlet_key
+    assert key("Laatste Nieuws", None) == key("Het Laatste Nieuws", None)
+    assert key("Roma", None) != key("Il Roma", None)
 
 
 def test_the_tree_has_every_report_and_begins_with_the_first(ledger: Ledger, register: Register) -> None:
