@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
+from threading import Lock
 from typing import TYPE_CHECKING, cast
 
 from mercato import settings
@@ -47,9 +48,11 @@ def make_reader(
     if name == ReaderName.MODEL:
         return _model_reader(register)
     if name == ReaderName.COMBINED:
-        from mercato.extraction.asked import CombinedReader
+        from mercato.extraction.asked.combined import HARDLY, CombinedReader
+        from mercato.extraction.confidence import least
 
-        return CombinedReader(RuleReader(register, threshold=0.0), _model_reader(register))
+        threshold = least(HARDLY) if threshold is None else threshold
+        return CombinedReader(RuleReader(register, threshold=0.0), _model_reader(register), threshold)
     return RuleReader(register, threshold=threshold)
 
 
@@ -98,6 +101,7 @@ class Forgiving:
 
     reader: Reader
     unread: Counter[str] = field(default_factory=Counter)
+    _turn: Lock = field(default_factory=Lock, init=False)  # a model is asked from several threads
 
     def read(self, document: Document) -> list[Claim]:
         """The claims of a document; none where it can't be read."""
@@ -108,7 +112,8 @@ class Forgiving:
         from mercato.engines.batches import claims_of, read_together
 
         found = read_together(self.reader, documents)
-        self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
+        with self._turn:
+            self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
         return [[] if isinstance(read, DocumentSkipped) else claims_of(read) for read in found]
 
     def lines(self) -> Iterator[str]:
@@ -143,6 +148,12 @@ def _model_of(reader: object) -> ModelReader | None:
     """Told by its tally, so that who reads by rules need not load the second reader."""
     model = getattr(reader, "model", reader)
     return cast("ModelReader", model) if hasattr(model, "tally") else None
+
+
+def stop_asking(reader: object) -> None:
+    """End a run's questions, if it has put any, so that its tally is whole."""
+    if model := _model_of(reader):
+        model.close()
 
 
 def tally_lines(reader: object) -> Iterator[str]:

@@ -437,12 +437,59 @@ def test_workers_put_their_questions_at_once_and_all_are_counted(command: str, f
     assert ids == [f"t{number}" for number in range(count)]
 
 
+@pytest.mark.parametrize("name", ["cases/nl", "gold"])
+def test_evaluate_puts_questions_at_once_too(name: str, tmp_path: Path) -> None:
+    together = threading.Barrier(3, timeout=20)
+
+    def waits(handler: BaseHTTPRequestHandler, _: dict[str, Any]) -> None:
+        together.wait()
+        send(handler, 200, answer(NO_NEWS))
+
+    texts(tmp_path, FIRST_BATCHES + together.parties, "rows")
+    (gold := tmp_path / "gold").mkdir()
+    rows = (json.dumps({"id": f"t{number}", "claims": []}) for number in range(FIRST_BATCHES + together.parties))
+    (gold / "gold.jsonl").write_text("\n".join(rows))
+    arguments = "--gold", str(gold), "--texts", str(tmp_path), "--set", name
+    at_once = says(200, answer(NO_NEWS))
+    with serving(*[at_once] * FIRST_BATCHES, *[waits] * together.parties, at_once) as server:
+        ran = run_with(server, tmp_path, "evaluate", *arguments, "--workers", str(together.parties))
+    assert (ran.exit_code, together.broken) == (0, False)
+    assert f"asked {len(server.bodies)} times" in ran.stderr
+
+
 @pytest.mark.parametrize(("command", "form"), [("extract", "rows"), ("extract", "files"), ("read", "files")])
 def test_a_run_that_loses_its_model_stops_and_tells_what_it_has_cost(command: str, form: str, tmp_path: Path) -> None:
     with serving(says(200, answer(NO_NEWS)), says(401, {"error": "no"})) as server:
         ran = run_with(server, tmp_path, command, *texts(tmp_path, 4, form))
     assert (ran.exit_code, len(server.bodies), len(ran.stdout.splitlines())) == (1, 2, 1)
     assert "asked once" in ran.stderr
+
+
+@pytest.mark.parametrize("command", ["extract", "read"])
+@pytest.mark.parametrize(
+    ("seconds", "told"),
+    [(0.5, "asked 6 times, 0 answers kept from before; 42 tokens in"), (60, "though they may be charged: 2")],
+)
+def test_questions_under_way_when_the_model_is_lost_are_counted(
+    command: str, seconds: float, told: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("mercato.extraction.asked.reader.LAST_ANSWERS", 10 if seconds < 1 else 0.1)
+    together, ended = threading.Barrier(3, timeout=20), threading.Event()
+
+    def refuses_the_first(handler: BaseHTTPRequestHandler, body: dict[str, Any]) -> None:
+        together.wait()
+        if f"t{FIRST_BATCHES} says" in body["messages"][-1]["content"]:
+            send(handler, 401, {"error": "no"})
+        else:
+            ended.wait(seconds)
+            send(handler, 200, answer(NO_NEWS))
+
+    with serving(*[says(200, answer(NO_NEWS))] * FIRST_BATCHES, refuses_the_first) as server:
+        ran = run_with(server, tmp_path, command, *texts(tmp_path, FIRST_BATCHES + 3, "files"), "--workers", "3")
+        ended.set()
+    assert ran.exit_code == 1
+    assert told in ran.stderr
+    assert ("may be charged" in ran.stderr) == ("may be charged" in told)
 
 
 @pytest.mark.parametrize("command", ["extract", "read"])
@@ -484,3 +531,18 @@ def test_it_is_told_whose_reading_the_ledger_goes_by(tmp_path: Path) -> None:
         assert "1 read by another reader before" in changed.stderr
     assert "(read before)" in fourth.stdout
     assert "another reader" not in fourth.stderr
+
+
+@pytest.mark.parametrize(
+    ("setting", "option", "questions"),
+    [("", [], 0), ("1", [], 1), ("", ["--threshold", "1"], 1), ("1", ["--threshold", "0.5"], 0)],
+)
+def test_combined_asks_about_what_is_under_the_threshold(
+    setting: str, option: list[str], questions: int, tmp_path: Path
+) -> None:
+    (tmp_path / "t.txt").write_text("Chelsea are interested in Manchester City defender Ruben Dias.")
+    with serving(says(200, answer(NO_NEWS))) as server:
+        settings = {"HOME": str(tmp_path), "MODEL": "tester", "MODEL_URL": server.address, "THRESHOLD": setting}
+        runner = CliRunner(env={f"MERCATO_{name}": value for name, value in settings.items()})
+        ran = runner.invoke(cli, ["extract", str(tmp_path / "t.txt"), "--reader", "combined", *option])
+    assert (ran.exit_code, len(server.bodies)) == (0, questions)
