@@ -7,6 +7,7 @@ from collections.abc import Sequence
 import msgspec
 
 from mercato.errors import DocumentSkipped
+from mercato.ledger.choices import UNCHOSEN
 from mercato.ledger.dialect import Database
 from mercato.model import Claim, Document
 from mercato.model.storable import LONGEST_NAME
@@ -114,9 +115,8 @@ def problems_with_rows(database: Database) -> list[str]:
         ),
         *_listed(
             database,
-            "SELECT r.number FROM reading r LEFT JOIN choice h ON h.document_id = r.document_id "
-            "AND h.reading = r.number WHERE h.number IS NULL",
-            "reading {} has no moment from which it counts",
+            f"SELECT r.number {UNCHOSEN}",
+            "reading {} has no moment from which it counts (`mercato ledger upgrade` gives it one)",
         ),
         *_listed(
             database,

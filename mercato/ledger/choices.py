@@ -9,6 +9,12 @@ from mercato.ledger.dialect import Database
 from mercato.ledger.rows import reader_of
 from mercato.model import ReaderVersion
 
+UNCHOSEN = (
+    "FROM reading r WHERE NOT EXISTS (SELECT 1 FROM choice h WHERE h.document_id = r.document_id "
+    "AND h.reading >= r.number)"
+)
+"""The readings `r` that never counted, as an older mercato leaves them which goes on writing after an upgrade."""
+
 
 class Reading(NamedTuple):
     """A stored reading: its number, and the stamp of the moment from which it is there."""

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from mercato.errors import DocumentSkipped, LedgerError
 from mercato.ledger.checks import check_reading, problems_with_rows
-from mercato.ledger.choices import choose, choose_again, readings_of
+from mercato.ledger.choices import UNCHOSEN, choose, choose_again, readings_of
 from mercato.ledger.dialect import Database
 from mercato.ledger.lock import DEFAULT_WAIT
 from mercato.ledger.moments import stamp
@@ -138,6 +138,17 @@ class Ledger(LedgerView):
         now = datetime.now(UTC)
         with self._transaction():
             return [self._append_one(*one, reader, (seen_at or now, now), go_back) for one in batch]
+
+    def adopt_readings(self) -> int:
+        """Let the readings count that an older mercato has written since the upgrade; how many there were."""
+        sql = f"SELECT r.document_id, r.number, r.seen_at {UNCHOSEN} ORDER BY r.number"
+        if not list(self._database.execute(f"{sql} LIMIT 1")):
+            return 0  # and needs no right to write
+        with self._transaction():
+            rows = list(self._database.execute(sql))
+            for document_id, number, seen_at in rows:
+                choose(self._database, str(document_id), int(str(number)), str(seen_at), stamp(datetime.now(UTC)))
+        return len(rows)
 
     def record_skip(self, skipped: DocumentSkipped) -> None:
         """Note an input that could not be read, and why."""

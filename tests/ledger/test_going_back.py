@@ -93,15 +93,18 @@ def test_an_id_that_two_readings_share_leads_to_the_one_that_counts(ledger: Ledg
     assert ledger.as_of(at("2025-06-12T12:00")).claim("same")[0].claim.reader == MODEL
 
 
-def test_the_check_finds_a_reading_that_was_never_chosen_and_reading_again_mends_it(ledger: Ledger) -> None:
+@pytest.mark.parametrize("reader", [RULES_1, MODEL, None], ids=["read again", "by another reader", "adopted"])
+def test_the_check_finds_a_reading_that_was_never_chosen(ledger: Ledger, reader: ReaderVersion | None) -> None:
     """As an older mercato leaves it, which went on writing after the upgrade."""
     ledger.append(TEXT, [])
     ledger.database.execute(
         "INSERT INTO reading (document_id, reader_name, reader_version, claims, seen_at, recorded_at) "
         "SELECT id, 'rules', '1', 0, seen_at, recorded_at FROM document"
     )
-    assert ledger.integrity_check() == ["reading 1 has no moment from which it counts"]
-    ledger.append(TEXT, [], reader=RULES_1)
+    (problem,) = ledger.integrity_check()
+    assert problem.startswith("reading 1 has no moment from which it counts")
+    ledger.append(TEXT, [], reader=reader)
+    assert ledger.adopt_readings() == (reader is None)
     assert ledger.integrity_check() == []
 
 

@@ -97,6 +97,8 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
     if isinstance(place, str):  # a server's outcomes and forecasts once lay in the user's own folder
         copy_tables(settings.home() / "forecasts.sqlite", ledger_place(ledger_file))
     with book_of(ledger_file) as book:
+        if adopted := book.ledger.adopt_readings():
+            say(f"{adopted:,} readings that an older mercato wrote after the upgrade count now.")
         due = join(book)
     if as_json:
         print_json({"ledger": str(place), "before": before, "after": after, "joined": due.articles, "why": due.why})
