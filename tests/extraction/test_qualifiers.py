@@ -46,3 +46,34 @@ def test_the_stage_is_one_that_the_words_leave(language: str, text: str, stages:
 def test_of_two_players_in_a_sentence_none_is_meant() -> None:
     claims = steps("El Betis ha fichado a Tom Harkin y ya no le interesa Joe Brindle.", DAY, "es")
     assert [claim.stage for claim in claims if claim.person.name == "Tom Harkin"] == [Stage.DONE]
+
+
+FIRST_BID = {
+    "en": "Leeds bid £10m for Hull striker Tom Harkin last week.",
+    "it": "Il Torino ha offerto 10 milioni al Genoa per Tom Harkin.",
+    "es": "El Betis ofreció 10 millones al Celta por Tom Harkin.",
+    "de": "Mainz bot dem VfL Bochum 10 Millionen Euro für Tom Harkin.",
+    "fr": "Lens a proposé 10 millions d'euros à Nantes pour Tom Harkin.",
+    "pt": "O Braga ofereceu 10 milhões de euros ao Santos por Tom Harkin.",
+}
+
+
+@pytest.mark.parametrize(
+    ("language", "sequel", "stage", "millions"),
+    [
+        ("en", "They have now raised the offer to £14m.", Stage.BID, 14),
+        ("en", "The improved offer is worth £14m.", Stage.BID, 14),
+        ("en", "A Saudi club have now made a new offer of £14m.", Stage.BID, 10),
+        ("de", "Das Angebot müsste auf 14 Millionen Euro aufgestockt werden.", Stage.BID, 10),
+        ("en", "They could now raise the offer to £14m.", Stage.BID, 10),
+        ("en", "Fulham have now raised their offer to £14m.", Stage.BID, 10),
+        ("it", "Nelle ultime ore il rilancio a 14 milioni.", Stage.BID, 14),
+        ("es", "Ahora ha subido la oferta a 14 millones.", Stage.BID, 14),
+        ("de", "Das neue Angebot liegt bei 14 Millionen Euro.", Stage.BID, 14),
+        ("fr", "Le club a porté son offre à 14 millions d'euros.", Stage.BID, 14),
+        ("pt", "A nova proposta é de 14 milhões.", Stage.BID, 14),
+    ],
+)
+def test_a_raised_offer_is_the_one_that_stands(language: str, sequel: str, stage: Stage, millions: int) -> None:
+    claim = steps(f"{FIRST_BID[language]} {sequel}", DAY, language)[0]
+    assert (claim.stage, claim.fee and claim.fee.low) == (stage, millions * 1e6)

@@ -94,6 +94,7 @@ MEANINGS = {
     "no_fees": Meaning("terms"),
     "offered_ends": Meaning("terms"),
     "old_ends": Meaning("terms"),
+    "raised": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
 }
 """By the name of the entry."""
 

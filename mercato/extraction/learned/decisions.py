@@ -35,6 +35,7 @@ from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
     ENDS,
     LOANS,
+    SETTLED,
     Attribution,
     Certainty,
     Claim,
@@ -224,6 +225,8 @@ class Decisions:
         if kind is ClaimKind.MOVE and stage is Stage.DONE:
             terms = {tie: term for tie, term in terms.items() if not self._vetoes.is_new_clause(term)}
         sum_ = self._term(terms, Money, _BELONGS) if priced else None
+        if sum_ and stage not in (*SETTLED, *ENDS):
+            sum_ = self._qualifiers.last_offer(candidate, sum_, terms.values())
         sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
         date = self._term(terms, str, _BELONGS) if dated else None
         ruled = known.until if known and dated and known.until not in [m.value for m in other_expiries] else None

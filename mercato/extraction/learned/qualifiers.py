@@ -9,10 +9,10 @@ from collections.abc import Collection, Sequence
 
 from mercato.extraction.grammar.wordings import MEANINGS, Qualifier, Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
-from mercato.model import STEP_KINDS, Stage
+from mercato.model import STEP_KINDS, Money, Stage
 
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
@@ -24,11 +24,19 @@ class Qualifiers:
         self._candidates = candidates
         self._steps = [candidate for candidate in likely if candidate.kind in STEP_KINDS]
         self._said: dict[Candidate, tuple[Wording, Qualifier]] = {}
+        self._raises: dict[Candidate, list[Mention]] = {}
         for wording in sorted(wordings, key=lambda w: (w.end, -w.start)):
             qualifier = MEANINGS[wording.name].qualifier
             is_asked = candidates.trace.sentences[wording.sentence].row.is_question
             if qualifier and not is_asked and (candidate := self._deal_of(wording)) is not None:
                 self._said[candidate] = wording, qualifier
+            elif wording.name == "raised" and (candidate := self._deal_of(wording)) is not None:
+                self._raises.setdefault(candidate, []).extend(wording.named)
+
+    def last_offer(self, candidate: Candidate, sum_: Mention, sums: Collection[Mention]) -> Mention:
+        """The one of some `sums` to which an offer has been raised since; the network mostly keeps to the first."""
+        raises = (one for one in self._raises.get(candidate, ()) if one in sums and _is_raise(one, sum_))
+        return max(raises, key=lambda one: one.start, default=sum_)
 
     def left(self, candidate: Candidate, stage: Stage, heeded: int) -> Collection[Stage]:
         """The stages that a candidate may have, which the network has at `stage` by the sentence `heeded`."""
@@ -58,6 +66,13 @@ class Qualifiers:
         named = [one for one in his if one.club and self._candidates.is_named_in(one.club.key, wording.sentence)]
         found = his if len(his) == 1 else named
         return found[0] if len(found) == 1 else None
+
+
+def _is_raise(later: Mention, first: Mention) -> bool:
+    more, sum_ = later.value, first.value
+    if not (isinstance(more, Money) and isinstance(sum_, Money)):
+        return False
+    return later.start > first.start and more.currency == sum_.currency and more.low > sum_.low
 
 
 def _is_borne_out(stage: Stage, wording: Wording, sentences: Sequence[Reading]) -> bool:

@@ -330,6 +330,10 @@ terms:
     - "trennen|trennt|fehlen [noch_so] [etwa]? <money>"
     - "erhöht|erhöhte|erhöhen .. [angebot] [mitte] um [etwa]? <money>"
     - "<money> mehr|weniger als zuletzt|zuvor|bisher|beim|<club>"
+  raised:
+    - "[angebot] .. auf [etwa]? <money> erhöht|aufgestockt|nachgebessert|verbessert|angehoben .|,|und"
+    - "erhöhte|erhöhten .. [angebot] .. auf [etwa]? <money>"
+    - "neue|zweite|verbesserte|nachgebesserte [angebot] liegt|beläuft bei|sich auf? [etwa]? <money>"
   old_ends:
     - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
     - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"

@@ -341,6 +341,13 @@ terms:
     - "gap|difference is|of|remains still|now? [about]? <money>"
     - "<money> apart|separates"
     - "added|add|adding another? <money> to their|the offer|bid"
+  raised:
+    - "raised|increased|upped|improved|lifted their|the|that|its first|opening|initial? [offer] to [about]? <money>"
+    - "raised|increased|upped|improved|lifted their|the|its [offer] for him|her|<person> to [about]? <money>"
+    - "they|<club> have|has now|since? gone|come|returned back? in? with [another] [offer] of|worth [about]? <money>"
+    - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] [offer] of|worth [about]? <money>"
+    - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] <money> [offer]"
+    - "the|their improved|new|second|latest [offer] is worth|of|for? [about]? <money>"
   old_ends:
     - "previous|old|original|former contract|deal|agreement|terms"
     - "old|previous one would|was|had|ran|expired"

@@ -372,6 +372,10 @@ terms:
     - "[sube] su|la [oferta] en [unos]? <money>"
     - "<money> más|menos que|de lo|la|el|en"
     - "de los <money> iniciales a|hasta|pasa|pasó"
+  raised:
+    - "ha|han subido|elevado|aumentado|mejorado|incrementado la|su [oferta] a|hasta [unos]? <money>"
+    - "subió|elevó|aumentó|mejoró|incrementó|subieron|elevaron la|su [oferta] a|hasta [unos]? <money>"
+    - "la nueva|segunda|última [oferta] es|asciende de|a [unos]? <money>"
   old_ends:
     - "anterior|antiguo contrato|vínculo|acuerdo|vinculación"
     - "contrato|vínculo|acuerdo|vinculación anterior"

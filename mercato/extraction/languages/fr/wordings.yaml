@@ -358,6 +358,10 @@ terms:
     - "à <money> près"
     - "offert|offre|offrir|proposé|propose|proposer|soit <money> de plus|moins"
     - "[offre] de <money> pour la porter à"
+  raised:
+    - "[a_fait] depuis|désormais|finalement? porté|relevé|augmenté|rehaussé|monté [son_offre] à [environ]? <money>"
+    - "[a_fait] depuis|désormais|finalement? revu [son_offre] à la hausse ,? à|avec [environ]? <money>"
+    - "la nouvelle|deuxième|seconde|dernière [offre] est de [environ]? <money>"
   old_ends:
     - "précédent|ancien contrat|bail"
     - "contrat|bail précédent|initial"

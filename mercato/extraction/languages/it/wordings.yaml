@@ -342,6 +342,11 @@ terms:
     - "[ritocco] l'|la offerta|proposta [per_chi]? di <money> ."
     - "<money> in più|meno [fine]|per|della|del|rispetto"
     - "aggiunto|aggiunge|aggiungere altri? <money> [all_offerta]"
+  raised:
+    - "ha|hanno già|poi|ora|quindi? alzato|portato|aumentato|migliorato|ritoccato l'|la propria|sua|loro? offerta|proposta fino? a [circa]? <money>"
+    - "ha|hanno già|poi|ora|quindi? rilanciato fino? a|con|offrendo [circa]? <money>"
+    - "arrivato|ore|ieri|ecco il rilancio a|da [circa]? <money>"
+    - "la nuova|seconda|ultima offerta|proposta è di|da [circa]? <money>"
   old_ends:
     - "precedente|vecchio contratto|accordo|intesa|scadenza"
     - "contratto|accordo precedente"

@@ -342,6 +342,9 @@ terms:
     - "recorde anterior .. de|a <money>"
     - "anterior|antigo recorde .. de|a <money>"
     - "supera|superou|superando|ultrapassa|ultrapassando|batendo o recorde de <money> de <person>"
+  raised:
+    - "subiu|subiram|aumentou|aumentaram|elevou|elevaram|melhorou|melhoraram a sua? [oferta] para|até [uns]? <money>"
+    - "a nova|segunda|última [oferta] é de [uns]? <money>"
   old_ends:
     - "anterior|antigo contrato|vínculo|acordo"
     - "contrato|vínculo|acordo anterior|antigo"
