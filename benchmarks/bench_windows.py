@@ -2,8 +2,9 @@
 
     python benchmarks/bench_windows.py [--errors]
 
-The labels are in tests/extraction/windows.csv. Rules are made on its part "dev"; the errors of the part "aside" are
-never shown. Claims that the reader doesn't find are not counted. "By the day" is what comes of heeding no word of time.
+The labels are in tests/extraction/windows.csv; windows_short.csv has made-up items of which most tell a time. Rules are
+made on the parts "dev"; the errors of the parts "aside" are never shown. Claims that the reader doesn't find are not
+counted. "By the day" is what comes of heeding no word of time.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ import sys
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
+from datetime import date
 from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
@@ -29,6 +31,7 @@ from mercato.model.schema import claim_to_schema  # noqa: E402
 from mercato.register import load_register  # noqa: E402
 from mercato.rumours.entries import EntryMaker  # noqa: E402
 from mercato.rumours.names import Names  # noqa: E402
+from mercato.sources import document_from_text  # noqa: E402
 
 LABELS = ROOT / "tests" / "extraction" / "windows.csv"
 
@@ -59,6 +62,19 @@ def filed() -> Iterator[Filed]:
                 if claim := next((c for c in claims if same_claim(wanted, claim_to_schema(c))), None):
                     by_day = maker.window(replace(claim, when=None), day)
                     yield Filed(label, document, claim, maker.window(claim, day), by_day)
+    with LABELS.with_name("windows_short.csv").open(encoding="utf-8") as file:
+        for label in csv.DictReader(file):
+            document = document_from_text(label["text"], key="item", date=label["day"], language=label["language"])
+            moves = (claim for claim in reader.read(document) if claim.to)
+            if claim := next((c for c in moves if _goes_to(c, label["to"])), None):
+                day = date.fromisoformat(label["day"])
+                windows = maker.window(claim, day), maker.window(replace(claim, when=None), day)
+                yield Filed(label, document, claim, *windows)
+
+
+def _goes_to(claim: Claim, club: str) -> bool:
+    said = claim_to_schema(claim)
+    return same_claim({**said, "to": club}, said)
 
 
 def main() -> None:
@@ -70,7 +86,7 @@ def main() -> None:
     for one in filed():
         groups[one.label["part"], "all"].append(one)
         groups[one.label["part"], str(one.document.language)].append(one)
-        if options.errors and one.label["part"] == "dev" and one.got != one.label["window"]:
+        if options.errors and one.label["part"].endswith("dev") and one.got != one.label["window"]:
             print(*one.label.values(), f"got {one.got}", one.claim.when and one.claim.when.text, sep=" | ")
     print("| part | language | claims | right | by the day |\n|---|---|---:|---:|---:|")
     for (part, language), group in sorted(groups.items()):

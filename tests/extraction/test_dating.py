@@ -30,7 +30,11 @@ def move(text: str, day: str | None, language: str = "en") -> Claim:
         ),
         ("2021-09-18", "Everton have denied that they tried to sign Ross Barkley.", "2021-summer"),
         ("2021-09-18", "Everton have denied that they want to sign Ross Barkley, who was injured.", None),
+        ("2024-10-02", "Everton have agreed a deal to sign Ross Barkley next summer.", "2025-summer"),
+        ("2025-01-20", "Luton have rejected Everton's bid to sign Ross Barkley in the summer.", "2025-summer"),
         # traps: the time belongs to something else
+        ("2025-01-20", "Everton have had a bid for Ross Barkley rejected and will try again in the summer.", None),
+        ("2024-10-02", "Everton want Ross Barkley on a deal to the end of January.", None),
         ("2021-06-15", "Everton want to sign Ross Barkley, whose contract expires next summer.", None),
         ("2021-06-15", "Everton want Federico Chiesa, who joined Juventus last summer.", None),
         ("2021-06-15", "Everton want Ross Barkley, who has been at Chelsea since January 2018.", None),
@@ -243,4 +247,47 @@ def test_a_loan_for_the_rest_of_the_season_ends_with_it(language: str, text: str
 )
 def test_a_wait_tells_the_window(language: str, text: str, window: str | None) -> None:
     when = move(text, "2024-07-10", language).when
+    assert (when and when.window) == window
+
+
+@pytest.mark.parametrize(
+    ("language", "day", "text", "window"),
+    [
+        ("it", "2025-10-14", "In estate il Torino ha cercato Tom Harkin.", "2025-summer"),
+        ("it", "2025-10-14", "Il Torino ha cercato Tom Harkin per l'estate.", "2026-summer"),
+        ("de", "2025-11-18", "Mainz hat im Sommer ein Angebot für Tom Harkin abgegeben.", "2025-summer"),
+        ("fr", "2025-11-18", "Lens voulait Tom Harkin lors du dernier mercato.", "2025-summer"),
+        ("en", "2025-11-18", "Leeds made Tom Harkin their top target for the summer.", "2026-summer"),
+        ("en", "2025-11-18", "Tom Harkin's move to Leeds collapsed on deadline day.", "2025-summer"),
+        ("en", "2025-08-18", "Leeds will bid for Tom Harkin on deadline day.", None),
+        ("en", "2025-11-18", "Leeds want to sign Tom Harkin on a free transfer next year.", "2026-summer"),
+        ("en", "2025-11-18", "Leeds want to sign Tom Harkin next year.", None),
+        ("en", "2026-01-12", "Leeds want to sign Tom Harkin now rather than in the summer.", None),
+        ("en", "2026-01-12", "Leeds will wait until the summer to sign Tom Harkin.", "2026-summer"),
+        ("en", "2026-01-12", "Leeds will not wait until the summer to sign Tom Harkin.", None),
+        ("es", "2026-01-12", "El Betis esperará al verano para fichar a Tom Harkin.", "2026-summer"),
+        ("en", "2025-11-18", "Tom Harkin will join Leeds when his contract runs out.", "2026-summer"),
+        ("pt", "2026-01-12", "Tom Harkin assinou pré-contrato com o Braga.", "2026-summer"),
+        ("de", "2026-01-12", "Tom Harkin wechselt zum 1. Juli zu Mainz.", "2026-summer"),
+        ("es", "2026-01-12", "El Betis ha hecho una oferta por Tom Harkin y su vínculo muere el 30 de junio.", None),
+        ("es", "2025-07-15", "El Betis negocia por Tom Harkin, que volverá de su lesión en enero.", None),
+        ("en", "2025-07-15", "Leeds have signed Tom Harkin, who will arrive in January.", "2026-winter"),
+        ("en", "2025-07-15", "Leeds have agreed a deal for Tom Harkin, who will join in January.", "2026-winter"),
+        ("pt", "2025-07-05", "O Braga está perto de contratar Tom Harkin, lesionado em janeiro.", None),
+        ("it", "2025-07-05", "Il Torino vuole Tom Harkin, offerta a gennaio.", "2026-winter"),
+        ("en", "2025-10-22", "Leeds want to sign Tom Harkin, not in January but next summer.", "2026-summer"),
+        ("en", "2025-10-22", "Leeds want Tom Harkin for the 2026-27 season.", "2026-summer"),
+        ("es", "2025-02-20", "El Betis quiso fichar a Tom Harkin en el pasado mercado de invierno.", "2025-winter"),
+        ("it", "2025-10-14", "Il Torino ha intenzione di prendere Tom Harkin in estate.", "2026-summer"),
+        ("de", "2025-10-14", "Mainz will Tom Harkin, den Abwehrchef des BVB, im Sommer verpflichten.", "2026-summer"),
+        ("en", "2026-01-12", "Leeds have signed Tom Harkin, with Joe Marsh set to join in the summer.", None),
+        ("en", "2026-01-12", "Tom Harkin has joined Leeds on loan and will return to Hull on 1 July.", None),
+        ("en", "2026-01-12", "Leeds have bid £9m for Tom Harkin, who can go when his contract expires.", None),
+        ("en", "2026-01-12", "Leeds want Tom Harkin and are unwilling to wait until the summer.", None),
+        ("de", "2025-10-14", "Mainz ist nach der Absage am Deadline Day weiter an Tom Harkin interessiert.", None),
+        ("en", "2025-11-18", "Leeds want Tom Harkin, who will leave Hull in the summer.", "2026-summer"),
+    ],
+)
+def test_everyday_words_for_a_time(language: str, day: str, text: str, window: str | None) -> None:
+    when = move(text, day, language).when
     assert (when and when.window) == window

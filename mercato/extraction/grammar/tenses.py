@@ -26,6 +26,16 @@ class Stretch:
     past: list[Offsets] = field(default_factory=list)
     present: bool = False
     """Whether a verb speaks of now or of later."""
+    is_perfect: bool = False
+    """Whether all such verbs are auxiliaries of a perfect that tells of an attempt: "ha cercato"."""
+    sequels: list[int] = field(default_factory=list)
+    """Where further clauses on now or later begin: "and will try again"."""
+
+    def note(self, present: bool, is_perfect: bool) -> None:
+        """Take in what some more words tell of now."""
+        if present:
+            self.is_perfect = is_perfect and (self.is_perfect or not self.present)
+            self.present = True
 
     @property
     def has_tense(self) -> bool:
@@ -45,6 +55,8 @@ class Tenses:
         words = language.words
         self._is_past = dict.fromkeys(words.get("hindsight", ()), True)
         self._is_past |= dict.fromkeys(words.get("no_hindsight", ()), False)
+        self._perfect: frozenset[str] = words.get("perfect", frozenset())
+        self._attempted = any_of(words.get("attempted", frozenset()))
         self._retrospects: frozenset[str] = words.get("retrospects", frozenset())
         phrases = any_of(frozenset(form for form in (*self._is_past, *self._retrospects) if " " in form))
         self._word = re.compile(f"{phrases.pattern}|{_WORD}")
@@ -60,11 +72,14 @@ class Tenses:
         found: list[Stretch] = []
         for piece in self._pieces(text, start, end):
             if found and self._goes_on(found[-1], piece, text):
+                found[-1].sequels += [piece.start] if piece.opener in self._joining and piece.present else []
                 found[-1].end = piece.end
                 found[-1].past += piece.past
-                found[-1].present |= piece.present
+                found[-1].note(piece.present, piece.is_perfect)
             else:
                 found.append(piece)
+        for one in found:  # "ha deciso di partire" and "hat Interesse" look ahead
+            one.is_perfect = one.is_perfect and self._attempted.search(text, one.start, one.end) is not None
         return found
 
     def _goes_on(self, last: Stretch, piece: Stretch, text: str) -> bool:
@@ -93,7 +108,7 @@ class Tenses:
             elif word[0].islower() or word.start() == start:  # Will Hughes is no verb
                 tense = self._tense(lower, may_be_name=not word[0].islower())
                 piece.past += [word.span()] if tense else []
-                piece.present |= tense is False
+                piece.note(tense is False, lower in self._perfect)
         yield piece
 
     def _tense(self, word: str, may_be_name: bool) -> bool | None:

@@ -13,12 +13,25 @@ from mercato.extraction.grammar.items import Figure, Item, ItemKind
 
 SEASON_ENDS = 6  # June
 WINDOW_MONTHS = {1: "winter", 6: "summer", 7: "summer", 8: "summer"}
+_BETWEEN_WINDOWS = (2, 3, 4, 5, 9, 10, 11)
 _NEXT_WINDOW = 6  # months; a shorter wait names no other window than the one ahead
-_PAST = frozenset({"summer_last", "winter_last", "season_last", "year_last", "month_last", "ago"})
+_PAST = frozenset(
+    {
+        "summer_last",
+        "winter_last",
+        "season_last",
+        "year_last",
+        "month_last",
+        "ago",
+        "window_last",
+        "deadline",
+        "winter_closed",
+    }
+)
 MEANINGS = (
     "summer_this", "summer_coming", "summer_next", "summer_last", "winter_coming", "winter_next", "winter_last",
     "season_end", "season_next", "season_next_end", "season_last", "season_this", "year_last", "month_last",
-    "month_next", "ago", "hence", "summer_ahead",
+    "month_next", "ago", "hence", "summer_ahead", "window_last", "deadline", "year_next", "winter_closed",
 )  # fmt: skip
 
 
@@ -35,6 +48,10 @@ class Time:
     """The end of what has a beginning and an end: of a season, its second year."""
     two_sided: bool = False
     """Whether only the verb tells if it is the last or the next of its kind: "in January"."""
+    if_free: bool = False
+    """Whether it names a window only for who goes for nothing, as contracts end in the summer: "next year"."""
+    if_over: bool = False
+    """Whether it dates nothing that still goes on, as it is mostly told as background: "on deadline day"."""
 
     @property
     def value(self) -> str | None:
@@ -49,7 +66,8 @@ def meant(means: str, day: date | None, start: int, end: int, length: Figure | N
     past = means in _PAST
     window = window_meant(means, day)
     if window is not None:
-        return Time(start, end, window, past=past, two_sided=means in ("summer_coming", "winter_coming"))
+        two_sided, if_over = means in ("summer_coming", "winter_coming"), means in ("window_last", "deadline")
+        return Time(start, end, window, past=past, two_sided=two_sided, if_over=if_over)
     match means:
         case "season_last" | "season_this":
             # In June the season that has just ended is the last one already.
@@ -57,6 +75,8 @@ def meant(means: str, day: date | None, start: int, end: int, length: Figure | N
             return Time(start, end, date=f"{closing - 1}-summer", past=past, until=str(closing))
         case "year_last":
             return Time(start, end, date=str(day.year - 1), past=past)
+        case "year_next":
+            return Time(start, end, f"{day.year + 1}-summer", if_free=True)
         case "month_last":
             return Time(start, end, date=_month(day, -1), past=past)
         case "month_next":
@@ -90,6 +110,12 @@ def window_meant(means: str, day: date) -> str | None:
             return f"{this + 1}-winter"
         case "winter_last":
             return f"{this - (day.month <= 2)}-winter"
+        case "deadline" if day.month not in _BETWEEN_WINDOWS:  # else it may be the one to come
+            return None
+        case "window_last" | "deadline":
+            return f"{this}-winter" if 1 < day.month <= 8 else f"{this - (not late)}-summer"
+        case "winter_closed":  # "the last winter window" is over in February, "last winter" is not
+            return f"{this - (day.month == 1)}-winter"
         case "season_end":
             return f"{this + (day.month > SEASON_ENDS)}-summer"
         case "season_next":

@@ -2,14 +2,18 @@
 # Windows and dates told without a figure, by what they mean on the day of publication (times.py).
 when:
   summer_this: ["this summer", "this coming summer", "in this summer 's", "this summer 's"]
-  summer_coming: ["in the summer", "in summer", "for the summer", "during|over the summer", "the summer window", "the summer transfer window", "the upcoming|coming|forthcoming summer", "in the upcoming|coming summer", "next summer window", "summer move|transfer|switch|swoop|exit|departure|deal|bid|return", "come the summer", "the summer", "summer bids|approach|interest|links|target"]
+  summer_coming: ["in the summer", "in summer", "for the summer", "during|over the summer", "the summer window", "the summer transfer window", "the upcoming|coming|forthcoming summer", "in the upcoming|coming summer", "next summer window", "summer move|transfer|switch|swoop|exit|departure|deal|bid|return", "come the summer", "the summer", "summer bids|approach|interest|links|target", "not until|before the summer"]
   summer_next: ["next summer", "the following summer", "in summer next year", "in a year 's time", "wait|waiting a|another year|season", "a year from now"]
+  window_last: ["last|previous transfer? window"]
+  winter_closed: ["last winter window", "last winter transfer window"]
+  year_next: ["next year"]
+  deadline: ["on deadline day", "on transfer deadline day", "before the window closed|shut", "before last month 's deadline"]
   summer_last: ["last summer", "the previous summer", "in the last summer window", "previous summer window", "the summer just gone"]
   winter_coming: ["in january", "in the january window", "in the january transfer window", "the january window", "the january transfer window", "this january", "in the winter", "this winter", "the winter window", "in the winter window", "the winter transfer window", "during the winter", "mid-season", "january move|transfer|switch|swoop|exit|departure|deal|bid|return", "winter move|transfer|switch|exit|departure|deal", "in the new year", "january loan|approach|target|signing|offer|enquiry|clearout"]
-  winter_next: ["next january", "next winter"]
+  winter_next: ["early next year", "start|beginning of next year", "next january", "next winter"]
   winter_last: ["last january", "last winter", "the previous january"]
-  season_end: ["at the end of the season|campaign", "at the end of this season|campaign", "at the end of the current season|campaign", "when the season ends", "when the season is over", "at season 's end", "at the season 's end", "once the season ends"]
-  season_next: ["for next season", "ahead of next season", "before next season"]
+  season_end: ["at the end of the season|campaign", "at the end of this season|campaign", "at the end of the current season|campaign", "when the season ends", "when the season is over", "at season 's end", "at the season 's end", "once the season ends", "end-of-season move|transfer|switch|exit|deal"]
+  season_next: ["for next season", "ahead of next season", "before next season", "from the start of next season", "from next season"]
   season_next_end: ["at the end of next season"]
   season_last: ["last season", "last term", "the previous season", "the previous campaign", "last campaign"]
   season_this: ["this season", "this term", "this campaign", "the current season|campaign"]
@@ -68,6 +72,10 @@ pre_contract: ["pre-contract", "pre-contracts", "precontract"]
 # Like "until": a time behind one of these is where something begins or ends.
 bounding: ["since", "beyond", "before"]
 # "When his contract ends in June" is the time of a move too.
+meant_for: ["for"]
+at_expiry: ["when his contract expires", "when her contract expires", "when his contract ends", "when his contract runs out", "when his deal expires", "when his deal runs out", "at the end of his contract", "at the end of her contract", "at the end of his deal", "pre-contract"]
+waiting: ["wait until", "waiting until", "wait till"]
+not_then: ["rather than", "instead of", "unwilling to wait", "reluctant to wait", "than wait", "afford to wait", "whether to wait"]
 upon: ["when", "once"]
 # What follows one of these has a tense of its own: "has revealed he was close to a move".
 recalling: ["says", "said", "revealed", "reveals", "admits", "admitted", "claims", "claimed", "confirmed", "insists", "denied", "that"]

@@ -1,0 +1,198 @@
+"""The times of a sentence that may be those of a step, by the stretches of one tense in which they stand."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+from itertools import takewhile
+from typing import NamedTuple
+
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.tenses import Stretch, tenses_of
+from mercato.extraction.grammar.thesaurus import load_thesaurus
+from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.mentions.names import ClubName, PersonName
+from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.phrases.nodes import Mark
+from mercato.extraction.terms.scene import times_of
+from mercato.model import BlockKind, Deal, Document
+
+SEPTEMBER = 9
+AFTERMATH = {2: "winter", SEPTEMBER: "summer"}
+"""The months that begin with the big leagues' deadlines, and the windows that these end."""
+
+_BOUND_REACH = 4  # words before a time: "until the end of June"
+_OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
+_LEAD = 40  # characters before a time in which it is said what it is to the step
+_WORD = re.compile(r"[^\W\d_]+")
+# Classes of the thesaurus.
+_CAREER = frozenset({"injury", "play", "win_lose", "personal", "renew"})
+_COMING = frozenset({"arrive", "sign"})
+_MARKET = _COMING | {"leave", "sell", "free", "expire", "want", "target", "offer", "contact", "negotiate", "agree"}
+_BOUGHT_LATER = (Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION)
+
+
+class Told(NamedTuple):
+    """A stretch with the times that may be a step's, and whether it stands in a sentence of the text's body."""
+
+    stretch: Stretch
+    times: list[Time]
+    in_body: bool
+
+
+class StepTimes:
+    """Those of one dated document. A sentence is looked at only when it is asked for."""
+
+    def __init__(
+        self,
+        document: Document,
+        language: Language,
+        read: Sequence[tuple[Sentence, list[Mark]]],
+        by_calendar_year: bool,
+    ) -> None:
+        def words(name: str) -> frozenset[str]:
+            return frozenset(language.words.get(name, ()))
+
+        self._document = document
+        self._by_calendar_year = by_calendar_year
+        self._read = read
+        self._starts = [row.start for row, _ in read]
+        self._tenses = tenses_of(language.code)
+        self._bounding = words("until_words") | words("bounding")
+        self._expiring, self._upon, self._last = words("expiring"), words("upon"), words("last_of_its_name")
+        self._meant_for, self._not_then = words("meant_for"), any_of(words("not_then"))
+        self._waiting, self._negations = any_of(words("waiting")), any_of(language.negations)
+        self._describing, self._thesaurus = words("relatives") | words("apposing"), load_thesaurus(language.code)
+        self._breaks = any_of(words("breaks"))
+        self._prepositions = language.preposition_roles
+        self._linking = language.articles.union(language.preposition_roles)
+        self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
+        self._told: dict[int, list[Told]] = {}
+
+    def row(self, place: int) -> Sentence:
+        """The sentence of a character."""
+        return self._read[self._number(place)][0]
+
+    def at(self, place: int) -> Told | None:
+        """The stretch of a character."""
+        return next((told for told in self.in_sentence(place) if place < told.stretch.end), None)
+
+    def in_sentence(self, place: int) -> list[Told]:
+        """The stretches of a character's sentence; none where no tense of theirs could date a claim."""
+        number = self._number(place)
+        if number not in self._told:
+            self._told[number] = list(self._stretches(*self._read[number]))
+        return self._told[number]
+
+    def is_beside_the_point(self, stretch: Stretch) -> bool:
+        """Whether it is a relative clause on a career alone: "who is fit again in January"."""
+        is_whole = ", " not in self._document.text[stretch.start : stretch.end]  # else the main clause may go on
+        return is_whole and self._is_relative(stretch) and self._is_of_a_career(stretch.start, stretch.end)
+
+    def tells_arrival(self, stretch: Stretch) -> bool:
+        """Whether it is a relative clause on when he is to come: "who will join in July"."""
+        is_ahead = self._is_relative(stretch) and not stretch.past
+        return is_ahead and not _COMING.isdisjoint(self._classes(stretch.start, stretch.end))
+
+    def describes(self, time: Time, step: int) -> bool:
+        """Whether a time stands behind a step, after a comma and words on a career alone: "injured in May"."""
+        start = self._document.text.rfind(", ", step, time.start)
+        is_set_off = start > 0 and not self._document.text[start - 1].isdigit()  # an age parts nothing
+        return is_set_off and self._is_of_a_career(start, time.start)
+
+    def is_ruled_out(self, time: Time, told: Told) -> bool:
+        """Whether a time is negated, and a later one of the sentence takes its place: "not in January but in June"."""
+        text = self._document.text
+        if not self._negations.search(text, told.stretch.start, time.start):
+            return False
+        later = (one for other in self.in_sentence(time.start) for one in other.times if one.start > time.end)
+        other = next((one for one in later if one.window and not one.past and one.window != time.window), None)
+        return other is not None and self._breaks.search(text, time.end, other.start) is not None
+
+    def _is_relative(self, stretch: Stretch) -> bool:
+        """Without a comma "that" and "que" may open what somebody says."""
+        return stretch.opener in self._describing and self._document.text.endswith(", ", 0, stretch.start)
+
+    def _is_of_a_career(self, start: int, end: int) -> bool:
+        classes = self._classes(start, end)
+        return not _CAREER.isdisjoint(classes) and _MARKET.isdisjoint(classes)
+
+    def _classes(self, start: int, end: int) -> set[str]:
+        thesaurus, words = self._thesaurus, _WORD.findall(self._document.text[start:end].lower())
+        return {name for word in words for name in thesaurus.classes(word)} if thesaurus else set()
+
+    def _number(self, place: int) -> int:
+        return max(bisect_right(self._starts, place) - 1, 0)
+
+    def _stretches(self, row: Sentence, marks: list[Mark]) -> Iterator[Told]:
+        assert self._document.published is not None
+        day = self._document.published.day
+        times = times_of(row.items, marks, day, behind=False, last=self._last)
+        if self._by_calendar_year:
+            times = [_at_turn_of_year(time, marks, day) for time in times]
+        if not times and day.month not in AFTERMATH:
+            return
+        in_body = row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM)  # "wanted by Leeds" has lost its "is"
+        for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
+            inside = (time for time in times if stretch.start <= time.start < stretch.end)
+            own = [self._aimed(time) for time in inside if self._may_be_a_steps(time, stretch, row, marks)]
+            yield Told(stretch, own, in_body)
+
+    def _aimed(self, time: Time) -> Time:
+        """ "for the summer" lies ahead beside any tense."""
+        text = self._document.text
+        around = (*text[max(time.start - _LEAD, 0) : time.start].split()[-1:], text[time.start : time.end].split()[0])
+        return replace(time, two_sided=False) if any(word.lower() in self._meant_for for word in around) else time
+
+    def _may_be_a_steps(self, time: Time, stretch: Stretch, row: Sentence, marks: list[Mark]) -> bool:
+        """No limit ("until June"), no option's time, and a contract's only for who goes "when his contract ends"."""
+        text, lead = self._document.text, max(time.start - _LEAD, row.start)
+        if any(_is_just_before(words.end(), time, text) for words in self._not_then.finditer(text, lead, time.start)):
+            return False
+        waits = [words for words in self._waiting.finditer(text, lead, time.end) if words.start() < time.start]
+        if waits and _is_just_before(waits[-1].end(), time, text):
+            return self._negations.search(text, max(waits[-1].start() - _LEAD // 2, row.start), time.start) is None
+        at = bisect_right(row.items, time.start, key=lambda item: item.start)
+        leading = [item for item in row.items[max(at - 1 - _BOUND_REACH, 0) : at] if item.start >= stretch.start]
+        before = [item.key for item in leading]
+        # A name ends a limit's reach: "before joining Leeds in two years' time".
+        behind_names = takewhile(lambda item: not isinstance(item.value, ClubName | PersonName), reversed(leading))
+        if any(item.key in self._bounding and item.start < time.start for item in behind_names):
+            return False
+        if is_year(time) and text[time.start].isdigit() and self._places.isdisjoint(before[-2:]):
+            return False
+        owners = (m for m in marks if stretch.start <= m.start <= time.end and time.start - m.end <= _OWNER_REACH)
+        near = [m.entry for m in owners if m.entry.category != "contracts" or not self._is_for_a_step(m, time)]
+        if any(entry.name in _BOUGHT_LATER for entry in near):
+            return False
+        of_contract = any(entry.category == "contracts" for entry in near) or not self._expiring.isdisjoint(before)
+        return not of_contract or stretch.opener in self._upon
+
+    def _is_for_a_step(self, mark: Mark, time: Time) -> bool:
+        """ "a deal to the summer" is a contract with its end, "a deal to sign him in the summer" is not."""
+        text = self._document.text
+        last, between = text[mark.start : mark.end].split()[-1], text[mark.end : time.start].split()
+        return self._prepositions.get(last) == "goal" and len(between) > 1 and between[0] not in self._linking
+
+
+def is_year(time: Time) -> bool:
+    """Whether a time is told by its year alone."""
+    return time.until is None and len(time.date or "") == len("YYYY")
+
+
+def _is_just_before(end: int, time: Time, text: str) -> bool:
+    """Whether no more than a preposition and an article stand between a character and a time."""
+    return len(text[end : time.start].split()) <= 2 and "," not in text[end : time.start]
+
+
+def _at_turn_of_year(time: Time, marks: list[Mark], day: date) -> Time:
+    """Where the season is the calendar year, it ends and the next begins in the winter's window."""
+    said = {m.entry.name for m in marks if m.entry.category == "when" and (m.start, m.end) == (time.start, time.end)}
+    if said.isdisjoint(("season_end", "season_next")):
+        return time
+    is_about_to_begin = "season_next" in said and day.month == 1
+    return replace(time, window=f"{day.year + (not is_about_to_begin)}-winter")
