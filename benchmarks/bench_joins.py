@@ -44,7 +44,10 @@ SAMPLES = (
     ("tenth sample", "joins_tenth.csv", "same"),
     ("eleventh sample", "joins_eleventh.csv", "same"),
     ("twelfth sample", "joins_twelfth.csv", "same"),
+    ("thirteenth sample, where a mention in a condition counts", "joins_thirteenth.csv", "with_mentions"),
+    ("thirteenth sample", "joins_thirteenth.csv", "same"),
 )
+AS_DRAWN = ("joins_twelfth.csv", "joins_thirteenth.csv")  # the others are not kept in the order of their draw
 BALANCED = 150  # pairs of each sort
 GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 Said = set[tuple[str, str, str]]
@@ -91,11 +94,10 @@ def main() -> None:
         pairs = _labelled(name, column)
         print(f"{title}: {sum(same for *_, same in pairs)} to be joined")
         _judge(pairs, found, said, options.errors)
-    title, name, column = SAMPLES[-1]  # the others are not kept in the order of their draw
-    pairs = _labelled(name, column)
-    print(f"{title}, the first {BALANCED} of each sort as they were drawn")
-    sorts = ([pair for pair in pairs if pair[2] is same][:BALANCED] for same in (True, False))
-    _judge([pair for sort in sorts for pair in sort], found, said, errors=False)
+        if name in AS_DRAWN:
+            print(f"{title}, the first {BALANCED} of each sort as they were drawn")
+            sorts = ([pair for pair in pairs if pair[2] is same][:BALANCED] for same in (True, False))
+            _judge([pair for sort in sorts for pair in sort], found, said, errors=False)
 
 
 def _labelled(name: str, column: str) -> list[tuple[str, str, bool]]:
@@ -118,7 +120,12 @@ def _print(what: str, judged: list[tuple[str, str, bool, bool]]) -> None:
     right = sum(same and got for _, _, same, got in judged)
     precision = right / max(sum(got for *_, got in judged), 1)
     recall = right / max(sum(same for _, _, same, _ in judged), 1)
-    print(f"{what:>20}: {len(judged)} pairs, precision {precision:.3f}, recall {recall:.3f}")
+    apart = [got for _, _, same, got in judged if not same]
+    balanced = recall / (recall + sum(apart) / max(len(apart), 1)) if recall else 0
+    print(
+        f"{what:>20}: {len(judged)} pairs, precision {precision:.3f}, recall {recall:.3f}; "
+        f"precision with both sorts weighed alike {balanced:.3f}"
+    )
 
 
 if __name__ == "__main__":
