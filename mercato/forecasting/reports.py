@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from enum import StrEnum
 from typing import NamedTuple
+
+from msgspec import structs
 
 from mercato.forecasting.identity import People, people_by_day
 from mercato.forecasting.kept import filed
@@ -32,6 +34,7 @@ from mercato.model import (
 from mercato.model.folding import fold
 from mercato.rumours.entries import Entry, EntryMaker, published
 from mercato.rumours.names import PLAIN, Names
+from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
 from mercato.rumours.verdicts import Judged
 
 
@@ -106,6 +109,7 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
     """The claims on players as reports, their people, clubs and sources keyed as in the rumours."""
     maker = EntryMaker(names, judged)
     entries = [(_known_at(s.source, known_by), maker.entry(n, s.claim, s.source)) for n, s in enumerate(claims)]
+    entries = _placed(entries, names)
     people = people_by_day(((known.date(), entry) for known, entry in entries), judged)
     named: dict[tuple[str, str], dict[str, bool]] = defaultdict(dict)
     found = []
@@ -117,6 +121,16 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
                 clubs[club] = clubs.get(club, False) or entry.claim.stage in AT_HAND
             found.append((entry, known, clubs))
     return ReportBook((_report(entry, known, clubs, names) for entry, known, clubs in found), people)
+
+
+def _placed(entries: Sequence[tuple[datetime, Entry]], names: Names) -> list[tuple[datetime, Entry]]:
+    """Players' entries in the windows of their rumours, each by what was known before it: nothing later may tell."""
+    trails: dict[str, list[Trail]] = defaultdict(list)
+    for known, entry in entries:
+        if entry.claim.role is Role.PLAYER and (trail := trail_of(entry, names)):
+            trails[entry.node].append(structs.replace(trail, at=known))
+    windows = {number: window for his in trails.values() for number, window in windows_of(his).items()}
+    return [(known, placed_in(entry, windows.get(entry.number, entry.window))) for known, entry in entries]
 
 
 def first_told(claims: Iterable[StoredClaim]) -> list[StoredClaim]:

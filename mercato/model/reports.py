@@ -150,6 +150,11 @@ class Report:
             return TimeRange(None, self.known_at)
         return TimeRange(self.published.at, self.published.latest)
 
+    @property
+    def is_news(self) -> bool:
+        """Whether it has brought anything."""
+        return any(item.is_news for item in self.new)
+
 
 @dataclass(frozen=True, slots=True)
 class Lead:

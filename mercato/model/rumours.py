@@ -287,15 +287,13 @@ class Rumour:
     @property
     def last_news(self) -> Report:
         """The last report that brought something new."""
-        news = [report for report in self.reports if any(item.is_news for item in report.new)]
+        news = [report for report in self.reports if report.is_news]
         return (news or list(self.reports))[-1]
 
     @property
     def changed_at(self) -> datetime:
         """When news of it last became known; an older report that is found late may bring some."""
-        return max(
-            (r.known_at for r in self.reports if any(i.is_news for i in r.new)), default=self.reports[-1].known_at
-        )
+        return max((r.known_at for r in self.reports if r.is_news), default=self.reports[-1].known_at)
 
     @property
     def denials(self) -> tuple[Report, ...]:

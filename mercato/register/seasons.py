@@ -72,6 +72,14 @@ def order(name: str) -> int:
     return int(check_name(name)[:4]) * 2 + name.endswith(WindowKind.SUMMER)
 
 
+def around(name: str) -> tuple[str, str, str]:
+    """A window between the one before and the one after it."""
+    year = order(name) // 2
+    if name.endswith(WindowKind.SUMMER):
+        return f"{year}-winter", name, f"{year + 1}-winter"
+    return f"{year - 1}-summer", name, f"{year}-summer"
+
+
 class Calendar:
     """The windows of all countries, as the register has them.
 

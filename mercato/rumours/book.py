@@ -16,7 +16,7 @@ from mercato.model.folding import fold
 from mercato.model.reports import Report
 from mercato.model.rumours import Rival, Rumour, RumourStatus
 from mercato.register import Register
-from mercato.register.seasons import order
+from mercato.register.seasons import around, order
 from mercato.rumours.chain_parts import Chain
 from mercato.rumours.chains import chains
 from mercato.rumours.closing import is_candidate, with_appointments
@@ -25,7 +25,7 @@ from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
-from mercato.rumours.outcomes import Listed, registered_names, with_outcome
+from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
 from mercato.rumours.status import Standing, standing, status_of
@@ -116,9 +116,10 @@ class RumourBook:
         last = listed.moves_listed() if listed else 0
         for rumour in rumours:
             names = (rumour.person_name, *rumour.names, *registered_names(rumour.person, self.register))
-            moves = listed.moves_of(names, rumour.window, self.moment, last) if listed and last else ()
+            moves = moves_for(rumour, listed, names, self.moment, last) if listed and last else ()
             if is_candidate(rumour):
-                rumour = with_appointments(rumour, appointments(rumour.club, rumour.window))
+                made = (one for window in around(rumour.window) for one in appointments(rumour.club, window))
+                rumour = with_appointments(rumour, made)
             yield with_outcome(rumour, moves, self.names)
 
     def _appointments(self, club: str, window: str) -> list[Rumour]:
@@ -163,7 +164,7 @@ class RumourBook:
             Change(rumour, report)
             for rumour in self.rumours(replace(asked or RumourFilter(), changed_since=since))
             for report in rumour.reports
-            if report.known_at >= since and any(item.is_news for item in report.new)
+            if report.known_at >= since and report.is_news
         ]
         return sorted(found, key=lambda change: change.report.known_at, reverse=True)
 

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from mercato.model import AT_HAND, ENDS, SETTLED, Claim, ClaimKind, Role, Stage
-from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
@@ -18,7 +16,8 @@ from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry
-from mercato.rumours.names import PLAIN, Names, name_words, person_plain
+from mercato.rumours.ids import rumour_id, with_aliases
+from mercato.rumours.names import Names, name_words
 from mercato.rumours.news import certainty_of, facts_of, is_announced, news_of
 from mercato.rumours.paths import (
     Sourced,
@@ -70,11 +69,6 @@ class _Facts:
     """The key and the name of his club, where it goes without saying."""
 
 
-def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
-    """A rumour's id: it stays while person, club and window do, and is one of its `aliases` after that."""
-    return hashlib.sha256("\0".join((person, kind.value, club, window)).encode()).hexdigest()[:12]
-
-
 def copies_among(
     entries: Iterable[Entry],
     prints: Mapping[str, Print],
@@ -123,7 +117,7 @@ def build_file(
     found = []
     for pair, group in groups.items():
         rumour = _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
-        found.append(_with_aliases(rumour, (as_said[entry.number] for entry in group), names))
+        found.append(with_aliases(rumour, (as_said[entry.number] for entry in group), names))
     position = names.position(person) or _position_said(ordered)
     found = with_one_signing([replace(rumour, position=position) for rumour in found])
     return [with_rivals(rumour, found, lasts) for rumour in found]
@@ -261,19 +255,6 @@ def _rumour(
     running, new = person_facts.contract, conflicts.new_contract(entries, person_facts.origins)
     rumour = replace(rumour, new_contract=new.value, new_contract_origins=new.origins) if new else rumour
     return _with_contract(rumour, running, everything, names) if running else rumour
-
-
-def _with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """With the ids that its entries would give it alone, before a split, or without an imported register."""
-    ids: set[str] = set()
-    for entry in entries:
-        person, goal = entry.claim.person, entry.claim.goal
-        plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
-        unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
-        clubs = {rumour.club, entry.club, *unlisted}
-        people = {rumour.person, entry.node, person.id or entry.node, *plain}
-        ids.update(rumour_id(one, entry.claim.kind, club, rumour.window) for one in people for club in clubs)
-    return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))
 
 
 def _with_contract(rumour: Rumour, contract: ConflictValue, entries: Sequence[Entry], names: Names) -> Rumour:

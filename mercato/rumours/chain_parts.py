@@ -60,6 +60,17 @@ class Chain:
         """What hangs on an event directly."""
         return [link.effect for link in self.links if link.cause == key]
 
+    def breaks_before(self, key: str) -> list[ChainEvent]:
+        """The broken events that an event hangs on, directly or through others that only hang on them."""
+        hanging = {event.key for event in self.events if event.state is EventState.HANGS_ON_BROKEN}
+        causes: set[str] = set()
+        front = {key} & hanging
+        while front:
+            new = {link.cause for link in self.links if link.effect in front} - causes
+            causes |= new
+            front = new & hanging
+        return [event for event in self.events if event.key in causes and event.state is EventState.BROKEN]
+
     def roots(self) -> list[str]:
         """The events that hang on nothing."""
         caused = {link.effect for link in self.links}

@@ -7,11 +7,16 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from mercato.model import AT_HAND, SETTLED, ClaimKind, Deal, Stage
+from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
+from mercato.rumours.news import OLD_NEWS
 
+UNBROKEN = timedelta(days=21)
+"""The longest silence over which a story of a coach is followed across a deadline."""
 _AT_ONCE = timedelta(days=3)
 """Nobody is bought twice in so short a time; weeks later he may have been sold on."""
 _LONGEST_LOAN = timedelta(days=760)  # two seasons
+_STILL_CALLED_THEIRS = timedelta(days=30)
 _NEW_CLUB = "new club"
 
 
@@ -67,6 +72,8 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
     forestalling = [other for other in sooner if _forestalls(other, rumour)]
     closing += (other for other in forestalling if settles(other, rumour))
+    left = (other for other in earlier if other.is_reported_done and _is_warmed_up(rumour, other))
+    closing += sorted((other for other in left if settles(other, rumour)), key=lambda other: other.id)
     closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_return(other, loans)]
     return replace(
         rumour,
@@ -83,10 +90,18 @@ def is_candidate(rumour: Rumour) -> bool:
 
 
 def with_appointments(candidate: Rumour, appointments: Iterable[Rumour]) -> Rumour:
-    """A candidate's rumour with that appointment, of those of its club and window, which has ended it."""
-    ending = (one for one in appointments if one.post == candidate.post and _is_overtaken(candidate, one))
+    """A candidate's rumour with that appointment, of those of its club around its window, which has ended it."""
+    near = (one for one in appointments if one.window == candidate.window or _is_across_the_deadline(candidate, one))
+    ending = (one for one in near if one.post == candidate.post and _is_overtaken(candidate, one))
     first = min(ending, key=lambda one: (one.turned_at, one.id), default=None)
     return replace(candidate, taken=first.id) if first else candidate
+
+
+def _is_across_the_deadline(candidate: Rumour, appointment: Rumour) -> bool:
+    """Whether only a deadline parts the two. Who is wanted for the summer outlasts the caretaker of January."""
+    last = candidate.reports[-1].when.latest
+    was_told_ahead = last.date() <= appointment.closes < candidate.closes
+    return abs(appointment.turned_at - last) <= UNBROKEN and not was_told_ahead
 
 
 def settles(done: Rumour, rumour: Rumour) -> bool:
@@ -138,8 +153,21 @@ def _binds(done: Rumour, rumour: Rumour) -> bool:
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     """Whether a rumour is not told since a step. The articles on the step itself look back on other suitors."""
     telling = {report.document_id for report in done.reports if report.stage is Stage.DONE}
-    since = (report for report in rumour.reports if report.when.latest >= done.turned_at)
+    since = (one for one in rumour.reports if one.when.latest >= done.turned_at and not _is_late_relay(one, done))
     return all(report.document_id in telling and report.stage not in AT_HAND for report in since)
+
+
+def _is_late_relay(report: Report, done: Rumour) -> bool:
+    """Whether a report passes on nothing new, by somebody who may not have heard of a step yet."""
+    is_second_hand = report.role in (ReportRole.RELAY, ReportRole.ECHO)
+    return is_second_hand and report.when.latest - done.turned_at <= OLD_NEWS and not report.is_news
+
+
+def _is_warmed_up(rumour: Rumour, done: Rumour) -> bool:
+    """Whether old talk is told again in the next window as if he were still at the club that he has just left."""
+    is_as_before = done.kind is ClaimKind.MOVE and not done.is_loan and rumour.from_keys == (done.home,)
+    is_soon = rumour.reports[-1].when.latest - done.turned_at <= _STILL_CALLED_THEIRS
+    return is_as_before and is_soon and rumour.stage is Stage.INTEREST and Newness.RECYCLED in rumour.reports[0].new
 
 
 def _is_all_before(rumour: Rumour, done: Rumour) -> bool:

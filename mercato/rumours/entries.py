@@ -34,6 +34,8 @@ class Entry:
     clubs: frozenset[str]
     home: str = ""
     runs_to: str = ""
+    moved_from: str = ""
+    """Its own window, where it goes on with a story of another."""
 
     @property
     def when(self) -> TimeRange:
@@ -133,7 +135,9 @@ class EntryMaker:
 
 def _lag(claim: Claim, day: date) -> timedelta:
     """For how long after a deadline such a claim is still of the window that has closed."""
-    if claim.kind is not ClaimKind.STAY and claim.role is Role.PLAYER and claim.stage in _FAILED:
+    if claim.role is Role.COACH and claim.stage is not Stage.DONE:
+        return timedelta()  # no deadline ends what is under way with him: it is placed with its later reports
+    if claim.kind is not ClaimKind.STAY and claim.stage in _FAILED:
         return timedelta(days=7)  # what has fallen through is told for days, and nobody bids for the next window yet
     if claim.kind is not ClaimKind.STAY and claim.stage is Stage.INTEREST:
         return timedelta()  # who only watches on the morning after looks to the next window

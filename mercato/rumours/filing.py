@@ -11,12 +11,12 @@ from mercato.ledger.dialect import Database
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.build import build_file, copies_among
-from mercato.rumours.deferring import FileKey, with_deferred, year_begins
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.finding import key_rows
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.joining import earlier_of
 from mercato.rumours.kept_prints import KeptPrints
+from mercato.rumours.placing import FileKey, Trail, placed_in, windows_of
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import claims_numbered, marks, parts
 from mercato.rumours.tables import rumour_row
@@ -25,6 +25,7 @@ _TOGETHER = 4_000
 """Claims of the people who are done together: bounds the memory, whatever is said of them."""
 
 _RUMOUR = msgspec.json.Decoder(Rumour)
+_TRAIL = msgspec.json.Decoder(Trail | None)
 _DOCUMENTS = msgspec.json.Decoder(dict[str, list[int]])
 _COPIES = msgspec.json.Decoder(list[tuple[str, str, float]])
 
@@ -60,27 +61,40 @@ class Filing:
         self.entries: dict[int, Entry] = {}
 
     def build(self, files: Iterable[FileKey]) -> None:
-        """Make some files anew, with the others of their year, and the later ones of the same persons."""
-        first: dict[str, int] = {}
+        """Make some files anew, with those that claims move into or out of, and the later ones of the same persons."""
+        touched: dict[str, set[str]] = {}
         for person, window in files:
-            first[person] = min(year_begins(window), first.get(person, order(window)))
-        for part in parts(sorted(first)):
-            claims = self._claims({person: first[person] for person in part})
+            touched.setdefault(person, set()).add(window)
+        for part in parts(sorted(touched)):
+            first: dict[str, int] = {}
+            claims: dict[str, dict[FileKey, list[int]]] = {}
+            for person, (windows, changed) in self._placed(part).items():
+                first[person] = min(map(order, touched[person] | changed))
+                claims[person] = {(person, w): held for w, held in windows.items() if order(w) >= first[person]}
             for people in _together(part, claims):
-                held = {key: numbers for person in people for key, numbers in claims.get(person, {}).items()}
+                held = {key: numbers for person in people for key, numbers in claims[person].items()}
                 self._build(_People({person: first[person] for person in people}, held))
 
-    def _claims(self, first: Mapping[str, int]) -> dict[str, dict[FileKey, list[int]]]:
-        """The claims of people from the first window on, by person and file."""
+    def _placed(self, people: Sequence[str]) -> dict[str, tuple[dict[str, list[int]], set[str]]]:
+        """Each one's claims by window, and the windows that a claim has just left or entered; that is noted."""
         sql = (
-            "SELECT p.person, e.window_label, e.claim FROM rumour_person p JOIN rumour_entry e "
-            f"ON e.block = p.block AND e.node = p.node WHERE p.person IN ({marks(list(first))})"
+            "SELECT p.person, e.claim, e.window_label, e.trail FROM rumour_person p JOIN rumour_entry e "
+            f"ON e.block = p.block AND e.node = p.node WHERE p.person IN ({marks(people)})"
         )
-        found: dict[str, dict[FileKey, list[int]]] = {}
-        for person, window, claim in self._database.execute(sql, list(first)):
-            key = (str(person), str(window))
-            if order(key[1]) >= first[key[0]]:
-                found.setdefault(key[0], {}).setdefault(key, []).append(int(str(claim)))
+        rows: dict[str, list[tuple[int, str, Trail | None]]] = {person: [] for person in people}
+        for person, claim, window, trail in self._database.execute(sql, people):
+            rows[str(person)].append((int(str(claim)), str(window), _TRAIL.decode(str(trail))))
+        found: dict[str, tuple[dict[str, list[int]], set[str]]] = {}
+        moved: list[tuple[str, int]] = []
+        for person, his in rows.items():
+            placed = windows_of(trail for _, _, trail in his if trail)
+            windows, changed = found[person] = {}, set()
+            for number, kept, _ in his:
+                windows.setdefault(window := placed.get(number, kept), []).append(number)
+                if window != kept:
+                    moved.append((window, number))
+                    changed |= {kept, window}
+        self._database.execute_many("UPDATE rumour_entry SET window_label = ? WHERE claim = ?", moved)
         return found
 
     def _build(self, people: _People) -> None:
@@ -88,11 +102,10 @@ class Filing:
         numbers = [number for held in people.claims.values() for number in held]
         missing = [number for number in numbers if number not in self.entries]
         made_now = {row.number: self._maker.entry(*row) for row in claims_numbered(self._database, missing)}
-        as_told = {
-            key: [self.entries.get(number) or made_now[number] for number in sorted(held)]
+        files = {
+            key: [placed_in(self.entries.get(number) or made_now[number], key[1]) for number in sorted(held)]
             for key, held in people.claims.items()
         }
-        files = with_deferred(as_told, self._maker.names)
         documents = [{entry.source.id for entry in held} for held in files.values()]
         compared = sorted(set().union(*(held for held in documents if len(held) > 1)))
         prints = self._prints.keep(compared)

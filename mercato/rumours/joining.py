@@ -8,10 +8,11 @@ from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
 from mercato.rumours.build import Earlier, Pair, build_file, copies_among
-from mercato.rumours.deferring import FileKey, with_deferred
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.hindsight import with_hindsight
+from mercato.rumours.names import Names
 from mercato.rumours.people import Mention, settle
+from mercato.rumours.placing import FileKey, placed_in, trail_of, windows_of
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.verdicts import Judged
@@ -23,10 +24,7 @@ def join(rows: Iterable[ClaimRow], maker: EntryMaker, judged: Judged, prints: Pr
     """All rumours of some claims, by person and window."""
     entries = [maker.entry(*row) for row in rows]
     people = people_of(entries, judged)
-    as_told: dict[FileKey, list[Entry]] = {}
-    for entry in entries:
-        as_told.setdefault((people[entry.block, entry.node], entry.window), []).append(entry)
-    files = with_deferred(as_told, maker.names)
+    files = _files(entries, people, maker.names)
     by_person: dict[str, list[Rumour]] = {}
     for person, window in sorted(files, key=lambda f: (f[0], order(f[1]))):
         held = files[person, window]
@@ -35,6 +33,19 @@ def join(rows: Iterable[ClaimRow], maker: EntryMaker, judged: Judged, prints: Pr
         before = by_person.setdefault(person, [])
         before += build_file(person, window, held, copies, earlier_of(before), maker.names)
     return [rumour for theirs in by_person.values() for rumour in with_hindsight(theirs)]
+
+
+def _files(entries: Iterable[Entry], people: Mapping[tuple[str, str], str], names: Names) -> dict[FileKey, list[Entry]]:
+    by_person: dict[str, list[Entry]] = {}
+    for entry in entries:
+        by_person.setdefault(people[entry.block, entry.node], []).append(entry)
+    files: dict[FileKey, list[Entry]] = {}
+    for person, his in by_person.items():
+        windows = windows_of(filter(None, (trail_of(entry, names) for entry in his)))
+        for entry in his:
+            window = windows.get(entry.number, entry.window)
+            files.setdefault((person, window), []).append(placed_in(entry, window))
+    return files
 
 
 def people_of(entries: Iterable[Entry], judged: Judged) -> dict[tuple[str, str], str]:

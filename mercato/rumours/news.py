@@ -17,7 +17,9 @@ from mercato.rumours.rates import is_conversion
 STALE_AFTER = timedelta(days=14)
 """A transfer story that brought nothing for two weeks has stopped moving, in the middle of a window or out of it."""
 
-_OLD_NEWS = timedelta(days=7)  # for so long after an end, sites still pass on what was told before it
+OLD_NEWS = timedelta(days=7)
+"""For so long after an end, sites still pass on what was told before it."""
+
 _BARGAINING = (Stage.TALKS, Stage.BID, Stage.ADVANCED)
 _OUTVOTES = 2  # origins that tell of bargaining, against a single one that had it done
 _SURENESS = (Certainty.DENIED, Certainty.ASKED, Certainty.SPECULATED, Certainty.REPORTED, Certainty.FACT)
@@ -145,7 +147,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     # Who writes just after an end may not have heard of it: what his source said before is then as if just said.
     lately = {step: max(when, heard.ended or when) for step, when in said.items()}
     drifts = _drifts(report, said)
-    is_old = _is_outbid(report, heard) or (not adds and _is_behind(report, heard))
+    is_old = _is_outbid(report, heard) or _is_answered(report, heard) or (not adds and _is_behind(report, heard))
     is_word = not (drifts or is_old or _retells(report, lately, adds=adds))
     if is_word and _goes_on(report, heard):
         heard.going_on.add(origin)
@@ -216,7 +218,7 @@ def _is_behind(report: Sourced, heard: Heard) -> bool:
     has_collapsed = heard.stage is Stage.WITHDRAWN and any(stage in AT_HAND for stage, _ in told)
     if not (report.gathered or (has_collapsed and report.stage is Stage.INTEREST)):
         return False
-    is_soon = any(stage in ENDS and report.when.latest - at <= _OLD_NEWS for stage, at in told)
+    is_soon = any(stage in ENDS and report.when.latest - at <= OLD_NEWS for stage, at in told)
     return is_soon and any(0 <= rung(report.stage) <= rung(stage) for stage, _ in told)
 
 
@@ -229,6 +231,14 @@ def _is_outbid(report: Sourced, heard: Heard) -> bool:
     refused = _fees(report) & heard.refused if report.stage is Stage.REJECTED else ()
     pairs = ((fee, offer) for fee in refused for offer in heard.offered if fee.currency == offer.currency)
     return any(fee.high < (1 - SAME_FEE) * offer.low for fee, offer in pairs)
+
+
+def _is_answered(report: Sourced, heard: Heard) -> bool:
+    """Whether a bid is the one that has just been refused."""
+    if report.stage is not Stage.BID or heard.stage is not Stage.REJECTED or not heard.refused & _fees(report):
+        return False
+    refusals = (said[Stage.REJECTED] for said in heard.said.values() if Stage.REJECTED in said)
+    return any(report.when.latest - at <= RETOLD_WITHIN for at in refusals)
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

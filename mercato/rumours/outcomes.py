@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Protocol
 
 from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
 from mercato.register import Register
+from mercato.register.seasons import around
+from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.clubs import is_short_for
 from mercato.rumours.names import PLAIN, Names
 
@@ -76,6 +78,19 @@ def listed_club(club: ClubRef | None, names: Names) -> ClubRef | None:
         return club
     key = names.club_key(ClubRef(club.name))
     return club if key.startswith(PLAIN) else ClubRef(club.name, key)
+
+
+def moves_for(
+    rumour: Rumour, listed: Listed, names: Sequence[str], until: datetime | None, last: int
+) -> list[ListedMove]:
+    """The listed moves of a rumour's window; for a coach also those just across a deadline from its last report."""
+    moves = listed.moves_of(names, rumour.window, until, last)
+    if not rumour.post:
+        return moves
+    told = rumour.reports[-1].when.latest.date()
+    before, _, after = around(rumour.window)
+    others = (move for window in (before, after) for move in listed.moves_of(names, window, until, last))
+    return [*moves, *(move for move in others if move.day and timedelta() <= move.day - told <= UNBROKEN)]
 
 
 def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> Rumour:

@@ -61,9 +61,7 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
 
 def _news_between(rumour: Rumour, start: datetime, end: datetime) -> int:
     """Reports with news in a span, the start not included."""
-    return sum(
-        start < report.when.latest <= end and any(item.is_news for item in report.new) for report in rumour.reports
-    )
+    return sum(start < report.when.latest <= end and report.is_news for report in rumour.reports)
 
 
 def _momentum(this: int, before: int) -> Momentum:

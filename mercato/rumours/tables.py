@@ -10,15 +10,17 @@ from mercato.register.seasons import order
 from mercato.rumours.entries import Entry
 from mercato.rumours.finding import words_of
 from mercato.rumours.joining import first_seen
+from mercato.rumours.names import Names
+from mercato.rumours.placing import trail_of
 
-FORM = "28"
+FORM = "29"
 """Counted up when the same ledger would give other rows; the store is then made again."""
 
 TABLES = {
     "rumour_state": "CREATE TABLE rumour_state (name TEXT PRIMARY KEY, value TEXT NOT NULL)",
     "rumour_entry": """CREATE TABLE rumour_entry (claim INTEGER PRIMARY KEY, article TEXT NOT NULL,
         document_id TEXT NOT NULL, block TEXT NOT NULL, node TEXT NOT NULL, name TEXT NOT NULL, clubs TEXT NOT NULL,
-        first_seen TEXT NOT NULL, window_label TEXT NOT NULL, home TEXT NOT NULL)""",
+        first_seen TEXT NOT NULL, window_label TEXT NOT NULL, home TEXT NOT NULL, trail TEXT NOT NULL)""",
     "rumour_person": """CREATE TABLE rumour_person (block TEXT NOT NULL, node TEXT NOT NULL, person TEXT NOT NULL,
         PRIMARY KEY (block, node))""",
     "rumour_file": """CREATE TABLE rumour_file (person TEXT NOT NULL, window_label TEXT NOT NULL,
@@ -43,8 +45,8 @@ INDEXES = (
 )
 
 
-def entry_row(entry: Entry) -> tuple[object, ...]:
-    """A claim in force, as a row of `rumour_entry`."""
+def entry_row(entry: Entry, names: Names) -> tuple[object, ...]:
+    """A claim in force, as a row of `rumour_entry`; filing may give it another window."""
     return (
         entry.number,
         entry.source.key,
@@ -56,6 +58,7 @@ def entry_row(entry: Entry) -> tuple[object, ...]:
         first_seen(entry),
         entry.window,
         entry.home,
+        msgspec.json.encode(trail_of(entry, names)).decode(),
     )
 
 

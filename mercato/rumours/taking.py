@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from mercato.ledger.dialect import Database
-from mercato.rumours.deferring import FileKey
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filing import Filing
 from mercato.rumours.joining import add_mention
 from mercato.rumours.kept_prints import KeptPrints
 from mercato.rumours.names import PLAIN, Names, block_of
 from mercato.rumours.people import Mention, settle
+from mercato.rumours.placing import FileKey
 from mercato.rumours.reading import claims_in_force, claims_numbered, marks, parts
 from mercato.rumours.tables import entry_row
 from mercato.rumours.verdicts import Judged
@@ -38,9 +38,8 @@ class Taking:
             touched.update((str(block), str(node), str(window)) for block, node, window in rows)
             self._database.execute(f"DELETE {old}", part)
         entries = [self._maker.entry(*row) for row in claims_in_force(self._database, None, articles)]
-        self._database.execute_many(
-            f"INSERT INTO rumour_entry VALUES ({marks(range(10))})", [entry_row(e) for e in entries]
-        )
+        new = [entry_row(entry, self._maker.names) for entry in entries]
+        self._database.execute_many(f"INSERT INTO rumour_entry VALUES ({marks(range(11))})", new)
         touched.update((e.block, e.node, e.window) for e in entries)
         self._filing.entries = {entry.number: entry for entry in entries}
         self._filing.build(self._settled({block for block, _, _ in touched}, touched))
@@ -62,7 +61,7 @@ class Taking:
             for entry in (self._maker.entry(*row) for row in claims_numbered(self._database, sorted(held))):
                 if entry.node != held[entry.number][1]:
                     moved.append((entry.node, entry.number))
-                    touched.update((held[entry.number], (entry.block, entry.node, entry.window)))
+                    touched.update((held[entry.number], (entry.block, entry.node, held[entry.number][2])))
             self._database.execute_many("UPDATE rumour_entry SET node = ? WHERE claim = ?", moved)
         self._filing.build(self._settled(blocks, touched))
 

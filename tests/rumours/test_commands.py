@@ -17,7 +17,7 @@ from mercato.interfaces.cli.main import cli
 from mercato.interfaces.cli.serve import make_app
 from mercato.interfaces.wording.rumours import lead_words
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, Deal, Money, MoneyKind
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, Money, MoneyKind, PersonRef, Role
 from mercato.model.reports import Lead
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
@@ -413,3 +413,52 @@ def test_verdicts_call_people_as_a_user_would(run: Run) -> None:
     listed = " ".join(run("merge", "--list").stdout.split())
     assert "Tomo Brankovic @ Fulham" in listed
     assert "Tomo Brankovic @ Celtic" in listed
+
+
+def test_an_old_rumour_shows_no_price_of_later_years(run: Run, tmp_path: Path) -> None:
+    price = move("Ada Novello", None, stage=None, kind=ClaimKind.PRICE, club="Roma", fee=Money(6e7, 6e7, "EUR"))
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2019-07-02", "Marca", move("Ada Novello", "Fulham", "Roma"))
+        say(ledger, "2024-07-01", "Bild", price)
+    (rumour,) = rows(run("rumours", "--json", "--person", "Novello"))
+    assert "60,000,000" in run("person", "Novello").stdout
+    assert "60,000,000" not in run("rumour", str(rumour["id"])).stdout
+
+
+def test_a_club_counts_the_interest_that_is_no_longer_told(run: Run, tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-03-01", "Marca", move("Ada Novello", "Fulham"), move("Bea Lindqvist", "Fulham", stage="bid"))
+        say(ledger, "2024-07-01", "Bild", move("Cleo Marchetti", "Fulham"))
+    asked = ("club", "Fulham", "--as-of", "2024-07-10")
+    shown = run(*asked).stdout
+    assert [name in shown for name in ("Novello", "Lindqvist", "Marchetti")] == [False, True, True]
+    assert "1 rumour of mere interest" in shown
+    assert "Novello" in run(*asked, "--all").stdout
+    assert "Novello" in run(*asked, "--json").stdout
+
+
+def test_a_signing_that_is_not_believed_is_marked_in_the_list(run: Run, tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Fulham", "Roma", confidence=0.9))
+        say(ledger, "2024-07-02", "Bild", move("Ada Novello", "Fulham", "Roma", "done", confidence=0.5))
+    assert "(doubted)" in run("rumours", "--person", "Novello").stdout
+
+
+def test_a_rumour_names_the_break_at_the_head_of_its_chain(run: Run, tmp_path: Path) -> None:
+    leaves = Condition("if she goes", None, ClaimKind.EXIT, PersonRef("Bea Lindqvist"), from_=ClubRef("Fulham"))
+    renews = move("Bea Lindqvist", None, stage="done", kind=ClaimKind.STAY, club="Fulham")
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Fulham", "Roma", condition=leaves))
+        say(ledger, "2024-07-10", "Bild", renews)
+    (rumour,) = rows(run("rumours", "--json", "--person", "Novello"))
+    told = 'broken: "Bea Lindqvist leaves Fulham": stays with Fulham'
+    assert told in run("rumour", str(rumour["id"]), "--as-of", "2024-07-20").stdout
+    assert "broken" not in run("rumour", str(rumour["id"]), "--as-of", "2024-07-05").stdout
+
+
+def test_a_list_closes_a_coachs_story_across_the_deadline(run: Run, tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-09-01", "Marca", move("Ada Novello", "Fulham", "Roma", "agreed", role=Role.COACH))
+    listed(run, tmp_path, "Ada Novello,Roma,Fulham,2024-09-02")
+    (rumour,) = rows(run("rumours", "--json", "--person", "Novello", "--status", "done"))
+    assert rumour["window"] == "2025-winter"

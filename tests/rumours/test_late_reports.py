@@ -7,20 +7,18 @@ from typing import Any
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef, Timing
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef
 from mercato.model.reports import Newness
 from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.rumours.chain_parts import EventState
 from mercato.rumours.club_view import club_view
 from mercato.rumours.rates import current_fees
-from mercato.rumours.store import RumourStore
 from tests.rumours.made import book, move, say
 from tests.rumours.test_paths import ADA, only
 from tests.rumours.test_turns import bound, statuses, step, tell
 
 LENT = move(ADA, "Everton", "Roma", "done", deal=Deal.LOAN)
-JANUARY = Timing("in January", "2025-winter")
 BACK = move(ADA, "Roma", "Everton", "done")
 
 
@@ -148,31 +146,45 @@ def test_a_departure_in_a_chain_goes_by_what_was_told_last(
 
 
 @pytest.mark.parametrize(
-    ("day", "outlet", "report", "windows"),
-    [
-        ("21", "Bild", step("interest", cites=["Marca"]), ["2025-summer"]),
-        ("25", "Marca", step("talks"), ["2025-summer"]),
-        ("21", "Bild", step("interest"), ["2025-summer", "2025-winter"]),
-        ("05", "Bild", step("interest", cites=["Marca"]), ["2025-summer", "2025-winter"]),
-        ("21", "Bild", step("interest", cites=["Marca"], when=JANUARY), ["2025-summer", "2025-winter"]),
-        ("25", "Marca", step("bid"), ["2025-summer", "2025-winter"]),
-    ],
-    ids=["a relay", "its own sequel", "another origin", "before it", "a time of its own", "a bid"],
+    ("day", "offer", "stands"),
+    [("04", 40, "rejected"), ("04", 50, "bid"), ("04", 0, "bid"), ("20", 40, "bid")],
+    ids=["the same", "a higher one", "no sum to tell by", "weeks later"],
 )
-@pytest.mark.parametrize("source_first", [True, False])
-def test_who_passes_on_a_story_for_the_summer_does_not_make_it_januarys(
-    ledger: Ledger,
-    register: Register,
-    day: str,
-    outlet: str,
-    report: dict[str, Any],
-    windows: list[str],
-    source_first: bool,
+def test_a_bid_that_is_told_just_after_its_refusal_is_no_new_one(
+    ledger: Ledger, register: Register, day: str, offer: float, stands: str
 ) -> None:
-    told = [("20", "Marca", step("interest", when=Timing("next summer", "2025-summer"))), (day, outlet, report)]
-    store = RumourStore(ledger, register)
-    for when, who, claim in told if source_first else reversed(told):
-        say(ledger, f"2024-10-{when}", who, claim)
-        store.update()
-    for rumours in (store.rumours(), book(ledger, register, "2024-11-01").rumours()):
-        assert sorted(one.window for one in rumours) == windows
+    tell(ledger, ("03", "Marca", step("rejected", 40)), (day, "Bild", step("bid", offer)))
+    assert only(ledger, register).stage == stands
+
+
+@pytest.mark.parametrize(
+    ("day", "report", "status"),
+    [
+        ("11", step("talks", cites=["Marca"]), "off"),
+        ("11", step("talks"), "open"),
+        ("11", step("bid", 40, cites=["Marca"]), "open"),
+        ("25", step("talks", cites=["Marca"]), "open"),
+    ],
+    ids=["old news", "another origin", "a new step", "weeks later"],
+)
+def test_who_passes_on_old_talk_does_not_undo_a_renewal(
+    ledger: Ledger, register: Register, day: str, report: dict[str, Any], status: str
+) -> None:
+    renewal = bound(ClaimKind.STAY, "Roma", "2030", "done")
+    tell(ledger, ("01", "Marca", step("talks")), ("10", "AS", renewal), (day, "Bild", report))
+    assert statuses(ledger, register)["move Arsenal"] == status
+
+
+@pytest.mark.parametrize(
+    ("day", "home", "status"),
+    [("09-10", "Roma", "elsewhere"), ("09-10", "Everton", "open"), ("11-20", "Roma", "open")],
+    ids=["as if unsold", "from his new club", "months later"],
+)
+def test_old_talk_that_is_told_after_a_sale_opens_nothing(
+    ledger: Ledger, register: Register, day: str, home: str, status: str
+) -> None:
+    say(ledger, "2024-08-10", "Marca", step("interest"))
+    say(ledger, "2024-08-23", "AS", move(ADA, "Everton", "Roma", "done"))
+    say(ledger, f"2024-{day}", "Bild", move(ADA, "Arsenal", home))
+    held = book(ledger, register, "2024-12-01")
+    assert [held.standing(one).status for one in held.rumours() if one.window == "2025-winter"] == [status]

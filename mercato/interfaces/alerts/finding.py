@@ -19,6 +19,7 @@ from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Rumour
 from mercato.rumours.book import RumourBook
+from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter
 
 if TYPE_CHECKING:
@@ -62,11 +63,13 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
 def _said(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
     """What an article says, the same after an edit that changes neither stage nor facts.
 
-    The person is as the text has him: a rumour gets another id when two names turn out to be one person.
+    The person is as the text has him: a rumour gets another id when two names turn out to be one person. So is the
+    window, which a later report may change.
     """
-    person = book.view.claim(report.claims[0])[0].claim.person
-    who = person.id or fold(person.name)
-    return who, str(rumour.kind), rumour.club, rumour.window, str(report.stage), *report.facts
+    stored, _ = book.view.claim(report.claims[0])
+    who = stored.claim.person.id or fold(stored.claim.person.name)
+    window = EntryMaker(book.names).entry(0, stored.claim, stored.source).window
+    return who, str(rumour.kind), rumour.club, window, str(report.stage), *report.facts
 
 
 def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
@@ -110,7 +113,7 @@ def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, w
 def _happened(event: Event, rumour: Rumour, report: Report) -> bool:
     match event:
         case Event.NEWS:
-            return any(item.is_news for item in report.new)
+            return report.is_news
         case Event.ORIGIN:
             # A source that has only come round to the standing step is no further origin.
             heard = (one for one in rumour.reports if one.origin == report.origin and Newness.NEW_ORIGIN in one.new)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -11,9 +12,14 @@ import click
 from mercato.interfaces.cli.book_options import as_of_option, doubts_about, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
+from mercato.model import Stage
+from mercato.model.counting import counted
 
 if TYPE_CHECKING:
+    from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook
+
+_SILENT = timedelta(days=60)
 
 
 @click.command()
@@ -22,7 +28,7 @@ if TYPE_CHECKING:
 @json_option
 @as_of_option
 @click.option("--window", metavar="WINDOW", help="One transfer window, such as 2025-summer.")
-@click.option("--all", "everything", is_flag=True, help="Also what is over.")
+@click.option("--all", "everything", is_flag=True, help="Also what is over, and interest that is no longer told.")
 def club(
     name: str,
     ledger_file: Path | str | None,
@@ -39,7 +45,7 @@ def club(
 
 def show(book: RumourBook, name: str, window: str | None, everything: bool, as_json: bool) -> None:
     """Print a club's business as tables, or as one JSON line."""
-    from mercato.interfaces.wording.rumours import COLUMNS, record, row
+    from mercato.interfaces.wording.rumours import record
     from mercato.rumours.club_view import club_view
 
     view = club_view(book, name, window, open_only=not everything)
@@ -56,9 +62,7 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
         )
         return
     for part, found in parts:
-        if found:
-            print_lines([part])
-            print_table(COLUMNS, (row(r, book.standing(r)) for r in found))
+        _show_part(book, part, found, everything)
     if view.contracts:
         print_lines(["contracts"])
         print_table(("person", "until", "said by", "conflict"), [c.row for c in view.contracts])
@@ -68,6 +72,20 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
     if view.is_empty:
         more = "." if everything else " that is current; --all also shows what is over."
         say(f"Nothing is said of anybody joining, leaving or staying at {name!r}{more}")
+
+
+def _show_part(book: RumourBook, part: str, found: Sequence[Rumour], everything: bool) -> None:
+    """A big club is linked with hundreds between two windows; mere interest that nobody tells any more is counted."""
+    from mercato.interfaces.wording.rumours import COLUMNS, row
+
+    since = book.now - _SILENT
+    shown = [r for r in found if everything or r.stage is not Stage.INTEREST or r.reports[-1].when.latest >= since]
+    if found:
+        print_lines([part])
+    if shown:
+        print_table(COLUMNS, (row(r, book.standing(r)) for r in shown))
+    if silent := len(found) - len(shown):
+        print_lines([f"{counted(silent, 'rumour')} of mere interest, not told for {_SILENT.days} days: see --all"])
 
 
 def _as_json(contracts: Any, sought: Any) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -59,8 +59,8 @@ def show(book: RumourBook, name: str, as_json: bool) -> None:
         )
 
 
-def show_prices(book: RumourBook, name: str) -> None:
-    """Print what was last said to be asked for somebody, and his release clause: these are of no single rumour."""
+def show_prices(book: RumourBook, name: str, until: date | None = None) -> None:
+    """Print what was last said, by a day, to be asked for somebody, and his clause: these are of no single rumour."""
     from mercato.interfaces.claims import claims_asked
     from mercato.interfaces.wording.claims import SHORT_ID, cited, money
     from mercato.ledger import ClaimFilter
@@ -71,7 +71,7 @@ def show_prices(book: RumourBook, name: str) -> None:
             *(told.claim.id[:SHORT_ID], told.source.published or "", told.claim.person.name),
             *(fee.kind.value.replace("_", " "), money(fee), cited(told.claim) or told.source.outlet),
         )
-        for told in claims_asked(book, ClaimFilter(person=name, kinds=(ClaimKind.PRICE,), limit=_PRICES))
+        for told in claims_asked(book, ClaimFilter(person=name, kinds=(ClaimKind.PRICE,), until=until, limit=_PRICES))
         if (fee := told.claim.fee)
     ]
     if rows:

@@ -45,7 +45,7 @@ def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of:
         print_lines(_path(found))
         print_lines(_facts(found, standing))
         print_lines(_others(book, found))
-        show_prices(book, found.person if found.person in book.register.people else found.person_name)
+        show_prices(book, found.person if found.person in book.register.people else found.person_name, found.closes)
         print_lines(_evidence(book, found))
 
 
@@ -138,9 +138,10 @@ def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
 
     if found.conditions:
         yield from ("", "conditions", *dict.fromkeys(f"  {said.text} ({said.origin})" for said in found.conditions))
-        events = (event for chain in book.chains(found.person_name, window=found.window) for event in chain.events)
-        shaken = (event for event in events if event.state in (EventState.IN_DOUBT, EventState.HANGS_ON_BROKEN))
-        yield from (f"  {one.state.value}: {one.why}" for one in shaken if one.key == f"rumour {found.id}")
+        for chain in book.chains(found.person_name, window=found.window):
+            shaken = (one for one in chain.events if one.state in (EventState.IN_DOUBT, EventState.HANGS_ON_BROKEN))
+            yield from (f"  {one.state.value}: {one.why}" for one in shaken if one.key == f"rumour {found.id}")
+            yield from (f'  broken: "{one.words}": {one.why}' for one in chain.breaks_before(f"rumour {found.id}"))
     for other in book.in_exchange(found):
         yield from ("", f"in exchange for {other.person_name}: {other.id[:SHORT_ID]}")
     if found.rivals:

@@ -67,10 +67,7 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
         name = asked.club or asked.person
         title = f"mercato: {book.called(name)}" if name else "mercato"
         changes = [
-            Change(rumour, report)
-            for rumour in book.rumours(asked)
-            for report in rumour.reports
-            if any(item.is_news for item in report.new)
+            Change(rumour, report) for rumour in book.rumours(asked) for report in rumour.reports if report.is_news
         ]
         newest = sorted(changes, key=lambda one: one.report.arrival, reverse=True)[:_ENTRIES]
         if form == "json":

@@ -8,7 +8,7 @@ from typing import Any
 import msgspec
 
 from mercato.interfaces.wording.claims import SHORT_ID, pay
-from mercato.model import ClaimKind
+from mercato.model import ClaimKind, Stage
 from mercato.model.counting import counted
 from mercato.model.reports import Lead, Report
 from mercato.model.rumours import FusedFee, Rumour, SaidFee, SaidTerms
@@ -35,6 +35,12 @@ def _noted(note: str) -> str:
     return f" ({note})" if note else ""
 
 
+def _doubt(rumour: Rumour) -> str:
+    if rumour.may_be_misread:
+        return "misread?"
+    return "doubted" if rumour.stage is Stage.DONE and rumour.doubtful and not rumour.came_true else ""
+
+
 def row(rumour: Rumour, standing: Standing) -> tuple[object, ...]:
     """A rumour as a line of a table with COLUMNS."""
     last = rumour.last_news
@@ -43,7 +49,7 @@ def row(rumour: Rumour, standing: Standing) -> tuple[object, ...]:
         rumour.person_name,
         what(rumour),
         rumour.window,
-        f"{rumour.stage or ''}{_noted('misread?' if rumour.may_be_misread else '')}",
+        f"{rumour.stage or ''}{_noted(_doubt(rumour))}",
         standing.status.value,
         len(rumour.independent_origins),
         len(rumour.reports),

@@ -1,0 +1,137 @@
+"""The window of a report that names no time: that of its day, unless it goes on with a story of another window.
+
+Who passes on "Chelsea want him in the summer" without the summer does not make it January's story, nor does who denies
+it. All is decided by a few traits of each entry, which are kept, so that no claim has to be read for it again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+import msgspec
+
+from mercato.model import ENDS, ClaimKind, Role, Stage, rung
+from mercato.register.seasons import order
+from mercato.rumours.closing import UNBROKEN
+from mercato.rumours.entries import Entry
+from mercato.rumours.names import Names
+from mercato.rumours.paths import RETOLD_WITHIN, UNDOING, sourced
+
+FileKey = tuple[str, str]
+"""Person and window: the entries that are built together."""
+
+_PASSED_ON = timedelta(days=14)
+_UNDONE_AHEAD = timedelta(days=60)
+_UNDONE_BEHIND = timedelta(days=7)
+_TALK = (None, Stage.INTEREST, Stage.TALKS)
+
+
+class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
+    """What places an entry. `window` is the one that it has by itself; `timed` where its text names that.
+
+    `sources` are the keys of its path, origin first. It is `early` where it is told before its window opens.
+    """
+
+    number: int
+    kind: ClaimKind
+    club: str
+    window: str
+    at: datetime
+    stage: Stage | None
+    sources: tuple[str, ...]
+    timed: bool
+    early: bool
+    is_staff: bool
+
+    @property
+    def cites(self) -> bool:
+        """Whether it passes on what another said."""
+        return len(self.sources) > 1
+
+
+def trail_of(entry: Entry, names: Names) -> Trail | None:
+    """None of a fact about somebody, which stays where it is."""
+    if not entry.is_rumour:
+        return None
+    claim, at = entry.claim, entry.when.latest
+    opens = names.register.calendar.window(entry.window, names.country(entry.club)).opens
+    return Trail(
+        entry.number, claim.kind, entry.club, entry.window, at, claim.stage, sourced([entry], names).keys,
+        timed=claim.when is not None, early=at.date() < opens, is_staff=claim.role is Role.COACH,
+    )  # fmt: skip
+
+
+def placed_in(entry: Entry, window: str) -> Entry:
+    """The entry in a window, which may not be its own."""
+    return entry if window == entry.window else replace(entry, window=window, moved_from=entry.window)
+
+
+def windows_of(trails: Iterable[Trail]) -> dict[int, str]:
+    """The windows of all entries on one person, by their numbers."""
+    pairs: dict[tuple[ClaimKind, str], list[Trail]] = {}
+    found: dict[int, str] = {}
+    for trail in trails:
+        pairs.setdefault((trail.kind, trail.club), []).append(trail)
+        found[trail.number] = trail.window
+    for story in pairs.values():
+        if any(trail.window != story[0].window for trail in story):
+            # Of one day, a source comes before who cites it, and a story before its denial.
+            story.sort(key=lambda t: (t.at, not t.timed, t.stage in ENDS, len(t.sources), t.number))
+            _place(story, found)
+    return found
+
+
+def _place(story: Sequence[Trail], found: dict[int, str]) -> None:
+    """Put into `found` where the reports on one pair of person and club belong."""
+    told_for: set[str] = set()
+    last_word: dict[str, Trail] = {}  # of each source, among the reports that stay in their own window
+    standing: Trail | None = None  # the last report that takes nothing back
+    for trail in story:
+        if not trail.timed and (trail.cites or trail.window not in told_for):
+            source = last_word.get(trail.sources[0])
+            if source and _passes_on(trail, source):
+                found[trail.number] = source.window
+            elif standing and trail.window not in told_for and _undoes(trail, standing.at, found[standing.number]):
+                found[trail.number] = found[standing.number]
+        if found[trail.number] == trail.window:
+            last_word.update(dict.fromkeys(trail.sources, trail))
+        if trail.stage not in UNDOING:
+            told_for.add(found[trail.number])
+            standing = trail
+    for run in _runs(trail for trail in story if trail.is_staff and not trail.timed):
+        last = next((trail for trail in run if trail.stage is Stage.DONE), run[-1])
+        found.update(dict.fromkeys((trail.number for trail in run), found[last.number]))
+
+
+def _passes_on(trail: Trail, source: Trail) -> bool:
+    """Whether a report retells what its origin has said for a later window, or for one that has just closed."""
+    ahead, since = order(source.window) - order(trail.window), trail.at - source.at
+    if ahead > 0:
+        is_relay = trail.cites and (trail.stage is source.stage or 0 <= rung(trail.stage) < rung(source.stage))
+        return source.timed and since <= _PASSED_ON and (is_relay or (trail.early and trail.stage in _TALK))
+    is_late = trail.cites and since <= RETOLD_WITHIN and trail.kind is not ClaimKind.STAY
+    looks_ahead = trail.stage is Stage.INTEREST and source.stage is not Stage.INTEREST  # "will try again"
+    return ahead == -1 and is_late and not looks_ahead
+
+
+def _undoes(trail: Trail, told: datetime, window: str) -> bool:
+    """Whether a report ends a story that was last `told` for another window. In an open one it may mean "not now"."""
+    ahead, since = order(window) - order(trail.window), trail.at - told
+    is_near = trail.early and since <= _UNDONE_AHEAD if ahead > 0 else ahead == -1 and since <= _UNDONE_BEHIND
+    return trail.stage in UNDOING and is_near
+
+
+def _runs(story: Iterable[Trail]) -> Iterator[list[Trail]]:
+    """The unbroken stories of a coach, whom no deadline binds: each up to a silence, or to its being done."""
+    run: list[Trail] = []
+    for trail in story:
+        if run and (
+            trail.at - run[-1].at > UNBROKEN or (run[-1].stage is Stage.DONE and trail.stage is not Stage.DONE)
+        ):
+            yield run
+            run = []
+        run.append(trail)
+    if run:
+        yield run
