@@ -267,6 +267,7 @@ def test_a_wait_tells_the_window(language: str, text: str, window: str | None) -
         ("en", "2026-01-12", "Leeds will not wait until the summer to sign Tom Harkin.", None),
         ("es", "2026-01-12", "El Betis esperará al verano para fichar a Tom Harkin.", "2026-summer"),
         ("en", "2025-11-18", "Tom Harkin will join Leeds when his contract runs out.", "2026-summer"),
+        ("en", "2026-01-12", "Tom Harkin has joined Leeds at the end of his contract with Malmo.", None),
         ("pt", "2026-01-12", "Tom Harkin assinou pré-contrato com o Braga.", "2026-summer"),
         ("de", "2026-01-12", "Tom Harkin wechselt zum 1. Juli zu Mainz.", "2026-summer"),
         ("es", "2026-01-12", "El Betis ha hecho una oferta por Tom Harkin y su vínculo muere el 30 de junio.", None),

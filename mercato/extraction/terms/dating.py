@@ -113,7 +113,8 @@ class Dating:
         if not is_free or day.month not in _BEHIND["summer"] or self._by_calendar_year:
             return None
         clauses = (self._clause(e.span) for e in claim.evidence if e.role in _STEP_ROLES)
-        words = next(filter(None, (self._at_expiry.search(self._document.text, *clause) for clause in clauses)), None)
+        ahead = self._pre_contract if claim.stage is Stage.DONE else self._at_expiry  # who has come is there
+        words = next(filter(None, (ahead.search(self._document.text, *clause) for clause in clauses)), None)
         return self._timing(*words.span(), f"{day.year + (day.month > 1)}-summer") if words else None
 
     def _clause(self, words: Span) -> tuple[int, int]:
@@ -188,8 +189,8 @@ class Dating:
 
     def _of(self, told: Told, claim: Claim, day: date) -> _Dated | None:
         """The time of a stretch for a claim. No deadline holds for a renewal or for a coach."""
+        goes_on = _is_open(claim) and told.stretch.present and not told.stretch.is_perfect
         for time in told.times:
-            goes_on = _is_open(claim) and told.stretch.present and not told.stretch.is_perfect
             if (time.if_free and claim.deal is not Deal.FREE) or (time.if_over and goes_on):
                 continue
             if window := _past_window(time, told.stretch, claim, day):
