@@ -9,7 +9,7 @@ and of the learned step alike.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
@@ -21,7 +21,7 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
-from mercato.extraction.terms.step_times import AFTERMATH, SEPTEMBER, StepTimes, Told, is_year
+from mercato.extraction.terms.step_times import AFTERMATH, SEPTEMBER, StepTimes, TimedStretch, is_year
 from mercato.model import (
     AT_HAND,
     LOANS,
@@ -131,9 +131,7 @@ class Dating:
         behind = next((one for one in found if one and one.behind), None)
         if claim.stage is Stage.DENIED and not ahead:
             return self._of_denied(claim, day)
-        beside = [self._for(told, place, claim) for place in places for told in self._times.in_sentence(place)]
-        if claim.stage not in _OVER:
-            beside = [told for told in beside if not self._times.is_beside_the_point(told.stretch)]
+        beside = self._beside(claim, places)
         nearby = (self._of(told, claim, day) for told in beside)
         if claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE and claim.deal not in LOANS and not any(found):
             coming = (self._of(told, claim, day) for told in beside if self._times.tells_arrival(told.stretch))
@@ -150,6 +148,13 @@ class Dating:
         near = next((one for one in nearby if one and not one.behind and one.timing.window), None)
         stretches = (self._times.at(place) for place in places)
         return near and near._replace(in_passing=all(t and t.stretch.opener in self._relatives for t in stretches))
+
+    def _beside(self, claim: Claim, places: list[int]) -> Iterator[TimedStretch]:
+        """The stretches of a claim's sentences from which it may borrow a time."""
+        for place in places:
+            for told in self._times.in_sentence(place):
+                if claim.stage in _OVER or not self._times.is_beside_the_point(told.stretch):
+                    yield self._for(told, place, claim)
 
     def _of_denied(self, claim: Claim, day: date) -> _Dated | None:
         """ "deny that they tried to sign him": the time is that of the step, which ends its words, not the denial's."""
@@ -176,7 +181,7 @@ class Dating:
         told = self._times.at(place)
         return self._of(self._for(told, place, claim), claim, day) if told else None
 
-    def _for(self, told: Told, place: int, claim: Claim) -> Told:
+    def _for(self, told: TimedStretch, place: int, claim: Claim) -> TimedStretch:
         """A stretch with the times that may be of a claim whose step is told at a `place`."""
         own = (time for time in told.times if claim.until is None or time.date != claim.until)
         times = [time for time in own if not self._times.describes(time, place)]
@@ -187,7 +192,7 @@ class Dating:
             times = [time for time in times if not self._times.is_ruled_out(time, told)]
         return told._replace(times=times)
 
-    def _of(self, told: Told, claim: Claim, day: date) -> _Dated | None:
+    def _of(self, told: TimedStretch, claim: Claim, day: date) -> _Dated | None:
         """The time of a stretch for a claim. No deadline holds for a renewal or for a coach."""
         goes_on = _is_open(claim) and told.stretch.present and not told.stretch.is_perfect
         for time in told.times:

@@ -36,7 +36,7 @@ _MARKET = _COMING | {"leave", "sell", "free", "expire", "want", "target", "offer
 _BOUGHT_LATER = (Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION)
 
 
-class Told(NamedTuple):
+class TimedStretch(NamedTuple):
     """A stretch with the times that may be a step's, and whether it stands in a sentence of the text's body."""
 
     stretch: Stretch
@@ -71,17 +71,17 @@ class StepTimes:
         self._prepositions = language.preposition_roles
         self._linking = language.articles.union(language.preposition_roles)
         self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
-        self._told: dict[int, list[Told]] = {}
+        self._told: dict[int, list[TimedStretch]] = {}
 
     def row(self, place: int) -> Sentence:
         """The sentence of a character."""
         return self._read[self._number(place)][0]
 
-    def at(self, place: int) -> Told | None:
+    def at(self, place: int) -> TimedStretch | None:
         """The stretch of a character."""
         return next((told for told in self.in_sentence(place) if place < told.stretch.end), None)
 
-    def in_sentence(self, place: int) -> list[Told]:
+    def in_sentence(self, place: int) -> list[TimedStretch]:
         """The stretches of a character's sentence; none where no tense of theirs could date a claim."""
         number = self._number(place)
         if number not in self._told:
@@ -104,7 +104,7 @@ class StepTimes:
         is_set_off = start > 0 and not self._document.text[start - 1].isdigit()  # an age parts nothing
         return is_set_off and self._is_of_a_career(start, time.start)
 
-    def is_ruled_out(self, time: Time, told: Told) -> bool:
+    def is_ruled_out(self, time: Time, told: TimedStretch) -> bool:
         """Whether a time is negated, and a later one of the sentence takes its place: "not in January but in June"."""
         text = self._document.text
         if not self._negations.search(text, told.stretch.start, time.start):
@@ -128,7 +128,7 @@ class StepTimes:
     def _number(self, place: int) -> int:
         return max(bisect_right(self._starts, place) - 1, 0)
 
-    def _stretches(self, row: Sentence, marks: list[Mark]) -> Iterator[Told]:
+    def _stretches(self, row: Sentence, marks: list[Mark]) -> Iterator[TimedStretch]:
         assert self._document.published is not None
         day = self._document.published.day
         times = times_of(row.items, marks, day, behind=False, last=self._last)
@@ -140,7 +140,7 @@ class StepTimes:
         for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
             inside = (time for time in times if stretch.start <= time.start < stretch.end)
             own = [self._aimed(time) for time in inside if self._may_be_a_steps(time, stretch, row, marks)]
-            yield Told(stretch, own, in_body)
+            yield TimedStretch(stretch, own, in_body)
 
     def _aimed(self, time: Time) -> Time:
         """ "for the summer" lies ahead beside any tense."""
