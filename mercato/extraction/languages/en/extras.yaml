@@ -7,7 +7,7 @@ when:
   window_last: ["last|previous transfer? window"]
   winter_closed: ["last winter window", "last winter transfer window"]
   year_next: ["next year"]
-  deadline: ["on deadline day", "on transfer deadline day", "before the window closed|shut", "before last month 's deadline"]
+  deadline: ["on deadline day", "on transfer deadline day", "before the window closed|shut"]
   summer_last: ["last summer", "the previous summer", "in the last summer window", "previous summer window", "the summer just gone"]
   winter_coming: ["in january", "in the january window", "in the january transfer window", "the january window", "the january transfer window", "this january", "in the winter", "this winter", "the winter window", "in the winter window", "the winter transfer window", "during the winter", "mid-season", "january move|transfer|switch|swoop|exit|departure|deal|bid|return", "winter move|transfer|switch|exit|departure|deal", "in the new year", "january loan|approach|target|signing|offer|enquiry|clearout"]
   winter_next: ["early next year", "start|beginning of next year", "next january", "next winter"]

@@ -54,7 +54,7 @@ sell_on: ["à la revente", "plus-value", "une future revente", "un futur transfe
 speculation: ["pourrait", "pourraient", "peut-être", "rumeur", "rumeurs", "éventuel", "éventuelle", "n'est pas à exclure"]
 reporting: ["semble", "selon", "d'après", "aurait", "auraient", "serait", "seraient", "paraît-il", "il se dit"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["était", "étaient", "avait", "avaient", "voulait", "-ait", "-aient", "fut", "a tenté de recruter", "ont tenté de recruter", "a failli", "a voulu", "a été approché", "a été proche"]
+hindsight: ["était", "étaient", "avait", "avaient", "voulait", "-ait", "-aient", "fut", "a failli", "a voulu", "a été approché", "a été proche"]
 no_hindsight: ["est", "sont", "a", "ont", "sera", "va", "pourrait", "veut", "-rait", "-raient", "-era", "-ira", "-dra", "-rra", "fera", "-ront", "vont", "doit", "peut", "veulent",
   "reste", "souhait", "intérêt", "parfait", "forfait"]
 expiring: ["expire", "libre"]

@@ -52,7 +52,7 @@ sell_on: ["futura rivendita", "sulla rivendita", "su una futura rivendita", "sul
 speculation: ["potrebbe", "potrebbero", "forse", "magari", "voci", "si vocifera", "si mormora", "non è da escludere", "eventuale", "eventualmente"]
 reporting: ["pare", "sembra", "a quanto pare", "si dice", "avrebbe", "avrebbero", "sarebbe", "sarebbero", "secondo", "presunto", "indiscrezioni"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
-hindsight: ["era", "erano", "aveva", "avevano", "fu", "provò", "-ava", "-avano", "-eva", "-evano", "-iva", "-ivano", "-ò", "-arono", "furono", "volle", "chiese", "disse", "fece", "ha provato a prendere", "ha provato a portare", "ha provato ad acquistare", "ha sfiorato", "è stato vicino", "è stato vicinissimo", "è stato a un passo", "è stato ad un passo", "ha detto no"]
+hindsight: ["era", "erano", "aveva", "avevano", "fu", "provò", "-ava", "-avano", "-eva", "-evano", "-iva", "-ivano", "-ò", "-arono", "furono", "volle", "chiese", "disse", "fece", "ha sfiorato", "è stato vicino", "è stato vicinissimo", "è stato a un passo", "è stato ad un passo", "ha detto no"]
 no_hindsight: ["è", "sono", "ha", "hanno", "sarà", "potrebbe", "vuole", "-rà", "-ranno", "-rebbe", "-rebbero", "saranno", "sarebbe", "può", "però", "resta", "piace", "punta", "pensa", "vogliono", "prova", "trattativa", "alternativa", "offensiva", "sportiva", "estiva", "definitiva", "arriva"]
 expiring: ["scade", "scadrà", "scadenza", "svincola", "libero"]
 pre_contract: ["precontratto", "pre-contratto"]
