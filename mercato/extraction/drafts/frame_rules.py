@@ -174,7 +174,7 @@ class FrameRules(Answers):
                 being.at(seller.name, seller.span, 2)
         if event.background and event.entry.get("noun") and not event.buyers:
             return
-        if event.stage is Stage.REJECTED:
+        if event.stage is Stage.REJECTED and not (event.negated and event.buyers):
             for being, span in people:
                 yield self._draft(event, ClaimKind.STAY, being, span, self._own_club(being), Stage.INTEREST)
         elif event.buyers:

@@ -161,7 +161,7 @@ class _Compiler:
         self.code = code
         self.data = data
         elided = "|".join(re.escape(word) for word in data["language"].get("elisions", ()))
-        self.elided = re.compile(rf"(?<![^\s|])({elided})(?=[^\s|?])") if elided else None
+        self.elided = re.compile(rf"(?<![^\s|])({elided})(?=[^\s|?_])") if elided else None
         try:
             verbs = conjugate(data["verbs"])
         except PatternError as fault:

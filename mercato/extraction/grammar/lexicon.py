@@ -6,19 +6,21 @@ A pattern is a line of tokens:
     word?  a|b?     it may be missing                ..          up to three words that name nobody
     {sign}          any form of the verb `sign`      {sign.ing}  one form: base, third, past, pp, ing
     <club>          an item of that kind             <money>  <age>  <person>  <date>
-    [about]         any phrase of the list `about`
+    [about]         any phrase of the list `about`  a|b_c       "a", or the two words "b c"
 
 The longest match from a position wins.
 """
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
 GAP = 3
+_JOINT = re.compile(r"(?<=.)_(?=.)")  # alone, it stands for a name in some tables
 # English has the first five; a language with an infinitive, a future or a conditional of its own gives them too.
 FORMS = ("base", "third", "past", "pp", "ing", "inf", "future", "cond")
 
@@ -136,7 +138,7 @@ def _alternatives(token: str, verbs: Verbs, lists: Lists, pattern: str) -> list[
                 raise PatternError(f"pattern {pattern!r}: list {choice} is unknown")
             found.extend((tuple(phrase.split()), "") for phrase in lists[choice[1:-1]])
         else:
-            found.append(((choice,), ""))
+            found.append((tuple(_JOINT.split(choice)), ""))
     if optional:
         found.append(((), ""))
     return found

@@ -46,10 +46,12 @@ def _money(low: float, high: float, currency: str) -> Money:
 
 def _numbers_in_words(data: Mapping[str, Any]) -> tuple[dict[str, float], str]:
     """Number words with those that forms such as "{tens}-{unit}" put together, and a pattern for any of them."""
-    words, form = data["number_words"], data["compound_numbers"]
+    words = data["number_words"]
     tens, units = _among(words, range(20, 100, 10)), _among(words, range(1, 10))
-    pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})") + f"|{one_of(words)}"
-    words = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units} | words
+    pattern = one_of(words)
+    for form in data["compound_numbers"].split("|"):
+        pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})") + f"|{pattern}"
+        words = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units} | words
     if form := data.get("compound_hundreds"):
         large, small = _among(words, range(100, 1000, 100)), _among(words, range(1, 100))
         words |= {form.format(hundreds=one, rest=rest): large[one] + small[rest] for one in large for rest in small}

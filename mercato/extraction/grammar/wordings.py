@@ -82,6 +82,7 @@ MEANINGS = {
     "no_sources": Meaning("parts"),
     "no_stays": Meaning("parts", Trait.NO_STAY),
     "own_clubs": Meaning("parts"),
+    "lenders": Meaning("parts"),
     "players": Meaning("parts"),
     "signatures": Meaning("parts", Trait.AFFIRMS | Trait.NO_STAY),
     "suitors": Meaning("parts", Trait.NO_STAY),
@@ -96,6 +97,7 @@ MEANINGS = {
     "old_ends": Meaning("terms"),
     "raised": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
     "starts": Meaning("terms"),
+    "bound_since": Meaning("terms"),
     "wage_shares": Meaning("terms"),
 }
 """By the name of the entry."""

@@ -20,16 +20,16 @@ def expiries_of_others(trace: Trace, wordings: Sequence[Wording]) -> dict[ClaimK
     """The dates that a kind of claim can't have, by the words before them or around them.
 
     No renewal or loan ends when the "previous contract" did, and no contract is running that is "on offer".
-    Nor does a loan end in the month "since" which it runs.
+    Nor does a loan or a contract end in the month "since" which it runs.
     """
-    ends: dict[str, set[Mention]] = {"old_ends": set(), "offered_ends": set(), "starts": set()}
+    ends: dict[str, set[Mention]] = {"old_ends": set(), "offered_ends": set(), "starts": set(), "bound_since": set()}
     for words in (wording for wording in wordings if wording.name in ends):
         dates = (m for m in trace.mentions if m.sentence == words.sentence and isinstance(m.value, str))
         date = next((m for m in dates if words.start <= m.start <= words.end + _REACH), None)
         if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[words.end : date.start]):
             ends[words.name].add(date)
-    old, offered, starts = ends.values()
-    return {ClaimKind.STAY: old, ClaimKind.CONTRACT: offered, ClaimKind.MOVE: old | offered | starts}
+    old, offered, starts, signed = ends.values()
+    return {ClaimKind.STAY: old, ClaimKind.CONTRACT: offered | signed, ClaimKind.MOVE: old | offered | starts}
 
 
 def each_expiry_once(told: Sequence[Told]) -> list[Told]:

@@ -19,6 +19,7 @@ from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.steps.event import Event
 from mercato.model import ENDS, LADDER, ClaimKind, Stage
 
 _SURE = 2.0  # log-odds of what the words say outright
@@ -49,11 +50,14 @@ class Parts:
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
-            "suitors": self._suitor, "own_clubs": self._own_club,
+            "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
                 correct(wording)
+        for sentence in self._trace.sentences:
+            for draft in sentence.drafts if _rules_out_parting(sentence.events) else ():
+                self._stays(draft.being if draft.kind is _STAY else None)
 
     def stages_ruled_out(self, at: int) -> Collection[Stage]:
         """The stages that a candidate can't have with the part that it is given."""
@@ -86,6 +90,14 @@ class Parts:
         club, being = wording.named[0].value if wording.named else None, self._subject(wording)
         if isinstance(club, ClubName) and club.nickname and (at := self._find(being, _MOVE, club)) is not None:
             self._claimed[at], self._home[at] = -math.inf, max(self._home[at], _SURE)
+
+    def _lender(self, wording: Wording) -> None:
+        """The first club that it names owns him, and is no suitor unless it is named for more than that."""
+        club, being = next((m.value for m in wording.named if isinstance(m.value, ClubName)), None), self._subject(wording)
+        if club is None or (at := self._find(being, _MOVE, club)) is None:
+            return
+        if all(_meets(mention.start, mention.end, [wording]) for mention in self._mentions(club)):
+            self._claimed[at], self._home[at] = -math.inf, max(_SURE, *(self._home[one] + 1 for one in self._his[being]))
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""
@@ -166,7 +178,10 @@ class Parts:
 
     def _kept(self, wording: Wording) -> None:
         """ "rule out selling X" has all the words of an exit."""
-        being = self._subject(wording)
+        self._stays(self._subject(wording))
+
+    def _stays(self, being: Being | None) -> None:
+        """What speaks for somebody's exit speaks for his staying, where a single sentence tells of him."""
         staying, exits = self._find(being, _STAY), self._likely(being, _EXIT)
         if exits and staying is not None and self._claimed[staying] < _LIKELY and self._is_named_once(being):
             self._ruled_out[staying] = _BEYOND_INTEREST
@@ -255,6 +270,13 @@ class Parts:
     def _is_all_before(self, at: int, wording: Wording) -> bool:
         club = self._candidates.all[at].club
         return club is not None and all(mention.start < wording.end for mention in self._mentions(club))
+
+
+def _rules_out_parting(events: Sequence[Event]) -> bool:
+    """ "will not be sacked", and no other step: elsewhere a negation too often belongs to something else."""
+    if len(events) != 1 or not events[0].negated or events[0].frame not in ("leave", "sell"):
+        return False
+    return events[0].governors == ("sure",) or (events[0].entry.form == "future" and not events[0].governors)
 
 
 def _meets(start: int, end: int, wordings: Sequence[Wording]) -> bool:

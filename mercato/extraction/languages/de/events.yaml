@@ -83,7 +83,7 @@
 - name: shall
   frame: none
   governs: plan
-  patterns: ["soll|sollen|solle|muss|müssen|müsste|müssten"]
+  patterns: ["soll|sollen|solle|muss|müssen|müsste|müssten", "soll werden"]
 - name: will
   frame: none
   governs: sure
@@ -174,7 +174,7 @@
   core: withdrawn
   unaccusative: true
   preps: {about: player, source: player, partner: player}
-  patterns: ["{lassen} platzen", "{aufgeben}", "{aussteigen}", "{aussteigen} aus .. rennen|poker|verhandlungen|werben um?", "{zurückziehen}", "{zurückziehen} aus .. rennen|poker|verhandlungen|werben um?", "{zurückziehen} .. angebot", "{nehmen} abstand von?", "{nehmen} abstand", "{verzichten}", "{verzichten} auf", "aus dem rennen", "aus dem rennen um", "aus .. poker|rennen .. ausgestiegen|zurückgezogen", "{abspringen}", "{beenden} .. interesse|werben|verhandlungen", "kein interesse mehr", "nicht mehr interessiert", "{gehen} leer aus", "{abrücken} von", "{verlieren} .. interesse", "nicht mehr auf dem zettel|im rennen", "{umschauen}|{umsehen} anderweitig", "{haken} ab", "{abhaken}", "nicht weiter verfolgt|verfolgen", "{verfolgen} nicht weiter|mehr", "keine rolle mehr", "{spielen} keine rolle mehr", "{beschäftigen} nicht mehr mit|sich", "nicht mehr mit ihm", "nicht {verpflichten.base}|{holen.base}", "den kürzeren gezogen", "das nachsehen"]
+  patterns: ["{lassen} platzen", "{aufgeben}", "{aussteigen}", "{aussteigen} aus .. rennen|poker|verhandlungen|werben um?", "{zurückziehen}", "{zurückziehen} aus .. rennen|poker|verhandlungen|werben um?", "{zurückziehen} .. angebot", "{nehmen} abstand von?", "{nehmen} abstand", "{verzichten}", "{verzichten} auf", "aus dem rennen", "aus dem rennen um", "aus .. poker|rennen .. ausgestiegen|zurückgezogen", "{abspringen}", "{beenden} .. interesse|werben|verhandlungen", "kein interesse mehr", "nicht mehr interessiert", "{gehen} leer aus", "{abrücken} von", "{verlieren} .. interesse", "nicht mehr auf_dem_zettel|im_rennen", "{umschauen}|{umsehen} anderweitig", "{haken} ab", "{abhaken}", "nicht weiter verfolgt|verfolgen", "{verfolgen} nicht weiter|mehr", "keine rolle mehr", "{spielen} keine rolle mehr", "{beschäftigen} nicht mehr mit|sich", "nicht mehr mit ihm", "nicht {verpflichten.base}|{holen.base}", "den kürzeren gezogen", "das nachsehen"]
 - name: collapse
   frame: collapse
   core: withdrawn

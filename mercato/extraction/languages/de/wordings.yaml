@@ -208,6 +208,8 @@ parts:
   kept:
     - "verkauf|abgang von <person> ist|sei .. kein thema"
     - "schließt einen verkauf von <person> aus"
+  lenders:
+    - "[von] <club> an <club> ausgeliehene|ausgeliehenen|verliehene|verliehenen"
   newcomers:
     - "verpflichtet|holt <person> bis|für"
     - "erneuert|erneuerte sein|ihr interesse|angebot an|für <person>"
@@ -264,6 +266,8 @@ parts:
     - "<club> kassiert|kassierte|erhält|erhielt|bekommt|bekam eine|einen absage|abfuhr|korb von|vom <club> für"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "seit dem|anfang|ende|vergangenem? <date>"
   starts:
     - "seit|ab dem? <date>"
     - "seit anfang|ende|vergangenem <date>"

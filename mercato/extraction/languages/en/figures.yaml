@@ -64,7 +64,7 @@ number_words:
   a hundred: 100
   one hundred: 100
   two hundred: 200
-compound_numbers: "{tens}-{unit}"
+compound_numbers: "{tens}-{unit}|{tens} {unit}"
 compound_hundreds: "{hundreds} and {rest}"
 set_sums: {"quarter of a million": 250000, "three quarters of a million": 750000, "three-quarters of a million": 750000}
 range_words: ["to", "and", "or"]

@@ -268,6 +268,8 @@ parts:
     - "<club> have|has? receive|received|get|got a no from <club> for|over|on"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "since last? <date>"
   starts:
     - "since|from <date>"
     - "since last <date>"

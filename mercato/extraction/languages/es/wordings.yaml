@@ -216,6 +216,8 @@ parts:
   kept:
     - "descarta|descartó vender|traspasar a <person>"
     - "venta|salida de <person> está descartada"
+  lenders:
+    - "[cedido] por <club> en|a|al <club>"
   newcomers:
     - "<club> ha? ficha|fichan|fichó|fichado|incorpora|incorporó|contrata|contrató a|al .. <person>"
     - "<club> se hace|hizo con <person> hasta"
@@ -277,6 +279,8 @@ parts:
     - "<club> ya? ha? llegó|llegado a un acuerdo con <person> .|,|;|:"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "contrato|vinculado en|con|a|al? <club>? desde el_pasado? <date>"
   starts:
     - "desde <date>"
     - "desde el pasado? <date>"

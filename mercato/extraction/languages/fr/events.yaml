@@ -165,7 +165,7 @@
     - "en pince|pincent|pincerait pour"
     - "{faire} de|du|d'|des .. priorité|cible|objectif"
     - "{faire} .. forcing|pressing pour"
-    - "{placer} .. en tête de liste|de sa liste|dans sa short-list"
+    - "{placer} .. en_tête_de_liste|en_tête_de_sa_liste|dans_sa_short-list"
     - "{inscrire} le nom de|du|d'|des"
     - "choix {s'être} porté sur"
     - "{tenir} la corde pour|dans le dossier"
@@ -187,7 +187,7 @@
     - "{être} sur .. dossier"
     - "à l' affût pour"
     - "à l' affût|affut"
-    - "à la recherche|en quête de|du|d'|des"
+    - "à_la_recherche|en_quête de|du|d'|des"
     - "attentif|attentive|attentifs à|au|aux"
     - "prêt|prête|prêts|prêtes à|pour"
     - "prêt|prête|prêts|prêtes"
@@ -297,7 +297,7 @@
 - name: near
   frame: none
   governs: near
-  patterns: ["sur le point de|du|d'|des", "proche|proches de|du|d'|des", "proche|proches d' un accord|une signature|un départ|un transfert", "en passe de|du|d'|des", "à deux doigts de|du|d'|des", "en train de|du|d'|des", "en voie de|du|d'|des", "{finaliser}", "s'|se {apprêter} à", "s'|se {préparer} à", "{peaufiner} .. détails", "{régler} .. derniers détails", "derniers détails", "dernière ligne droite", "à un pas de|du|d'|des", "tout près de|d'"]
+  patterns: ["sur le point de|du|d'|des", "proche|proches de|du|d'|des", "proche|proches d' un_accord|une_signature|un_départ|un_transfert", "en passe de|du|d'|des", "à deux doigts de|du|d'|des", "en train de|du|d'|des", "en voie de|du|d'|des", "{finaliser}", "s'|se {apprêter} à", "s'|se {préparer} à", "{peaufiner} .. détails", "{régler} .. derniers détails", "derniers détails", "dernière ligne droite", "à un pas de|du|d'|des", "tout près de|d'"]
 - name: near_club
   frame: join
   core: advanced
@@ -305,7 +305,7 @@
   governs: near
   unaccusative: true
   preps: {of: buyer, goal: buyer, partner: buyer, source: buyer, for: buyer}
-  patterns: ["proche|proches", "proche|proches de|du|d'|des", "proche|proches d' un accord|retour|départ|transfert|une arrivée|signature à|au|avec|vers|chez", "à deux doigts de|du|d'|des", "s'|se {rapprocher} .. de|du|d'|des", "{s'être} .. {rapprocher.pp} .. de|du|d'|des", "s'|se {diriger} vers", "tout droit vers|à", "s'|se {diriger} tout? droit? vers", "en partance pour", "en route vers|pour", "sur le chemin de|du|d'|des", "futur|future joueur|attaquant|gardien|milieu|défenseur|recrue|renfort|entraîneur de|du|d'|des", "prochain|prochaine joueur|entraîneur|recrue|coach de|du|d'|des", "{devenir.inf} .. recrue|renfort|joueur|entraîneur|joueuse|gardien|attaquant|défenseur de|du|d'|des", "{devenir.future} .. recrue|renfort|joueur|entraîneur|joueuse|gardien|attaquant de|du|d'|des", "{devenir.cond} .. recrue|renfort|joueur|entraîneur de|du|d'|des", "{être.future} .. entraîneur|joueur|recrue de|du|d'|des", "{être.future} le|un prochain|nouveau|nouvel entraîneur|joueur|coach de|du|d'|des", "{jouer.future} à|au|pour|chez|sous", "{porter.future} le|les maillot|couleurs de|du|d'|des", "{évoluer.future} à|au|sous", "à un pas de|du|d'|des", "en approche à|au|aux"]
+  patterns: ["proche|proches", "proche|proches de|du|d'|des", "proche|proches d' un|une accord|retour|départ|transfert|arrivée|signature à|au|avec|vers|chez", "à deux doigts de|du|d'|des", "s'|se {rapprocher} .. de|du|d'|des", "{s'être} .. {rapprocher.pp} .. de|du|d'|des", "s'|se {diriger} vers", "tout droit vers|à", "s'|se {diriger} tout? droit? vers", "en partance pour", "en route vers|pour", "sur le chemin de|du|d'|des", "futur|future joueur|attaquant|gardien|milieu|défenseur|recrue|renfort|entraîneur de|du|d'|des", "prochain|prochaine joueur|entraîneur|recrue|coach de|du|d'|des", "{devenir.inf} .. recrue|renfort|joueur|entraîneur|joueuse|gardien|attaquant|défenseur de|du|d'|des", "{devenir.future} .. recrue|renfort|joueur|entraîneur|joueuse|gardien|attaquant de|du|d'|des", "{devenir.cond} .. recrue|renfort|joueur|entraîneur de|du|d'|des", "{être.future} .. entraîneur|joueur|recrue de|du|d'|des", "{être.future} le|un prochain|nouveau|nouvel entraîneur|joueur|coach de|du|d'|des", "{jouer.future} à|au|pour|chez|sous", "{porter.future} le|les maillot|couleurs de|du|d'|des", "{évoluer.future} à|au|sous", "à un pas de|du|d'|des", "en approche à|au|aux"]
 - name: near_club
   frame: join
   core: advanced
@@ -562,7 +562,7 @@
     - "plus|pas d' actualité"
     - "n' est|sont plus|pas d' actualité"
     - "plus à l' ordre du jour"
-    - "n' est|sont plus intéressé|intéressés|en course"
+    - "n'_est|ne_sont plus intéressé|intéressés|en_course"
     - "plus intéressé|intéressés par?"
     - "hors course|jeu"
     - "{changer} de cible|piste|braquet|fusil"
@@ -1041,7 +1041,7 @@
   bare: advanced
   governs: near
   preps: {between: any, of: "player|buyer", about: player, for: player}
-  patterns: ["accord de principe", "accord de principe avec|entre|pour", "accord verbal", "accord verbal avec|entre|pour", "accord avec le joueur|défenseur|milieu|attaquant|gardien|l' entourage", "accord contractuel", "accord contractuel avec", "accord personnel avec", "accord entre les clubs|deux clubs", "{trouver} un accord de principe|contractuel|verbal avec|entre|pour", "accord proche|imminent", "proche|proches d' un accord avec|pour|entre", "proche|proches d' un accord", "accord en vue", "discussions|négociations .. avancées|avancé", "négociations|discussions avancées avec|pour|entre", "en négociations|discussions avancées avec|pour?", "très avancé|avancée|avancés|avancées", "bien engagé|engagée|engagées", "bien avancé|avancée|avancées", "en bonne voie", "accord sur les termes|conditions de|du|d'|des?", "{s'être} .. mis d' accord sur le montant|salaire|prix", "{tenir} .. accord avec", "en phase finale", "dans sa dernière ligne droite", "touche|touchent|toucher au but", "ça brûle|chauffe pour", "ça se précise pour?", "presque|quasi|quasiment|pratiquement fait|bouclé|bouclée|acté|ficelé"]
+  patterns: ["accord de principe", "accord de principe avec|entre|pour", "accord verbal", "accord verbal avec|entre|pour", "accord avec le|l' joueur|défenseur|milieu|attaquant|gardien|entourage", "accord contractuel", "accord contractuel avec", "accord personnel avec", "accord entre les clubs|deux clubs", "{trouver} un accord de principe|contractuel|verbal avec|entre|pour", "accord proche|imminent", "proche|proches d' un accord avec|pour|entre", "proche|proches d' un accord", "accord en vue", "discussions|négociations .. avancées|avancé", "négociations|discussions avancées avec|pour|entre", "en négociations|discussions avancées avec|pour?", "très avancé|avancée|avancés|avancées", "bien engagé|engagée|engagées", "bien avancé|avancée|avancées", "en bonne voie", "accord sur les termes|conditions de|du|d'|des?", "{s'être} .. mis d' accord sur le montant|salaire|prix", "{tenir} .. accord avec", "en phase finale", "dans sa dernière ligne droite", "touche|touchent|toucher au but", "ça brûle|chauffe pour", "ça se précise pour?", "presque|quasi|quasiment|pratiquement fait|bouclé|bouclée|acté|ficelé"]
 - name: announce
   frame: acquire
   core: done
@@ -1070,4 +1070,4 @@
 - name: swap
   frame: swap
   core: interest
-  patterns: ["échange entre|avec|de|impliquant", "échange", "{inclure} .. dans l' opération|la transaction|le deal", "{inclure}", "monnaie d' échange", "en échange de|du|d'|des", "dans l' opération|la transaction"]
+  patterns: ["échange entre|avec|de|impliquant", "échange", "{inclure} .. dans l'_opération|la_transaction|le_deal", "{inclure}", "monnaie d' échange", "en échange de|du|d'|des", "dans l'_opération|la_transaction"]

@@ -268,6 +268,8 @@ parts:
     - "<club> intéresse|intéresserait aussi|également|beaucoup? <club>"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "depuis le|début|fin|le_mois_de|le_mois_d'? <date>"
   starts:
     - "depuis le? <date>"
     - "depuis le mois de|d' <date>"

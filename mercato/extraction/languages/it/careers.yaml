@@ -3,7 +3,7 @@ careers:
   state: ["è", "{restare}", "{rimanere}", "{giocare}", "ha giocato|allenato|lavorato|guidato", "in rosa"]
   since: ["da", "dal", "dall'", "fin dal", "sin dal"]
   loan: ["in prestito a|ad|al|allo|alla|all'", "prestito a|al|alla|all'"]
-  youth: ["cresciuto|cresciuta in|nel|nella|nell'|con", "cresciuto nelle giovanili|nel vivaio di|del|della|dell'", "prodotto del vivaio di|del|della|dell'", "scuola"]
+  youth: ["cresciuto|cresciuta in|nel|nella|nell'|con", "cresciuto nelle_giovanili|nel_vivaio di|del|della|dell'", "prodotto del vivaio di|del|della|dell'", "scuola"]
   began: ["ha iniziato|cominciato .. carriera in|nel|nella|con"]
   again: ["{tornare}", "{ritornare}", "{rientrare}", "ritorno a|al|alla|all'", "per la seconda|terza volta"]
   away: ["di assenza", "lontano da", "altrove"]

@@ -272,6 +272,8 @@ parts:
     - "<club> ha già? trovato|raggiunto? un accordo con <person> .|,|;|:"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "sotto contratto con|col|al|alla|all'? <club>? da|dallo_scorso <date>"
   starts:
     - "da|dal|dall' <date>"
     - "dallo scorso <date>"

@@ -218,7 +218,7 @@
   governs: near
   unaccusative: true
   preps: {of: buyer, goal: buyer, partner: buyer, place: buyer, agent: buyer, source: buyer}
-  patterns: ["perto|próximo|próxima|próximos|pertinho|iminente", "perto|próximo|próxima|próximos|pertinho|iminente de|do|da|dos|das", "perto|próximo|próxima|próximos|pertinho|iminente de um? acordo|acerto|retorno|regresso|transferência|mudança com|ao|à|aos|às|para", "perto|próximo|próxima|próximos|pertinho|iminente de ser|se tornar jogador|reforço de|do|da|dos|das", "perto|próximo|próxima|próximos|pertinho|iminente de reforçar", "perto|próximo|próxima|próximos|pertinho|iminente de reforçar de|do|da|dos|das?", "a um passo", "a um passo de|do|da|dos|das", "a um passo de ser|se tornar jogador|reforço de|do|da|dos|das", "{aproximar} de|do|da|dos|das", "se {aproximar} de|do|da|dos|das", "de|com malas aviadas|prontas para|rumo", "a caminho de|do|da|dos|das", "com um pé no|na|em|nos", "com os? dois? pés? no|na|em|nos", "de saída para", "na rota de|do|da|dos|das", "encaminhado para|com|ao|à|aos|às", "{ser.future} reforço|jogador de|do|da|dos|das", "{ser.future} o? novo|próximo reforço|jogador de|do|da|dos|das", "vai ser o? novo|próximo? reforço|jogador de|do|da|dos|das", "próximo|futuro reforço|jogador|clube de|do|da|dos|das", "{jogar.future} no|na|em|nos|por|pelo", "vai .. jogar|atuar|representar|vestir|defender|alinhar no|na|em|nos|por|pelo|pela?", "{representar.future}|{vestir.future}|{defender.future}", "vai reforçar", "{reforçar.future}", "é para fechar", "dado como certo no|na|em|nos"]
+  patterns: ["perto|próximo|próxima|próximos|pertinho|iminente", "perto|próximo|próxima|próximos|pertinho|iminente de|do|da|dos|das", "perto|próximo|próxima|próximos|pertinho|iminente de um? acordo|acerto|retorno|regresso|transferência|mudança com|ao|à|aos|às|para", "perto|próximo|próxima|próximos|pertinho|iminente de ser|se_tornar jogador|reforço de|do|da|dos|das", "perto|próximo|próxima|próximos|pertinho|iminente de reforçar", "perto|próximo|próxima|próximos|pertinho|iminente de reforçar de|do|da|dos|das?", "a um passo", "a um passo de|do|da|dos|das", "a um passo de ser|se_tornar jogador|reforço de|do|da|dos|das", "{aproximar} de|do|da|dos|das", "se {aproximar} de|do|da|dos|das", "de|com malas aviadas|prontas para|rumo", "a caminho de|do|da|dos|das", "com um pé no|na|em|nos", "com os? dois? pés? no|na|em|nos", "de saída para", "na rota de|do|da|dos|das", "encaminhado para|com|ao|à|aos|às", "{ser.future} reforço|jogador de|do|da|dos|das", "{ser.future} o? novo|próximo reforço|jogador de|do|da|dos|das", "vai ser o? novo|próximo? reforço|jogador de|do|da|dos|das", "próximo|futuro reforço|jogador|clube de|do|da|dos|das", "{jogar.future} no|na|em|nos|por|pelo", "vai .. jogar|atuar|representar|vestir|defender|alinhar no|na|em|nos|por|pelo|pela?", "{representar.future}|{vestir.future}|{defender.future}", "vai reforçar", "{reforçar.future}", "é para fechar", "dado como certo no|na|em|nos"]
 - name: next_coach
   frame: join
   core: advanced
@@ -380,14 +380,22 @@
     - "se? {apresentar} ao|à|aos|às"
     - "{apresentar} ao|à|aos|às"
     - "{acertar} .. retorno|ida|transferência|mudança ao|à|aos|às|para"
-    - "{ser} emprestado|cedido|vendido|negociado ao|à|aos|às|para"
-    - "{emprestar.pp} ao|à|aos|às|para"
-    - "{vender.pp}|{negociar.pp} ao|à|aos|às|para"
     - "{jogar} por empréstimo|cedência no|na|em|nos"
     - "{rubricar}|{firmar} .. contrato|vínculo com|até|por?"
     - "{ficar} em definitivo no|na|em|nos"
     - "{vincular} ao|à|aos|às"
     - "{rodar} no|na"
+# Who is lent or sold is so by the club that has him, whereas he signs "pelo" the club that gets him.
+- name: join
+  frame: join
+  core: done
+  bare: interest
+  unaccusative: true
+  preps: {of: "player|seller", place: buyer, goal: buyer, partner: buyer, agent: seller, source: seller}
+  patterns:
+    - "{ser} emprestado|cedido|vendido|negociado ao|à|aos|às|para"
+    - "{emprestar.pp} ao|à|aos|às|para"
+    - "{vender.pp}|{negociar.pp} ao|à|aos|às|para"
     - "{negociar.pp} com"
 - name: closes_with
   frame: agree
@@ -464,7 +472,7 @@
   bare: interest
   unaccusative: true
   preps: {goal: buyer, of: "player|seller", for: buyer, partner: seller, source: seller}
-  patterns: ["{deixar}", "{sair}", "{sair} de|do|da|dos|das", "{sair} por empréstimo|a de|do|da|dos|das?", "{abandonar}", "{partir} para", "{partir}", "se? {despedir} de|do|da|dos|das", "{despedir} de|do|da|dos|das", "se {despedir}", "{despedir}", "se? {desligar} de|do|da|dos|das", "{desligar} de|do|da|dos|das", "se? {desvincular} de|do|da|dos|das", "{desvincular} de|do|da|dos|das", "{rescindir}", "{rescindir} com", "{rescindir} .. contrato|vínculo", "{rescindir} .. contrato|vínculo com", "{dizer} adeus ao|à|aos|às", "{mudar} de ares|clube", "de malas feitas|aviadas|prontas", "não {renovar.future}|vai|{renovar.inf}|deve renovar? com|contrato|no|na|em|nos?", "não {ficar.future}|{continuar.future} no|na|em|nos?", "não vai|deve ficar|continuar|permanecer|seguir no|na|em|nos?", "{fechar} .. ciclo no|na|em|nos", "já não é|será jogador|treinador|técnico de|do|da|dos|das", "não é mais jogador|treinador|técnico de|do|da|dos|das", "{pedir} demissão", "{pedir} demissão de|do|da|dos|das", "{entregar} o cargo"]
+  patterns: ["{deixar}", "{sair}", "{sair} de|do|da|dos|das", "{sair} por empréstimo|a de|do|da|dos|das?", "{abandonar}", "{partir} para", "{partir}", "se? {despedir} de|do|da|dos|das", "{despedir} de|do|da|dos|das", "se {despedir}", "{despedir}", "se? {desligar} de|do|da|dos|das", "{desligar} de|do|da|dos|das", "se? {desvincular} de|do|da|dos|das", "{desvincular} de|do|da|dos|das", "{rescindir}", "{rescindir} com", "{rescindir} .. contrato|vínculo", "{rescindir} .. contrato|vínculo com", "{dizer} adeus ao|à|aos|às", "{mudar} de ares|clube", "de malas feitas|aviadas|prontas", "não {renovar.future}|vai_renovar|{renovar.inf}|deve_renovar com|contrato|no|na|em|nos?", "não {ficar.future}|{continuar.future} no|na|em|nos?", "não vai|deve ficar|continuar|permanecer|seguir no|na|em|nos?", "{fechar} .. ciclo no|na|em|nos", "já não é|será jogador|treinador|técnico de|do|da|dos|das", "não é mais jogador|treinador|técnico de|do|da|dos|das", "{pedir} demissão", "{pedir} demissão de|do|da|dos|das", "{entregar} o cargo"]
 - name: wants_out
   frame: leave
   core: interest
@@ -613,7 +621,7 @@
   bare: interest
   unaccusative: true
   preps: {place: keeper, goal: keeper, agent: keeper, partner: keeper}
-  patterns: ["{ficar} no|na|em|nos", "{ficar} por|até mais|ao|à?", "{continuar} no|na|em|nos", "{continuar} vinculado|ligado ao|à|aos|às", "{permanecer} no|na|em|nos", "{permanecer}", "{seguir} no|na|em|nos", "{ficar.inf}|{continuar.inf}|{continuar.future}|{ficar.future}", "{cumprir} .. contrato", "permanência|continuidade|fico de|do|da|dos|das|no|na|em|nos|no?", "não {sair.future}|vai sair?", "não {deixar.future}", "não vai deixar|sair"]
+  patterns: ["{ficar} no|na|em|nos", "{ficar} por|até mais|ao|à?", "{continuar} no|na|em|nos", "{continuar} vinculado|ligado ao|à|aos|às", "{permanecer} no|na|em|nos", "{permanecer}", "{seguir} no|na|em|nos", "{ficar.inf}|{continuar.inf}|{continuar.future}|{ficar.future}", "{cumprir} .. contrato", "permanência|continuidade|fico de|do|da|dos|das|no|na|em|nos|no?", "não {sair.future}|vai_sair", "não {deixar.future}", "não vai deixar|sair"]
 - name: renew
   frame: renew
   core: done

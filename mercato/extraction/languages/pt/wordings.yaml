@@ -272,6 +272,8 @@ parts:
     - "<club> já? chegou a um? acordo com <person> .|,|;|:"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
+  bound_since:
+    - "contrato|vínculo|vinculado com|no|na|ao|à? <club>? desde <date>"
   starts:
     - "desde <date>"
     - "desde o passado? mês de <date>"
