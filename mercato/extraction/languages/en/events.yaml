@@ -74,7 +74,7 @@
   bare: interest
   role: coach
   preps: {of: buyer}
-  patterns: ["{name} .. head coach|coach|manager|boss|sporting director|technical director", "{name} .. as .. head coach|coach|manager|boss|sporting director|technical director|director of football", "{confirm}|{announce}|{unveil}|{present} .. as .. new head|coach|manager|boss", "{put} in charge of", "{hand} .. reins at"]
+  patterns: ["{name} .. sporting|technical director", "{name} .. as .. head_coach|coach|manager|boss|sporting_director|technical_director|director_of_football", "{confirm}|{announce}|{unveil}|{present} .. as .. new head|coach|manager|boss", "{put} in charge of", "{hand} .. reins at"]
 - name: signing
   frame: acquire
   core: done
@@ -156,7 +156,7 @@
     - "{watch}"
     - "{keep} .. tabs on"
     - "renewed|fresh|new|another|second attempt|effort|push to"
-    - "willing|ready|prepared|happy to meet .. asking price|valuation|price tag|price|demands for|of?"
+    - "willing|ready|prepared|happy to meet .. asking_price|valuation|price_tag|price|demands for|of?"
     - "{do} .. homework on"
     - "{run} the rule over"
     - "is|are|was|were also|still|both|all? after"
@@ -212,7 +212,7 @@
     - "{enter} .. race|battle|chase|running to|for"
     - "{lead} .. race|chase|way|hunt|queue to|for"
     - "{lead} .. race|chase|way|hunt|queue"
-    - "race|battle|fight|scramble|tussle|chase|bidding war|competition for|to"
+    - "scramble|tussle|bidding_war for|to"
     - "{race} to"
     - "{battle} to|for"
     - "{battle} it out to|for"
@@ -369,7 +369,7 @@
     - "in conversation with"
     - "{remain} in .. talks|negotiations|discussions|contact"
     - "{remain} in .. talks|negotiations|discussions|contact with|for|over|about"
-    - "contact|contacts .. took|taken place|started|underway"
+    - "contact|contacts .. took_place|taken_place|started|underway"
     - "contacts"
     - "contacts with|for"
     - "direct contact with"
@@ -573,7 +573,7 @@
   frame: withdraw
   governs: drop
   core: withdrawn
-  patterns: ["{pull} out of", "{pull} out", "{drop} out", "{bow} out", "{bow} out of", "{walk} away", "{pull} the plug on", "{withdraw} from", "{withdraw}", "{drop} out of", "{drop} .. interest in", "{end} .. interest|pursuit in|of", "{cool} .. interest in", "{cool} on", "{step} away from", "{walk} away from", "{abandon}", "{give} up on", "{lose} interest in", "out of the race|running|hunt|frame|picture for?|to?", "no longer in the race|running|hunt|frame|picture for?|to?", "{call} off", "{shelve}", "{scrap}", "no longer interested in|pursuing|in|want|wants", "{decide} against", "{pass} on", "{miss} out on", "{lose} out on", "{lose} out to .. for", "{lose} .. race|battle|chase for|to", "{cool}", "{go} cold on|over?", "{cool} .. interest", "{lose} .. race|battle", "{miss} out to", "{break} off", "not pursue|pursuing", "{fail} to sign|land|agree", "priced out of", "{freeze}", "{turn} away from", "{turn} .. attention|attentions away from", "{move} .. attention away from", "will not join|sign|happen|be signing|be joining", "not be signing|joining", "{put} off by", "{fail} with|in .. attempt|approach|move to|for", "{fail} with|in .. bid|offer to", "won 't join|sign", "{break} off .. talks|negotiations|contact with", "{lose} out", "{miss} out"]
+  patterns: ["{pull} out of", "{pull} out", "{drop} out", "{bow} out", "{bow} out of", "{walk} away", "{pull} the plug on", "{withdraw} from", "{withdraw}", "{drop} out of", "{drop} .. interest in", "{end} .. interest|pursuit in|of", "{cool} .. interest in", "{cool} on", "{step} away from", "{walk} away from", "{abandon}", "{give} up on", "{lose} interest in", "out of the race|running|hunt|frame|picture for?|to?", "no longer in the race|running|hunt|frame|picture for?|to?", "{call} off", "{shelve}", "{scrap}", "no longer interested in|pursuing|in|want|wants", "{decide} against", "{pass} on", "{miss} out on", "{lose} out on", "{lose} out to .. for", "{lose} .. race|battle|chase for|to", "{cool}", "{go} cold on|over?", "{cool} .. interest", "{lose} .. race|battle", "{miss} out to", "{break} off", "not pursue|pursuing", "{fail} to sign|land|agree", "priced out of", "{freeze}", "{turn} away from", "{turn} .. attention|attentions away from", "{move} .. attention away from", "will not happen|be_signing|be_joining", "not be signing|joining", "{put} off by", "{fail} with|in .. attempt|approach|move to|for", "{fail} with|in .. bid|offer to", "won 't join|sign", "{break} off .. talks|negotiations|contact with", "{lose} out", "{miss} out"]
 - name: deny
   frame: deny
   governs: deny
@@ -614,7 +614,7 @@
   core: advanced
   bare: interest
   subject: player
-  patterns: ["{say} yes to", "said|says yes to", "{give} .. yes to", "{give} .. green light|go-ahead|approval|blessing to .. move|switch|transfer|return to", "{accept} .. move|switch|transfer|return to", "{give} .. word to", "{be} sold on", "{settle} on .. move to", "{be} convinced by", "{choose} to join|move to", "{choose}", "{pick}", "{opt} for"]
+  patterns: ["{say} yes to", "said|says yes to", "{give} .. yes to", "{give} .. green light|go-ahead|approval|blessing to .. move|switch|transfer|return to", "{accept} .. move|switch|transfer|return to", "{give} .. word to", "{be} sold on", "{settle} on .. move to", "{be} convinced by", "{choose} to join|move_to", "{choose}", "{pick}", "{opt} for"]
 - name: set_for
   frame: join
   core: advanced
@@ -670,7 +670,7 @@
   core: interest
   bare: interest
   governs: plan
-  patterns: ["linked with .. move|switch|return|transfer to", "linked with .. move|switch|return|transfer back? to", "linked with|to", "linked", "tied to", "mentioned with|as|for", "mentioned", "named as .. target|option", "spoken of as", "linked with .. exit|departure from", "{link} .. with", "{link} .. with .. move|switch|return to", "tipped to join|sign", "tipped for .. move to", "tipped with", "connected with|to", "associated with", "touted as|for|with", "mooted as|for", "wanted by", "tracked by", "monitored by", "admired by", "courted by", "pursued by", "chased by", "coveted by", "watched by", "scouted by", "targeted by", "eyed by", "followed by", "approached by|about", "contacted by", "of interest to", "on .. radar|shortlist|list|wishlist|wish list|watchlist|agenda of|at", "on <club> 's? .. radar|shortlist|list|wishlist|wish list|watchlist|agenda", "{attract} .. interest|attention|admiring|glances from?", "{attract} .. attention|interest|glances|admirers of", "{draw} .. interest from", "subject of .. interest|bid|bids|attention|approach|enquiry|offer|offers from", "{generate} .. interest from", "{catch} .. eye of", "{emerge} as .. target|candidate|contender|option|favourite|front-runner|frontrunner for|to|at", "{emerge} as .. target|candidate|contender|option|favourite|front-runner|frontrunner|contender for", "in contention to|for", "in the frame to|for|at", "among the .. front-runners|favourites|candidates|contenders|frontrunners|names to|for|at", "on .. shortlist of", "{land} on", "favourite|favourites|candidate|contender|option|frontrunner|front-runner|choice|contenders|candidates for|to|at", "target for|of", "a target", "targets for|of", "transfer target", "top|main|prime|key|leading|primary|long-term|number-one|big|summer|january|transfer|first-choice target|targets for|of|at", "{alert}", "{attract}", "first|top|preferred|favourite choice|option|preference|destination|wish is|are|remains", "preference|dream|wish is to join", "{attract} interest from", "top|high of|on .. wanted list"]
+  patterns: ["linked with .. move|switch|return|transfer to", "linked with .. move|switch|return|transfer back? to", "linked with|to", "linked", "tied to", "mentioned with|as|for", "mentioned", "named as .. target|option", "spoken of as", "linked with .. exit|departure from", "{link} .. with", "{link} .. with .. move|switch|return to", "tipped to join|sign", "tipped for .. move to", "tipped with", "connected with|to", "associated with", "touted as|for|with", "mooted as|for", "wanted by", "tracked by", "monitored by", "admired by", "courted by", "pursued by", "chased by", "coveted by", "watched by", "scouted by", "targeted by", "eyed by", "followed by", "approached by|about", "contacted by", "of interest to", "on the radar|shortlist|wishlist|wish_list|watchlist of|at", "on <club> 's? .. radar|shortlist|list|wishlist|wish list|watchlist|agenda", "{attract} .. interest|attention|admiring|glances from?", "{attract} .. attention|interest|glances|admirers of", "{draw} .. interest from", "subject of .. interest|bid|bids|attention|approach|enquiry|offer|offers from", "{generate} .. interest from", "{catch} .. eye of", "{emerge} as .. target|candidate|contender|option|favourite|front-runner|frontrunner for|to|at", "{emerge} as .. target|candidate|contender|option|favourite|front-runner|frontrunner|contender for", "in contention to|for", "in the frame to|for|at", "among the .. front-runners|favourites|candidates|contenders|frontrunners|names to|for|at", "on .. shortlist of", "{land} on", "favourite|favourites|candidate|contender|option|frontrunner|front-runner|choice|contenders|candidates for|to|at", "target for|of", "a target", "targets for|of", "transfer target", "top|main|prime|key|leading|primary|long-term|number-one|big|summer|january|transfer|first-choice target|targets for|of|at", "{alert}", "{attract}", "first|top|preferred|favourite choice|option|preference|destination|wish is|are|remains", "preference|dream|wish is to join", "{attract} interest from", "top|high of|on .. wanted list"]
 - name: radar
   frame: radar
   core: interest
@@ -1008,7 +1008,7 @@
   core: done
   bare: interest
   role: coach
-  patterns: ["deal|agreement|contract to take charge|over at|of|as", "{replace} .. as", "{succeed} .. as", "{take} over at|as|from|of", "{take} charge of|at", "{become} .. new|next manager|boss|head|coach", "{become} the? new|next", "{become} .. new|next manager|boss|head|coach of|at", "new|next manager|boss|head coach|coach", "new|next manager|boss|head coach|coach of|at", "{take} over", "{take} the job at", "managerial vacancy|job at", "vacant .. job|post|role at", "shortlist of .. managers|coaches at", "potential new|next managers|manager|bosses|boss at|of", "{replace}", "{succeed}", "as manager|boss|head|coach|director", "{take} .. reins at", "job|post|vacancy at", "will|to coach|manage", "{place}|{put} in interim|caretaker|temporary? charge of|at", "is the new manager|boss|coach of|at", "is the new head coach of|at"]
+  patterns: ["deal|agreement|contract to take charge|over at|of|as", "{replace} .. as", "{succeed} .. as", "{take} over at|as|from|of", "{take} charge of|at", "{become} .. new|next manager|boss|head|coach", "{become} the? new|next", "{become} .. new|next manager|boss|head|coach of|at", "new|next head_coach|coach", "new|next manager|boss|head_coach|coach of|at", "{take} over", "{take} the job at", "managerial vacancy|job at", "vacant .. job|post|role at", "shortlist of .. managers|coaches at", "potential new|next managers|manager|bosses|boss at|of", "{replace}", "{succeed}", "as manager|boss|head|coach|director", "{take} .. reins at", "job|post|vacancy at", "will|to coach|manage", "{place}|{put} in interim|caretaker|temporary? charge of|at", "is the new manager|boss|coach of|at", "is the new head coach of|at"]
 - name: rival
   frame: rival
   core: interest

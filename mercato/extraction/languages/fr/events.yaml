@@ -83,7 +83,7 @@
   bare: interest
   noun: true
   preps: {of: player, for: buyer}
-  patterns: ["arrivée|retour|transfert|départ|passage|prêt|transfert-surprise|débarquement|come-back", "arrivée|retour|transfert|passage|prêt de|du|d'|des", "arrivée|retour|transfert|passage|départ à|au|vers|chez|pour", "prochaine|nouvelle|future destination|aventure", "destination|point de chute", "prochain point de chute"]
+  patterns: ["arrivée|retour|transfert|départ|passage|prêt|transfert-surprise|débarquement|come-back", "arrivée|retour|transfert|passage|prêt de|du|d'|des", "arrivée|retour|transfert|passage|départ à|au|vers|chez|pour", "prochaine|nouvelle|future destination|aventure", "point de chute", "prochain point de chute"]
 - name: want
   frame: pursue
   core: interest
@@ -293,7 +293,7 @@
 - name: will
   frame: none
   governs: sure
-  patterns: ["devrait|devraient|doit|doivent", "devrait|devraient logiquement|prochainement|rapidement|finalement|bientôt|donc|très vite|ainsi", "va|vont", "va|vont bientôt|prochainement|finalement|donc|officiellement|définitivement|logiquement", "sera|seront", "est|sont attendu|attendue|attendus à|au|pour", "attendu|attendue|attendus à|au|chez|dans|pour", "appelé|destiné à", "bien parti pour", "bientôt|prochainement", "sauf surprise|retournement|coup|rebondissement", "devrait-il|va-t-il"]
+  patterns: ["devrait|devraient|doit|doivent", "devrait|devraient logiquement|prochainement|rapidement|finalement|bientôt|donc|très_vite|ainsi", "va|vont", "va|vont bientôt|prochainement|finalement|donc|officiellement|définitivement|logiquement", "sera|seront", "est|sont attendu|attendue|attendus à|au|pour", "attendu|attendue|attendus à|au|chez|dans|pour", "appelé|destiné à", "bien parti pour", "bientôt|prochainement", "sauf surprise|retournement|coup|rebondissement", "devrait-il|va-t-il"]
 - name: near
   frame: none
   governs: near
@@ -1041,7 +1041,7 @@
   bare: advanced
   governs: near
   preps: {between: any, of: "player|buyer", about: player, for: player}
-  patterns: ["accord de principe", "accord de principe avec|entre|pour", "accord verbal", "accord verbal avec|entre|pour", "accord avec le|l' joueur|défenseur|milieu|attaquant|gardien|entourage", "accord contractuel", "accord contractuel avec", "accord personnel avec", "accord entre les clubs|deux clubs", "{trouver} un accord de principe|contractuel|verbal avec|entre|pour", "accord proche|imminent", "proche|proches d' un accord avec|pour|entre", "proche|proches d' un accord", "accord en vue", "discussions|négociations .. avancées|avancé", "négociations|discussions avancées avec|pour|entre", "en négociations|discussions avancées avec|pour?", "très avancé|avancée|avancés|avancées", "bien engagé|engagée|engagées", "bien avancé|avancée|avancées", "en bonne voie", "accord sur les termes|conditions de|du|d'|des?", "{s'être} .. mis d' accord sur le montant|salaire|prix", "{tenir} .. accord avec", "en phase finale", "dans sa dernière ligne droite", "touche|touchent|toucher au but", "ça brûle|chauffe pour", "ça se précise pour?", "presque|quasi|quasiment|pratiquement fait|bouclé|bouclée|acté|ficelé"]
+  patterns: ["accord de principe", "accord de principe avec|entre|pour", "accord verbal", "accord verbal avec|entre|pour", "accord avec le|l' joueur|défenseur|milieu|attaquant|gardien|entourage", "accord contractuel", "accord contractuel avec", "accord personnel avec", "accord entre les deux? clubs", "{trouver} un accord de principe|contractuel|verbal avec|entre|pour", "accord proche|imminent", "proche|proches d' un accord avec|pour|entre", "proche|proches d' un accord", "accord en vue", "discussions|négociations .. avancées|avancé", "négociations|discussions avancées avec|pour|entre", "en négociations|discussions avancées avec|pour?", "très avancé|avancée|avancés|avancées", "bien engagé|engagée|engagées", "bien avancé|avancée|avancées", "en bonne voie", "accord sur les termes|conditions de|du|d'|des?", "{s'être} .. mis d' accord sur le montant|salaire|prix", "{tenir} .. accord avec", "en phase finale", "dans sa dernière ligne droite", "touche|touchent|toucher au but", "ça brûle|chauffe pour", "ça se précise pour?", "presque|quasi|quasiment|pratiquement fait|bouclé|bouclée|acté|ficelé"]
 - name: announce
   frame: acquire
   core: done

@@ -210,7 +210,7 @@
 - name: near
   frame: none
   governs: near
-  patterns: ["perto|próximo|próxima|próximos|pertinho|iminente de", "perto|próximo|próxima|próximos|pertinho|iminente de um acordo|acerto?", "a um passo de", "a ponto de", "prestes a", "na iminência de", "em fase final", "em vias de", "faltam|falta .. detalhes|pormenores", "{ultimar}", "{ultimar} .. pormenores|detalhes", "{acertar} .. pormenores|detalhes|últimos|derradeiros", "{encaminhar}", "{alinhavar}", "encaminhado|encaminhada|alinhavado|alinhavada|bem encaminhado", "{aproximar} de", "se {aproximar} de"]
+  patterns: ["perto|próximo|próxima|próximos|pertinho|iminente de", "perto|próximo|próxima|próximos|pertinho|iminente de um acordo|acerto?", "a um passo de", "a ponto de", "prestes a", "na iminência de", "em fase final", "em vias de", "faltam|falta .. detalhes|pormenores", "{ultimar}", "{ultimar} .. pormenores|detalhes", "{acertar} .. pormenores|detalhes|últimos|derradeiros", "{encaminhar}", "{alinhavar}", "bem? encaminhado|encaminhada|alinhavado|alinhavada", "{aproximar} de", "se {aproximar} de"]
 - name: near_club
   frame: join
   core: advanced
@@ -465,7 +465,7 @@
   core: interest
   bare: interest
   preps: {of: buyer, for: player, about: player}
-  patterns: ["lista|radar|shortlist|agenda|pauta|mira", "substituto|substitutos|sucessor|alternativa|alternativas|plano b"]
+  patterns: ["lista|radar|shortlist|agenda|pauta|mira", "plano b"]
 - name: leave
   frame: leave
   core: done
