@@ -31,7 +31,8 @@ def with_windows(
 
     `by_calendar_year` says that the seasons of the text's clubs end in December.
     """
-    return Dating(document, language, [(one.row, one.marks) for one in read], by_calendar_year).dated(claims)
+    rows, events = [(one.row, one.marks) for one in read], (event for one in read for event in one.events)
+    return Dating(document, language, rows, events, by_calendar_year).dated(claims)
 
 
 def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:

@@ -9,22 +9,25 @@ and of the learned step alike.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch
-from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.times import Time, window_meant
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
+from mercato.extraction.steps.event import Event
+from mercato.extraction.terms.arrivals import Arrivals
 from mercato.extraction.terms.step_times import AFTERMATH, SEPTEMBER, StepTimes, TimedStretch, is_year
 from mercato.model import (
     AT_HAND,
     LOANS,
+    SETTLED,
     Claim,
     ClaimKind,
     Deal,
@@ -66,11 +69,13 @@ class Dating:
         document: Document,
         language: Language,
         read: Sequence[tuple[Sentence, list[Mark]]],
+        events: Iterable[Event],
         by_calendar_year: bool = False,
     ) -> None:
         self._document = document
         self._by_calendar_year = by_calendar_year
         self._times = StepTimes(document, language, read, by_calendar_year)
+        self._arrivals = Arrivals(document.text, language, events, self._times)
         self._at_expiry = any_of(language.words.get("at_expiry", frozenset()))
         self._persisting = any_of(language.words.get("persisting", frozenset()))
         self._pre_contract = any_of(language.words.get("pre_contract", frozenset()))
@@ -133,9 +138,10 @@ class Dating:
             return self._of_denied(claim, day)
         beside = self._beside(claim, places)
         nearby = (self._of(told, claim, day) for told in beside)
-        if claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE and claim.deal not in LOANS and not any(found):
-            coming = (self._of(told, claim, day) for told in beside if self._times.tells_arrival(told.stretch))
-            return next((one for one in coming if one and not one.behind), None)
+        is_signed = claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE and claim.deal not in LOANS
+        if is_signed and not behind and not (found and all(found)):
+            relative = (told for told in beside if self._times.tells_arrival(told.stretch) and not ahead)
+            return self._coming((*relative, *self._arrivals.of(claim)), claim, day)
         if claim.stage in _OVER:
             if all(found):
                 return behind or ahead
@@ -145,9 +151,18 @@ class Dating:
             return behind
         if ahead or not _is_open(claim):
             return ahead
+        arrival = self._coming(self._arrivals.of(claim), claim, day) if claim.stage in AT_HAND else None
+        if arrival and (arrival.timing.window or (arrival.timing.date or "").endswith("-01")):  # not "on 30 June"
+            return arrival
+        if words := self._times.put_off(claim, places):
+            return _Dated(self._timing(*words, window_meant("summer_coming", day)), behind=False)
         near = next((one for one in nearby if one and not one.behind and one.timing.window), None)
         stretches = (self._times.at(place) for place in places)
         return near and near._replace(in_passing=all(t and t.stretch.opener in self._relatives for t in stretches))
+
+    def _coming(self, stretches: Iterable[TimedStretch], claim: Claim, day: date) -> _Dated | None:
+        found = (self._of(told, claim, day) for told in stretches)
+        return next((one for one in found if one and not one.behind), None)
 
     def _beside(self, claim: Claim, places: list[int]) -> Iterator[TimedStretch]:
         """The stretches of a claim's sentences from which it may borrow a time."""
@@ -202,8 +217,8 @@ class Dating:
                 return _Dated(self._timing(time.start, time.end, window), behind=True)
             if time.past or (time.two_sided and not _is_ahead(time, told.stretch, day)):
                 continue
-            if window := _coming_window(time, day):
-                if self._pre_contract.search(self._document.text, told.stretch.start, told.stretch.end):
+            if window := _coming_window(time, day) or _turn_of_year(time, claim):
+                if self._dates_a_pre_contract(time, told.stretch, claim, day):
                     window = window.replace("winter", "summer")  # signed in a contract's last six months, for its end
                 return _Dated(self._timing(time.start, time.end, window), behind=False)
             if time.date and time.until is None and not is_year(time):
@@ -213,6 +228,13 @@ class Dating:
             words = self._looking_back(told.stretch, claim, day)
             return _Dated(self._timing(*words, f"{day.year}-{season}"), behind=True) if words else None
         return None
+
+    def _dates_a_pre_contract(self, time: Time, stretch: Stretch, claim: Claim, day: date) -> bool:
+        """Whether a time is that of signing one. What is settled before January may be for a move in January."""
+        if not self._pre_contract.search(self._document.text, stretch.start, stretch.end):
+            return False
+        comes = self._times.is_aim(time) or any(time in told.times for told in self._arrivals.of(claim))
+        return day.month == 1 or claim.stage not in SETTLED or not comes
 
     def _looking_back(self, stretch: Stretch, claim: Claim, day: date) -> tuple[int, int] | None:
         """The verb in the past tense, or the "after" of what has no verb: "stays after interest from Leeds"."""
@@ -283,6 +305,12 @@ def _coming_window(time: Time, day: date) -> str | None:
     if time.until is None and month in ("07", "08"):  # "on 1 July"; 30 June is the end of a contract
         return f"{year}-summer"
     return time.window
+
+
+def _turn_of_year(time: Time, claim: Claim) -> str | None:
+    """ "on 1 January" is the winter of a move that is done; of another it may be the day from which he may talk."""
+    year, _, month = (time.date or "").partition("-")
+    return f"{year}-winter" if month == "01" and time.until is None and claim.stage is Stage.DONE else None
 
 
 def _summer_of_end(contract: Claim, day: date) -> Timing | None:

@@ -7,19 +7,21 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from typing import NamedTuple
 
+from mercato.extraction.grammar.items import Item
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.terms.scene import times_of
-from mercato.model import BlockKind, Deal, Document
+from mercato.model import BlockKind, Claim, Deal, Document
 
 SEPTEMBER = 9
 AFTERMATH = {2: "winter", SEPTEMBER: "summer"}
@@ -29,6 +31,8 @@ _BOUND_REACH = 4  # words before a time: "until the end of June"
 _OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
 _LEAD = 40  # characters before a time in which it is said what it is to the step
 _WORD = re.compile(r"[^\W\d_]+")
+_COMMA = re.compile(r"(?<!, \d\d), (?!\d\d,)")  # an age parts nothing
+_YEAR = re.compile(r" (?:\w+ )?\d{4}")
 # Classes of the thesaurus.
 _CAREER = frozenset({"injury", "play", "win_lose", "personal", "renew"})
 _COMING = frozenset({"arrive", "sign"})
@@ -67,6 +71,8 @@ class StepTimes:
         self._meant_for, self._not_then = words("meant_for"), any_of(words("not_then"))
         self._waiting, self._negations = any_of(words("waiting")), any_of(language.negations)
         self._describing, self._thesaurus = words("relatives") | words("apposing"), load_thesaurus(language.code)
+        self._before_summer, self._not_happening = any_of(words("before_summer")), any_of(words("not_happening"))
+        self._no_arrival, self._aiming = any_of(words("no_arrival")), any_of(self._meant_for | words("ahead_of"))
         self._breaks = any_of(words("breaks"))
         self._prepositions = language.preposition_roles
         self._linking = language.articles.union(language.preposition_roles)
@@ -112,6 +118,30 @@ class StepTimes:
         later = (one for other in self.in_sentence(time.start) for one in other.times if one.start > time.end)
         other = next((one for one in later if one.window and not one.past and one.window != time.window), None)
         return other is not None and self._breaks.search(text, time.end, other.start) is not None
+
+    def is_aim(self, time: Time) -> bool:
+        """Whether it is what a step is taken for, and not when: "for January", "ahead of the January window"."""
+        text = self._document.text
+        aims = self._aiming.finditer(text, max(time.start - _LEAD, 0), time.end)
+        return any(self._linking.issuperset(text[words.end() : time.start].split()) for words in aims)
+
+    def put_off(self, claim: Claim, places: Sequence[int]) -> Offsets | None:
+        """The "before the summer" behind "will not happen", in a sentence of a claim's steps or in the next."""
+        text = self._document.text
+        numbers = sorted({self._number(place) + step for place in places for step in (0, 1)})
+        for row in (self._read[number][0] for number in numbers if number < len(self._read)):
+            words = self._before_summer.search(text, row.start, row.end)
+            if words is None or _YEAR.match(text, words.end()):
+                continue
+            parts = (one for marks in (self._breaks, _COMMA) for one in marks.finditer(text, row.start, words.start()))
+            start = max((one.end() for one in parts), default=row.start)
+            is_bare = self._negations.fullmatch(text[start : words.start()].strip())
+            denial = self._not_happening.search(text, start, row.end)
+            is_said = is_bare or (denial and denial.start() < words.start())
+            is_of_other = self._is_of_a_career(start, row.end) or self._no_arrival.search(text, start, row.end)
+            if is_said and not is_of_other and _is_all_of(claim, row, start):
+                return words.span()
+        return None
 
     def _is_relative(self, stretch: Stretch) -> bool:
         """Without a comma "that" and "que" may open what somebody says."""
@@ -169,8 +199,14 @@ class StepTimes:
         near = [m.entry for m in owners if m.entry.category != "contracts" or not self._is_for_a_step(m, time)]
         if any(entry.name in _BOUGHT_LATER for entry in near):
             return False
-        of_contract = any(entry.category == "contracts" for entry in near) or not self._expiring.isdisjoint(before)
+        expires = not self._expiring.isdisjoint(before) and not self._comes_free(leading)
+        of_contract = expires or any(entry.category == "contracts" for entry in near)
         return not of_contract or stretch.opener in self._upon
+
+    def _comes_free(self, items: Sequence[Item]) -> bool:
+        """ "llegará libre en julio" is the time of his coming, "queda libre en junio" that of his contract's end."""
+        verbs = (one for one, following in pairwise(items) if following.key in self._expiring)
+        return any("arrive" in self._classes(verb.start, verb.end) for verb in verbs)
 
     def _is_for_a_step(self, mark: Mark, time: Time) -> bool:
         """ "a deal to the summer" is a contract with its end, "a deal to sign him in the summer" is not."""
@@ -182,6 +218,14 @@ class StepTimes:
 def is_year(time: Time) -> bool:
     """Whether a time is told by its year alone."""
     return time.until is None and len(time.date or "") == len("YYYY")
+
+
+def _is_all_of(claim: Claim, row: Sentence, start: int) -> bool:
+    """Whether a sentence names nobody but a claim's person, and from a character on no club but its two."""
+    clubs = {club.name for club in (claim.to, claim.from_) if club}
+    people = (item.value.name for item in row.items if isinstance(item.value, PersonName))
+    named = (item.value.name for item in row.items if isinstance(item.value, ClubName) and item.start >= start)
+    return all(name in claim.person.name for name in people) and clubs.issuperset(named)
 
 
 def _is_just_before(end: int, time: Time, text: str) -> bool:
