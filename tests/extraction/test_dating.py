@@ -2,10 +2,16 @@
 
 from __future__ import annotations
 
+import csv
+from pathlib import Path
+
 import pytest
 
 from mercato.model import Claim, ClaimKind, EvidenceRole
 from tests.extraction.reading import read, steps
+
+with Path(__file__).with_name("summer_or_winter.csv").open(encoding="utf-8") as file:
+    TURN_OF_THE_YEAR = list(csv.DictReader(file))
 
 
 def move(text: str, day: str | None, language: str = "en") -> Claim:
@@ -292,3 +298,10 @@ def test_a_wait_tells_the_window(language: str, text: str, window: str | None) -
 def test_everyday_words_for_a_time(language: str, day: str, text: str, window: str | None) -> None:
     when = move(text, day, language).when
     assert (when and when.window) == window
+
+
+@pytest.mark.parametrize("case", TURN_OF_THE_YEAR, ids=lambda case: case["text"][-50:])
+def test_around_the_turn_of_the_year_the_words_tell_summer_from_winter(case: dict[str, str]) -> None:
+    """An arrival told apart, a pre-contract for January, "not before the summer", and their lookalikes."""
+    when = move(case["text"], case["day"], case["language"]).when
+    assert (when.window if when and when.window else "2026-winter") == f"2026-{case['window']}"

@@ -72,6 +72,8 @@ MEANINGS = {
     "bid_again": _qualifying(_MOVES, (_S.REJECTED,), (_S.BID,), _TURN),
     "accepted": _qualifying(_MOVES, (_S.REJECTED,), (_S.ADVANCED, _S.AGREED), _TURN | Trait.AFFIRMS),
     "signed": _qualifying(_MOVES, (*_OPEN, _S.WITHDRAWN), (_S.DONE,), _TURN | Trait.AFFIRMS | Trait.NO_STAY),
+    "put_off": _qualifying(_MOVES, (_S.WITHDRAWN, _S.DENIED), (_S.INTEREST,)),
+    "recalled": _qualifying(_MOVES, (_S.WITHDRAWN,), (_S.DONE,), Trait.HAPPENS | Trait.AFFIRMS),
     "gone": _qualifying((ClaimKind.EXIT,), _OPEN, (_S.DONE,), _TURN | Trait.AFFIRMS),
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "buyers": Meaning("parts"),

@@ -11,6 +11,7 @@ from mercato.extraction.grammar.wordings import MEANINGS, Qualifier, Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
 from mercato.model import STEP_KINDS, Money, Stage
 
@@ -94,6 +95,9 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
     match wording.name:
         case "unannounced":
             return True
+        case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
+            ending = next((one.value for one in wording.named if isinstance(one.value, ClubName)), None)
+            return ending is not None and candidate.club is not None and ending.key == candidate.club.key
         case "bid_again":  # "a second bid after the first was refused"
             return not any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)
         case "refused_before":  # else the club may have turned to him after a refusal in another deal

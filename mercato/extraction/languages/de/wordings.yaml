@@ -158,6 +158,11 @@ qualifiers:
     - "akzeptierte|akzeptierten [aber] das|die zweite|dritte|verbesserte"
     - "[jetzt] gelang .. der durchbruch"
     - "hat [jetzt] aber? doch zugesagt"
+  put_off:
+    - "nicht vor dem sommer verpflichten|holen"
+  recalled:
+    - "<club> beendet|beendete die [leihe] von <person> vorzeitig"
+    - "<club> beendet|beendete die [leihe] von <person> an|[zu]|[bei] <club> vorzeitig"
   signed:
     - "jetzt|nun ist es offiziell .|!"
     - "jetzt|nun ist es offiziell : <person> wechselt|kommt|unterschreibt"
@@ -175,6 +180,7 @@ parts:
     - "wechselt .. nach|in die? <country>|<competition>"
     - "vor einem? wechsel nach|in die? <country>|<competition>"
   buyers:
+    - "beendet|beendete die [leihe] von <person> [von] <club> vorzeitig"
     - "mit dem? <club> über einen|den abgang|abschied"
     - "mit dem? <club> über|für seinen [spieler] <person>"
     - "mit dem? <club> .. ablöse|lösung für seinen [spieler]|reservisten <person>"
@@ -284,6 +290,7 @@ terms:
     - "nach dem? ende|ablauf|abbruch der|des|seiner|seines [leihe]"
     - "von|aus seiner|einer|der leihe|ausleihe [mitte] zurück|zurückgekehrt"
     - "[leihe] [mitte] beendet|abgebrochen|abbrechen|abzubrechen"
+    - "beendet|beendete die [leihe] von <person> [von] <club> vorzeitig"
     - "leihe|leihgeschäft endet|endete ,|."
     - "leihgabe|leihspieler <person> [mitte] zurück|definitiv|zurückholen|zurückgeholt"
     - "<club> -? leihgabe|leihspieler <person> kaufen|verpflichten|holen"

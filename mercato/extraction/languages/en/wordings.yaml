@@ -17,6 +17,7 @@ lists:
   radar: ["radar", "shortlist", "wishlist", "wish list", "list"]
   # Somebody, with his club, his position and his age.
   who: [".. <person>", "<club> .. <person>", "<club> 's .. <person>", "<club> and .. <person>"]
+  end_early: ["terminate", "terminated", "have ended", "has ended", "cut short"]
   aged: [", .. ,"]
   # What shows that a phrase is whole: "is over" is not "is over the line", nor "a new deal" "a new deal until May".
   stop: [".", ",", "!", "(", "after", "following", "because"]
@@ -148,6 +149,9 @@ qualifiers:
     - "but .. now reached an agreement [stop]"
     - "but .. now agreed a fee"
     - "but .. changed his|her mind and .. said|agreed yes|terms"
+  put_off:
+    - "not|won't move|bid for [who] [aged]? until|before the summer"
+    - "not|won't make a move|bid for [who] [aged]? until|before the summer"
   signed:
     - "has now|since|finally signed a|an <length> deal|contract [stop]"
     - "has now|since|finally signed ."
@@ -172,6 +176,9 @@ parts:
     - "will move|switch to the? <country>|<competition>"
     - "has|have moved|switched from <club> to the? <country>|<competition>"
   buyers:
+    - "[end_early] the loan spell? of <club> .. <person>"
+    - "[end_early] the loan spell? of .. <person> from <club>"
+    - "[end_early] <person> 's loan spell? from <club>"
     - "[talks] with <club> to sell|offload"
     - "[talks] with <club> to loan|send|let <person> out|go|leave|there"
     - "[talks] with <club> to loan|cash out|in"
@@ -292,6 +299,9 @@ terms:
     - "terminate|terminated|cancel|cancelled|scrap|scrapped [his] season-long? loan"
     - "cut|cuts|cutting short [his] season-long? loan"
     - "cut|cuts|cutting [his] loan short"
+    - "[end_early] the loan spell? of <club> .. <person>"
+    - "[end_early] the loan spell? of .. <person> from <club>"
+    - "[end_early] <person> 's loan spell? from <club>"
     - "who|previously had him|her on loan [back]|before"
     # Other senses of the words.
     - "count|counts|counted for nothing"

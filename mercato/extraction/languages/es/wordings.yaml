@@ -176,6 +176,13 @@ qualifiers:
     - "pero .. dio|dado el visto bueno a la segunda|tercera"
     - "pero .. acabó|terminó|acabado|terminado aceptando [fin]|<money>"
     - "pero [al_final] se? llegaron|llegó a un acuerdo [fin]"
+  put_off:
+    - "no irá a por <person> hasta el? verano"
+    - "no fichará a <person> hasta el? verano"
+    - "no irá a por <person> antes del verano"
+    - "no fichará a <person> antes del verano"
+  recalled:
+    - "<club> ha? rompe|roto|rompió|cancela|cancelado|canceló la|el cesión|préstamo de <person> en <club>"
   signed:
     - "ha firmado ya un contrato de|por|hasta"
     - "ya ha firmado ."

@@ -162,6 +162,8 @@ qualifiers:
     - "mais <club> [a_fait] fini par accepter ."
     - "mais un accord a [enfin] été trouvé ."
     - "après avoir recalé|refusé|éconduit <club> , <person> a finalement dit oui ."
+  put_off:
+    - "recrutera pas <person> avant l'|cet été"
   signed:
     - "<person>|[lui] a [enfin]? signé ce? [jour] ."
     - "c' est désormais|maintenant officiel .|!"

@@ -165,6 +165,7 @@ qualifiers:
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   buyers:
+    - "interrompe|interrotto il prestito di <person> [da] <club>"
     - "[con] <club> per cedere|vendere|cedergli|cederle|prestare|prestargli|prestarle"
     - "[con] <club> per girare <person>"
     - "[con] <club> per mandare|dare in prestito"
@@ -306,6 +307,7 @@ terms:
     - "[rientro] in anticipo [da_club]? dal prestito"
     - "terminato|concluso|scaduto|esaurito il prestito [a] <club> , <person> torna|rientra|piace|tornerà|rientrerà"
     - "interrotto|interrompe|interrompere|interrotti il|i prestito|prestiti"
+    - "interrompe|interrotto il prestito di <person> [da] <club>"
     - "prestito è? stato? interrotto"
     - "risoluzione|interruzione|fine anticipata del prestito"
     - "dopo <length> in prestito"

@@ -167,6 +167,11 @@ qualifiers:
     - "mas voltou atrás e aceitou|topou .|,"
     - "mas mudou de ideia|ideias e aceitou|topou .|,"
     - "a segunda|terceira [oferta]? foi aceite|aceita"
+  put_off:
+    - "não vai? avançar|avança|avançará por <person> antes do verão"
+    - "não vai? avançar|avança|avançará por <person> até ao verão"
+  recalled:
+    - "<club> cancela|cancelou o empréstimo de <person> ao|à|no|na <club> ."
   signed:
     - "assinou ontem|hoje ."
     - "assinou entretanto um contrato de <length> ."
