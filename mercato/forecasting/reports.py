@@ -129,7 +129,7 @@ def _placed(entries: Sequence[tuple[datetime, Entry]], names: Names) -> list[tup
     for known, entry in entries:
         if entry.claim.role is Role.PLAYER and (trail := trail_of(entry, names)):
             trails[entry.node].append(structs.replace(trail, at=known))
-    windows = {number: window for his in trails.values() for number, window in windows_of(his).items()}
+    windows = {n: window for his in trails.values() for n, window in windows_of(his, hindsight=False).items()}
     return [(known, placed_in(entry, windows.get(entry.number, entry.window))) for known, entry in entries]
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from mercato.model import AT_HAND, SETTLED, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report, ReportRole
@@ -19,6 +20,14 @@ _AT_ONCE = timedelta(days=3)
 _LONGEST_LOAN = timedelta(days=760)  # two seasons
 _STILL_CALLED_THEIRS = timedelta(days=30)
 _NEW_CLUB = "new club"
+
+
+class Passage(NamedTuple):
+    """A change of clubs by their keys, and when it was told; `left` is empty where nobody names that club."""
+
+    left: str
+    joined: str
+    at: datetime
 
 
 def with_one_signing(window: Sequence[Rumour]) -> list[Rumour]:
@@ -75,7 +84,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     closing += (other for other in forestalling if settles(other, rumour))
     left = (other for other in earlier if other.is_reported_done and _is_warmed_up(rumour, other))
     closing += sorted((other for other in left if settles(other, rumour)), key=lambda other: other.id)
-    closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_return(other, loans)]
+    closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_back(other, loans)]
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
@@ -132,12 +141,19 @@ def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> b
     return any(arrival.turned_at < left.turned_at and not _is_all_before(rumour, left) for left in exits)
 
 
-def _is_return(arrival: Rumour, loans: Iterable[Rumour]) -> bool:
-    """Whether he has only come back to the club that lent him: he is on the market as before."""
-    if arrival.fees or Deal.PERMANENT in arrival.deals:
-        return False
-    lately = (loan for loan in loans if timedelta() < arrival.turned_at - loan.turned_at <= _LONGEST_LOAN)
-    return any(loan.home == arrival.club and arrival.home in (loan.club, "") for loan in lately)
+def is_return(arrival: Passage, loans: Iterable[Passage], *, is_bought: bool) -> bool:
+    """Whether he has only come back to the club that lent him: he is on the market as before. Forecasts ask it too."""
+    lately = (loan for loan in loans if timedelta() < arrival.at - loan.at <= _LONGEST_LOAN)
+    return not is_bought and any(loan.left == arrival.joined and arrival.left in (loan.joined, "") for loan in lately)
+
+
+def _is_back(arrival: Rumour, loans: Iterable[Rumour]) -> bool:
+    is_bought = bool(arrival.fees) or Deal.PERMANENT in arrival.deals
+    return is_return(_passage(arrival), map(_passage, loans), is_bought=is_bought)
+
+
+def _passage(move: Rumour) -> Passage:
+    return Passage(move.home, move.club, move.turned_at)
 
 
 def _forestalls(done: Rumour, rumour: Rumour) -> bool:

@@ -12,7 +12,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
-from mercato.model import ENDS, ClaimKind, Role, Stage, rung
+from mercato.model import ENDS, LOANS, SETTLED, ClaimKind, Role, Stage, rung
 from mercato.register.seasons import order
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.entries import Entry
@@ -25,13 +25,16 @@ FileKey = tuple[str, str]
 _PASSED_ON = timedelta(days=14)
 _UNDONE_AHEAD = timedelta(days=60)
 _UNDONE_BEHIND = timedelta(days=7)
+_LAST_DAYS = timedelta(days=4)
+"""So near a deadline clubs pay to have at once whom they had signed for later."""
 _TALK = (None, Stage.INTEREST, Stage.TALKS)
 
 
 class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
     """What places an entry. `window` is the one that it has by itself; `timed` where its text names that.
 
-    `sources` are the keys of its path, origin first. It is `early` where it is told before its window opens.
+    `sources` are the keys of its path, origin first. It is `early` where it is told before its window opens,
+    and `late` in the last days of that window or after them.
     """
 
     number: int
@@ -43,12 +46,19 @@ class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
     sources: tuple[str, ...]
     timed: bool
     early: bool
+    late: bool
     is_staff: bool
+    is_loan: bool
 
     @property
     def cites(self) -> bool:
         """Whether it passes on what another said."""
         return len(self.sources) > 1
+
+    @property
+    def is_transfer(self) -> bool:
+        """Whether it is on a player's move for good. A loan now and a purchase in the summer are two deals."""
+        return self.kind is ClaimKind.MOVE and not (self.is_staff or self.is_loan)
 
 
 def trail_of(entry: Entry, names: Names) -> Trail | None:
@@ -56,10 +66,11 @@ def trail_of(entry: Entry, names: Names) -> Trail | None:
     if not entry.is_rumour:
         return None
     claim, at = entry.claim, entry.when.latest
-    opens = names.register.calendar.window(entry.window, names.country(entry.club)).opens
+    season = names.register.calendar.window(entry.window, names.country(entry.club))
     return Trail(
         entry.number, claim.kind, entry.club, entry.window, at, claim.stage, sourced([entry], names).keys,
-        timed=claim.when is not None, early=at.date() < opens, is_staff=claim.role is Role.COACH,
+        timed=claim.when is not None, early=at.date() < season.opens, late=at.date() > season.closes - _LAST_DAYS,
+        is_staff=claim.role is Role.COACH, is_loan=claim.deal in LOANS,
     )  # fmt: skip
 
 
@@ -68,8 +79,8 @@ def placed_in(entry: Entry, window: str) -> Entry:
     return entry if window == entry.window else replace(entry, window=window, moved_from=entry.window)
 
 
-def windows_of(trails: Iterable[Trail]) -> dict[int, str]:
-    """The windows of all entries on one person, by their numbers."""
+def windows_of(trails: Iterable[Trail], *, hindsight: bool = True) -> dict[int, str]:
+    """The windows of all entries on one person, by their numbers. With `hindsight` a deal takes in its run-up."""
     pairs: dict[tuple[ClaimKind, str], list[Trail]] = {}
     found: dict[int, str] = {}
     for trail in trails:
@@ -80,6 +91,8 @@ def windows_of(trails: Iterable[Trail]) -> dict[int, str]:
             # Of one day, a source comes before who cites it, and a story before its denial.
             story.sort(key=lambda t: (t.at, not t.timed, t.stage in ENDS, len(t.sources), t.number))
             _place(story, found)
+            if hindsight:
+                _place_run_up(story, found)
     return found
 
 
@@ -88,8 +101,11 @@ def _place(story: Sequence[Trail], found: dict[int, str]) -> None:
     told_for: set[str] = set()
     last_word: dict[str, Trail] = {}  # of each source, among the reports that stay in their own window
     standing: Trail | None = None  # the last report that takes nothing back
+    deal: Trail | None = None  # the last that has it agreed or done for a later window, while none says otherwise
     for trail in story:
-        if not trail.timed and (trail.cites or trail.window not in told_for):
+        if deal and _retells(trail, deal):
+            found[trail.number] = deal.window
+        elif not trail.timed and (trail.cites or trail.window not in told_for):
             source = last_word.get(trail.sources[0])
             if source and _passes_on(trail, source):
                 found[trail.number] = source.window
@@ -97,12 +113,42 @@ def _place(story: Sequence[Trail], found: dict[int, str]) -> None:
                 found[trail.number] = found[standing.number]
         if found[trail.number] == trail.window:
             last_word.update(dict.fromkeys(trail.sources, trail))
+        if _is_dated_deal(trail):
+            deal = trail
+        elif deal and (found[trail.number] != deal.window or trail.stage in ENDS):
+            deal = None
         if trail.stage not in UNDOING:
             told_for.add(found[trail.number])
             standing = trail
     for run in _runs(trail for trail in story if trail.is_staff and not trail.timed):
         last = next((trail for trail in run if trail.stage is Stage.DONE), run[-1])
         found.update(dict.fromkeys((trail.number for trail in run), found[last.number]))
+
+
+def _is_dated_deal(trail: Trail) -> bool:
+    return trail.is_transfer and trail.timed and trail.early and trail.stage in SETTLED
+
+
+def _retells(trail: Trail, deal: Trail) -> bool:
+    """Whether a report tells of a deal for a later window, without the time. New bargaining may be for now."""
+    if trail.timed or not trail.is_transfer or trail.stage in ENDS or order(trail.window) >= order(deal.window):
+        return False
+    may_be_sooner = trail.late or trail.stage not in (*SETTLED, Stage.INTEREST, None)
+    return trail.at - deal.at <= (RETOLD_WITHIN if may_be_sooner else _PASSED_ON)
+
+
+def _place_run_up(story: Sequence[Trail], found: dict[int, str]) -> None:
+    """What has led to a deal for a later window is part of it, unless it shows a try of its own for an earlier."""
+    for place, deal in enumerate(story):
+        if not _is_dated_deal(deal):
+            continue
+        before = [trail for trail in story[:place] if order(found[trail.number]) < order(deal.window)]
+        if not before or deal.at - before[-1].at > UNBROKEN:
+            continue
+        run_up = [trail for trail in before if found[trail.number] == found[before[-1].number]]
+        is_over = any(trail.stage is Stage.DONE and deal.at - trail.at > RETOLD_WITHIN for trail in run_up)
+        if not is_over and all(trail.is_transfer and not trail.timed and trail.stage not in ENDS for trail in run_up):
+            found.update(dict.fromkeys((trail.number for trail in run_up), deal.window))
 
 
 def _passes_on(trail: Trail, source: Trail) -> bool:

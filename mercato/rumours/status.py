@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from mercato.model import ENDS, ClaimKind
+from mercato.model.reports import TimeRange
 from mercato.model.rumours import FusedFee, Momentum, Rumour, RumourStatus
 from mercato.rumours.rates import Rates, fuse
 
@@ -32,7 +33,8 @@ class Standing:
 
 def standing(rumour: Rumour, moment: datetime, rates: Rates | None = None) -> Standing:
     """Where a rumour stands at a moment, for which it was built."""
-    this, before = _news_between(rumour, moment - WEEK, moment), _news_between(rumour, moment - 2 * WEEK, moment - WEEK)
+    news = [_out_by(report.when, moment) for report in rumour.reports if report.is_news]
+    this, before = (sum(end - WEEK < at <= end for at in news) for end in (moment, moment - WEEK))
     return Standing(
         status=status_of(rumour, moment.date()),
         momentum=_momentum(this, before),
@@ -59,9 +61,10 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
     return RumourStatus.OFF if rumour.stage in ENDS else RumourStatus.OPEN
 
 
-def _news_between(rumour: Rumour, start: datetime, end: datetime) -> int:
-    """Reports with news in a span, the start not included."""
-    return sum(start < report.when.latest <= end and report.is_news for report in rumour.reports)
+def _out_by(when: TimeRange, moment: datetime) -> datetime:
+    """By when a report was out. One of today without an hour has been read, though its day is not over."""
+    is_of_this_week = when.earliest is not None and moment - WEEK < when.earliest <= moment
+    return min(when.latest, moment) if is_of_this_week else when.latest
 
 
 def _momentum(this: int, before: int) -> Momentum:

@@ -10,7 +10,8 @@ from mercato.model.rumours import Momentum, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import Names
-from tests.rumours.made import book, move, say
+from mercato.rumours.status import standing
+from tests.rumours.made import at, book, move, say
 
 ADA = "Ada Novello"
 
@@ -208,6 +209,13 @@ def test_momentum_holds_a_week_against_the_one_before(ledger: Ledger, register: 
     for day, momentum in (("03", Momentum.RISING), ("10", Momentum.STEADY), ("17", Momentum.FALLING)):
         held = book(ledger, register, f"2024-07-{day}")
         assert held.standing(held.rumours()[0]).momentum is momentum
+
+
+def test_a_report_of_today_has_momentum_before_the_day_is_over(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-07-01", "Marca", move(ADA, "Arsenal"))
+    rumour = only(ledger, register)
+    assert standing(rumour, at("2024-07-01T09:00")).momentum is Momentum.RISING
+    assert standing(rumour, at("2024-06-30T09:00")).momentum is Momentum.QUIET
 
 
 def test_relays_that_each_cite_the_one_before_are_one_origin(ledger: Ledger, register: Register) -> None:

@@ -11,7 +11,7 @@ import pytest
 from mercato.forecasting.reports import KnownBy, reports_from
 from mercato.interfaces.alerts.finding import _said
 from mercato.ledger import Ledger
-from mercato.model import Role, Timing
+from mercato.model import Deal, Role, Timing
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
 from mercato.rumours.verdicts import Judged
@@ -23,6 +23,7 @@ JANUARY, SUMMER = Timing("in January", "2025-winter"), Timing("next summer", "20
 FOR_SUMMER = ("2024-10-20", "Marca", step("interest", when=SUMMER))
 DEADLINE_DAY = ("2024-08-30", "Marca", step("agreed"))
 BOTH = {"2025-summer": 1, "2025-winter": 1}
+SIGNED = ("2025-01-10", "Marca", step("done", when=SUMMER))
 PARTED = {"2024-summer": 1, "2025-winter": 1}
 
 
@@ -65,6 +66,23 @@ STORIES: dict[str, tuple[list[Told], dict[str, int]]] = {
         [("2025-01-10", "Marca", step("interest", when=SUMMER)), ("2025-01-15", "Bild", relay("talks"))],
         BOTH,
     ),
+    "a signing told without its time": ([SIGNED, ("2025-01-20", "Bild", step("done"))], {"2025-summer": 2}),
+    "a signing told before its time is": ([("2025-01-09", "Bild", step("done")), SIGNED], {"2025-summer": 2}),
+    "brought forward": ([SIGNED, ("2025-01-12", "Bild", step("done", when=JANUARY))], BOTH),
+    "brought forward weeks later": ([SIGNED, ("2025-01-28", "Bild", step("done"))], BOTH),
+    "brought forward at the deadline": (
+        [("2025-01-22", "Marca", step("done", when=SUMMER)), ("2025-01-31", "Bild", step("done"))],
+        BOTH,
+    ),
+    "brought forward by a new bid": (
+        [SIGNED, ("2025-01-15", "Bild", step("bid")), ("2025-01-17", "AS", step("done"))],
+        {"2025-summer": 1, "2025-winter": 2},
+    ),
+    "lent until he is bought": ([SIGNED, ("2025-01-11", "Bild", step("done", deal=Deal.LOAN))], BOTH),
+    "the talks before a signing": ([("2025-01-03", "Bild", step("talks")), SIGNED], {"2025-summer": 2}),
+    "talks for January before it": ([("2025-01-03", "Bild", step("talks", when=JANUARY)), SIGNED], BOTH),
+    "a refusal before it": ([("2025-01-08", "Bild", step("rejected")), SIGNED], BOTH),
+    "talks long before it": ([("2024-11-03", "Bild", step("talks")), SIGNED], BOTH),
     "they will try again": ([DEADLINE_DAY, ("2024-09-01", "Bild", relay("interest"))], PARTED),
     "an appointment told again": ([coach("08-25", "done"), coach("09-10", "done")], {"2024-summer": 2}),
     "a denial after the deadline": ([DEADLINE_DAY, ("2024-09-04", "Bild", step("denied"))], {"2024-summer": 2}),
@@ -134,6 +152,13 @@ def test_forecasts_file_a_relay_as_rumours_do(ledger: Ledger, register: Register
     say(ledger, f"2024-10-{relayed}", "Bild", relay("interest"))
     reports = reports_from(ledger.claims(), book(ledger, register).names, Judged(), KnownBy.SEEN).reports
     assert [report.filed_under for report in reports if report.cited] == [window]
+
+
+def test_forecasts_do_not_move_talks_by_a_later_signing(ledger: Ledger, register: Register) -> None:
+    for told in (("2025-01-03", "Bild", step("talks")), SIGNED, ("2025-01-11", "AS", step("done"))):
+        say(ledger, *told)
+    reports = reports_from(ledger.claims(), book(ledger, register).names, Judged(), KnownBy.SEEN).reports
+    assert [report.filed_under for report in reports] == ["2025-winter", "2025-summer", "2025-summer"]
 
 
 def test_a_relay_goes_back_when_its_source_takes_the_time_out(ledger: Ledger, register: Register) -> None:
