@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
-from functools import cached_property
-from itertools import takewhile
+from functools import cached_property, partial
+from itertools import filterfalse, takewhile
 
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
+from mercato.forecasting.returns import is_told_by, returns_among
 from mercato.forecasting.talk import Listener, Story, Subject, as_heard, with_loans
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, PersonRef, Stage, rung
 from mercato.register import Person, Register, WindowKind
@@ -108,10 +109,11 @@ class Destination:
         return not self.overtaken_by and self.word.stage in SETTLED and self._is_in_time(self.word)
 
     def _is_in_time(self, report: Report) -> bool:
-        """A free agent may be signed between the windows too."""
+        """A free agent may be signed between the windows too, and anybody where the deal is said to be for this one."""
         window = self.window
         first = window.opens - timedelta(days=RUN_UP_DAYS if window.kind is WindowKind.WINTER else 0)
-        began = first <= report.published or (report.stage is Stage.DONE and report.deal is Deal.FREE)
+        dated = (r for r in self.reports if r.stage in SETTLED and r.entry.claim.when and r.filed_under == window.name)
+        began = first <= report.published or (report.stage is Stage.DONE and (report.deal is Deal.FREE or any(dated)))
         return began and report.published <= window.closes and report.filed_under == window.name
 
 
@@ -144,8 +146,15 @@ class Case:
     @cached_property
     def settled(self) -> Move | None:
         """The person's move in this window, where a list or the club had told it by the day: nothing is left to say."""
-        outcome = self.world.outcomes.outcome(self.seeker, self.window, None, self.day)
+        outcome = self.world.outcomes.outcome(self.seeker, self.window, None, self.day, self._is_return)
         return max(outcome.moves, key=self.world.outcomes.known_at) if outcome.fate is Fate.MOVED else None
+
+    def _is_return(self, move: Move) -> bool:
+        return is_told_by(move, self._returns)
+
+    @cached_property
+    def _returns(self) -> tuple[Report, ...]:
+        return returns_among(self.world.reports.of_person(self.key, self.moment))
 
     @cached_property
     def record(self) -> Person | None:
@@ -156,12 +165,12 @@ class Case:
     def moves(self) -> tuple[Move, ...]:
         """The person's earlier moves, as far as they were known on the day; oldest first.
 
-        One that is announced for a later window is not among them.
+        One that is announced for a later window is not among them, nor is a return from loan.
         """
         book = self.world.outcomes
         known = [m for m in book.candidates(self.seeker) if book.known_at(m) <= self.day and why_theirs(self.seeker, m)]
         made = [m for m in known if m.window is None or order(m.window) <= order(self.window)]
-        return tuple(sorted(made, key=book.known_at))
+        return tuple(sorted(filterfalse(self._is_return, made), key=book.known_at))
 
     @cached_property
     def seeker(self) -> Seeker:
@@ -272,13 +281,15 @@ class CaseMaker:
         """The case of a person as of the end of a day; None where nothing had been reported for the window.
 
         Its talk is what was said since the window before closed, or was said for it earlier. What rumours file under
-        a window before it is history, however late it was told or read.
+        a window before it is history, however late it was told or read. A return from loan is neither.
         """
         moment, key = end_of(day), self.world.reports.key_of(key, day)
         began = self._began(window)
         reports: list[Report] = []
         older: list[Report] = []
-        for report in sorted(self.world.reports.of_person(key, moment), key=_in_order):
+        known = self.world.reports.of_person(key, moment)
+        returns = returns_among(known)
+        for report in sorted((report for report in known if report not in returns), key=_in_order):
             ahead = order(report.filed_under) - order(window)
             (reports if ahead == 0 or (ahead > 0 and report.published > began) else older).append(report)
         if not reports:
@@ -324,17 +335,17 @@ class CaseMaker:
 
     def outcome(self, case: Case, as_of: date | None = None) -> Outcome:
         """What came of the case's person in its window, sought with all that was ever reported of them."""
-        reports = self.world.reports.of_person(case.key, datetime.max.replace(tzinfo=case.moment.tzinfo))
-        return self.world.outcomes.outcome(self._with_current(case, reports), case.window, None, as_of)
+        return self._outcome(case, None, as_of)
 
-    def _with_current(self, case: Case, reports: Sequence[Report]) -> Seeker:
-        found = seeker(self.world, case.person, reports)
-        return replace(found, current=case.current or found.current)
+    def _outcome(self, case: Case, club: ClubRef | None, as_of: date | None) -> Outcome:
+        reports = self.world.reports.of_person(case.key, datetime.max.replace(tzinfo=case.moment.tzinfo))
+        found, is_return = seeker(self.world, case.person, reports), partial(is_told_by, returns=returns_among(reports))
+        found = replace(found, current=case.current or found.current)
+        return self.world.outcomes.outcome(found, case.window, club, as_of, is_return)
 
     def joined(self, case: Case, club: ClubRef, as_of: date | None = None) -> bool | None:
         """Whether the person joined the club in the window; None where it can't be known, or not yet counted."""
-        reports = self.world.reports.of_person(case.key, datetime.max.replace(tzinfo=case.moment.tzinfo))
-        found = self.world.outcomes.outcome(self._with_current(case, reports), case.window, club, as_of)
+        found = self._outcome(case, club, as_of)
         return found.joined(club) is not None if self._counts(found, as_of) else None
 
     def label(self, case: Case, as_of: date | None = None) -> str | None:

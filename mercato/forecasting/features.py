@@ -32,6 +32,7 @@ from mercato.register import WindowKind
 
 _SETBACK = -1
 _RECENT = timedelta(days=14)
+_SUMMER_MONTHS = ("05", "06", "07", "08")
 _MANY = 6
 """Of more reports nothing is known: longer sagas are few, and those that dragged on came out either way."""
 
@@ -210,10 +211,24 @@ def for_free(case: Case, destination: Destination, learned: Learned) -> Signal: 
 @pair
 def waits_for_summer(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether a free transfer or a contract's end is spoken of while a winter window is forecast: that is for June."""
-    ends = any(r.kind is ClaimKind.CONTRACT and r.until and r.until[:4] == case.window[:4] for r in case.reports)
-    free = any(r.deal is Deal.FREE for r in destination.reports)
-    found = destination.window.kind is WindowKind.WINTER and (ends or free)
-    return Signal(float(found), "the contract runs out in the summer, when the move would be free")
+    if destination.window.kind is not WindowKind.WINTER:
+        return NOTHING
+    year = case.window[:4]
+    told = [r.until for r in case.reports if r.kind is ClaimKind.CONTRACT and r.until]
+    home = case.world.register.clubs.get(case.current.id or "") if case.current else None
+    usual = "12" if home and home.country in case.world.calendar.by_calendar_year else "06"
+    ends = [(until[:4], until[5:7] or usual) for until in told]
+    in_summer = any(end == year and month in _SUMMER_MONTHS for end, month in ends)
+    # Who has no club, or a contract that is over by January, is free for this very window.
+    is_free_now = case.current is None or (ends[-1] <= (year, "01") if ends else usual == "12") or _is_released(case)
+    free = not is_free_now and any(r.deal is Deal.FREE for r in destination.reports)
+    return Signal(float(in_summer or free), "the contract runs out in the summer, when the move would be free")
+
+
+def _is_released(case: Case) -> bool:
+    return any(
+        r.kind is ClaimKind.EXIT and r.stage is Stage.DONE and r.filed_under == case.window for r in case.reports
+    )
 
 
 @pair
@@ -289,7 +304,8 @@ def other_business(case: Case, destination: Destination, learned: Learned) -> Si
 @pair
 def for_a_later_window(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether the report that stands means another window than the one that is forecast."""
-    meant = destination.word.window
+    word = destination.word
+    meant = word.filed_under if word.entry.moved_from else word.window
     return Signal(float(meant is not None and meant != case.window), f"meant for {meant or 'no stated window'}")
 
 

@@ -19,6 +19,7 @@ from mercato.forecasting.model import Model, interval
 from mercato.forecasting.signals import Signal
 from mercato.model import Stage
 from mercato.model.counting import counted
+from mercato.register.seasons import SeasonWindow
 
 STALE_DAYS = 90
 """After so many days without a report nothing is said: the forecast would rest on the season alone."""
@@ -130,7 +131,10 @@ def _reasons(model: Model, case: Case, rows: Rows) -> dict[str, tuple[Reason, ..
         if (left := window.days_left(case.day)) < 0:
             found[key] = (Reason("closed", 0.0, f"the window closed on {window.closes}"),)
             continue
-        times = (*_season(case, float(rows.offsets[number])), *_time(model, float(rows.values[number, -1]), left))
+        times = (
+            *_season(case, window, float(rows.offsets[number])),
+            *_time(model, float(rows.values[number, -1]), left),
+        )
         found[key] = _strongest(model, signals, prefix, usual, times)
     return found
 
@@ -144,11 +148,11 @@ def _time(model: Model, value: float, left: int) -> tuple[Reason, ...]:
     return (Reason("time_left", round(math.exp(effect), 3), sentence),)
 
 
-def _season(case: Case, offset: float) -> tuple[Reason, ...]:
+def _season(case: Case, window: SeasonWindow, offset: float) -> tuple[Reason, ...]:
     """What the season does to a hazard: talk for a winter window is worth less than for a summer's."""
     if abs(offset) < _LEAST_REASON:
         return ()
-    ahead = (reference_window(case).opens - case.day).days
+    ahead = (window.opens - case.day).days
     sentence = f"a winter window, {counted(ahead, 'day')} before it opens" if ahead > 0 else "a winter window"
     return (Reason("season", round(math.exp(offset), 3), sentence),)
 

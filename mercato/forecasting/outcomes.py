@@ -7,7 +7,7 @@ itself. Where neither club's moves are covered by a list, nothing is known, and 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
@@ -143,15 +143,24 @@ class OutcomeBook:
         closes = [self.calendar.window(window, nation).closes for nation in nations]
         return max(closes, default=self.calendar.last_close(window)) + timedelta(days=1)
 
-    def outcome(self, seeker: Seeker, window: str, destination: ClubRef | None, as_of: date | None = None) -> Outcome:
+    def outcome(
+        self,
+        seeker: Seeker,
+        window: str,
+        destination: ClubRef | None,
+        as_of: date | None = None,
+        is_void: Callable[[Move], bool] = lambda _: False,
+    ) -> Outcome:
         """What came of the person in that window as far as it was known on `as_of` (now, where that is not given).
 
-        With a `destination`, "did not join it" is also known where that club's own moves are covered.
+        With a `destination`, "did not join it" is also known where that club's own moves are covered. A move that
+        `is_void` counts for nothing.
         """
         found = [
             (move, reason)
             for move in sorted(self.candidates(seeker), key=self.known_at)
             if move.may_lie_in(window)
+            and not is_void(move)
             and (as_of is None or self.known_at(move) <= as_of)
             and (reason := why_theirs(seeker, move))
         ]

@@ -21,6 +21,7 @@ from scipy.stats import beta
 from mercato.forecasting.cases import CaseMaker, World
 from mercato.forecasting.outcomes import club_key, end_of
 from mercato.forecasting.reports import Report, Source
+from mercato.forecasting.returns import returns_among
 from mercato.model import ClaimKind, ClubRef, Stage
 from mercato.register import Register
 
@@ -88,7 +89,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`.
 
     It is judged in the window that it is for. Who looks back on a closed window, or on a move of an earlier day,
-    foretells nothing.
+    foretells nothing; nor does who tells of a return from loan.
     """
     maker = CaseMaker(world)
     seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
@@ -103,6 +104,8 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     for (person, _, window), by_key in seen.items():
         sources = dict(by_key.values())
         last = max(sources.values(), key=lambda report: report.known)
+        if last in returns_among(world.reports.of_person(last.node, end_of(as_of))):
+            continue
         case, club = maker.case(last.node, window, last.day), next(iter(sources.values())).to
         if case is None or club is None:
             continue

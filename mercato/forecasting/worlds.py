@@ -8,12 +8,11 @@ from dataclasses import replace
 from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import OutcomeBook
-from mercato.forecasting.reports import KnownBy, first_told, publisher, reports_from, told_at
+from mercato.forecasting.reports import KnownBy, Report, first_told, reports_from
 from mercato.ledger import StoredClaim
-from mercato.model import Claim, ClaimKind, Deal, Role, Stage
+from mercato.model import Claim, ClaimKind, Deal, Stage
 from mercato.model.folding import fold
 from mercato.register import Register
-from mercato.rumours.entries import EntryMaker
 from mercato.rumours.names import Names, is_own_site
 from mercato.rumours.outcomes import listed_club
 from mercato.rumours.verdicts import Judged
@@ -40,35 +39,33 @@ def build_world(
     claims, names = first_told(claims), Names(register)
     calendar = register.calendar
     outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
-    listed = [*moves, *announcements(claims, names)]
+    reports = reports_from(claims, names, judged or Judged(), known_by)
+    listed = [*moves, *announcements(reports.reports, register)]
     outcomes.add(replace(m, from_=listed_club(m.from_, names), to=listed_club(m.to, names)) for m in listed)
-    return World(register, calendar, reports_from(claims, names, judged or Judged(), known_by), outcomes)
+    return World(register, calendar, reports, outcomes)
 
 
-def announcements(claims: Iterable[StoredClaim], names: Names) -> list[Move]:
+def announcements(reports: Iterable[Report], register: Register) -> list[Move]:
     """The arrivals and new contracts that a club announced on its own site, each once, on the day it did.
 
     The publisher must be the club itself: a paper's "done" is a rumour like any other. The window is that of the
-    rumour: the one that is named, or the one that has only just closed.
+    rumour: the one that is named, here or of the same deal just before, or the one that has only just closed.
     """
     found: dict[tuple[str, str, str], Move] = {}
-    for stored in sorted(claims, key=lambda s: s.source.seen_at):
-        for move in _announced(stored, names):
+    for report in sorted(reports, key=lambda report: report.entry.source.seen_at):
+        for move in _announced(report, register):
             key = (move.person.id or fold(move.person.name), fold(move.to.name) if move.to else "", move.window or "")
             found.setdefault(key, move)
     return list(found.values())
 
 
-def _announced(stored: StoredClaim, names: Names) -> Iterator[Move]:
-    claim, source, register = stored.claim, stored.source, names.register
+def _announced(report: Report, register: Register) -> Iterator[Move]:
+    claim, window = report.entry.claim, report.filed_under
     club = claim.to if claim.kind is ClaimKind.MOVE else claim.club if claim.kind is ClaimKind.STAY else None
-    if club is None or claim.stage is not Stage.DONE or claim.role is not Role.PLAYER or source.published is None:
+    if club is None or claim.stage is not Stage.DONE or report.entry.source.published is None:
         return
-    site = publisher(source, names)
-    if not is_own_site(club, site.key, register):
+    if not is_own_site(club, report.outlet.key, register):
         return
-    entry = EntryMaker(names).entry(0, claim, source)
-    window, claim, club = entry.window, entry.claim, entry.claim.to or entry.claim.club
     year = int(window[:4]) - window.endswith("winter")
     yield Move(
         person=claim.person,
@@ -77,8 +74,8 @@ def _announced(stored: StoredClaim, names: Names) -> Iterator[Move]:
         kind=_kind(claim),
         season=f"{year}/{(year + 1) % 100:02}",
         window=window,
-        day=told_at(source).date(),
-        said_by=site.name,
+        day=report.published,
+        said_by=report.outlet.name,
     )
 
 

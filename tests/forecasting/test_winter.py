@@ -1,0 +1,113 @@
+"""What January is full of: returns from loan, signings made ahead, contracts that end with the year."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from mercato.forecasting.cases import CaseMaker
+from mercato.forecasting.forecasts import forecast
+from mercato.forecasting.records import told_by
+from mercato.forecasting.reports import KnownBy
+from mercato.forecasting.worlds import build_world
+from mercato.model import ClaimKind, Deal, Spell, Stage
+from tests.forecasting.made import WINDOWS, register, said, world
+from tests.forecasting.test_sagas import ANN, BEXLEY, MODEL, case_of, chance, changed, sentences
+
+WINTER, OWN_SITE = "2022-winter", "ashford.example"
+
+
+def january(day):
+    return date(2022, 1, day)
+
+
+LENT = changed(said(ANN, "Fleet", date(2021, 8, 1), Stage.DONE, from_="Ashford"), deal=Deal.LOAN)
+BACK = said(ANN, "Ashford", january(3), Stage.DONE, OWN_SITE)
+WANTED = said(ANN, "Bexley", january(10), Stage.AGREED, from_="Ashford")
+TO_BE_LENT = changed(WANTED, deal=Deal.LOAN)
+_TALK = said(ANN, "Bexley", date(2021, 12, 20), from_="Ashford")
+_SPELL = said(ANN, "Fleet", date(2021, 12, 20), None, kind=ClaimKind.SPELL)
+ON_LOAN = [_TALK, replace(changed(_SPELL, spell=Spell(on_loan=True)), source=_TALK.source)]
+
+
+@pytest.mark.parametrize(
+    "claims",
+    [[LENT, BACK, WANTED], [*ON_LOAN, BACK, WANTED], [BACK, TO_BE_LENT]],
+    ids=["the loan was told", "told in passing", "to be lent again"],
+)
+def test_a_return_from_loan_is_no_outcome_no_destination_and_no_hit(claims):
+    case = case_of(claims, window=WINTER)
+    assert (case.settled, case.moves) == (None, ())
+    assert [one.key for one in case.destinations] == [BEXLEY]
+    assert chance(claims, window=WINTER) > 0.5
+    told = told_by(world(claims, []), date(2021, 12, 1), date(2022, 3, 1), date(2022, 3, 1))
+    assert {one.club.name for one in told} == {"Bexley"}
+    assert not CaseMaker(case.world).outcome(case).moves
+
+
+@pytest.mark.parametrize(
+    "claims",
+    [
+        [LENT, changed(BACK, deal=Deal.PERMANENT), TO_BE_LENT],
+        [said(ANN, "Ashford", january(1), Stage.TALKS), BACK, TO_BE_LENT],
+        [BACK, changed(said(ANN, "Fleet", january(4), Stage.DONE, from_="Ashford"), deal=Deal.LOAN)],
+    ],
+    ids=["bought back", "talked of before", "lent back"],
+)
+def test_a_signing_is_no_return(claims):
+    assert case_of(claims, window=WINTER).settled.to.name == "Ashford"
+
+
+def test_a_later_loan_does_not_change_what_was_known_before_it():
+    assert case_of([BACK, TO_BE_LENT], day=january(5), window=WINTER).settled is not None
+
+
+def test_a_clubs_word_without_a_time_settles_the_window_of_the_deal():
+    claims = [said(ANN, "Ashford", january(2), Stage.AGREED, window="2022-summer"), BACK]
+    assert case_of(claims, window=WINTER).settled is None
+    assert case_of(claims, window="2022-summer").settled.to.name == "Ashford"
+    assert "meant for 2022-summer" in sentences(
+        [
+            said(ANN, "Bexley", january(2), Stage.AGREED, window="2022-summer"),
+            said(ANN, "Bexley", january(3), Stage.DONE),
+        ],
+        window=WINTER,
+    )
+
+
+def test_a_signing_that_is_dated_for_the_window_stands_however_early():
+    early, on_the_eve = date(2021, 11, 20), {"day": date(2021, 12, 31), "window": WINTER}
+    dated = said(ANN, "Bexley", early, Stage.DONE, window=WINTER)
+    assert chance([dated], **on_the_eve) > 0.7
+    assert chance([dated, said(ANN, "Bexley", date(2021, 11, 21), Stage.DONE)], **on_the_eve) > 0.7
+    assert chance([said(ANN, "Bexley", early, Stage.DONE)], **on_the_eve) < 0.4
+
+
+def test_the_season_is_told_by_the_window_of_the_buyer():
+    known = register()
+    clubs = {**known.clubs, BEXLEY: replace(known.clubs[BEXLEY], country="USA")}
+    late = replace(WINDOWS[-1], country="USA", opens=january(26), closes=date(2022, 3, 1))
+    known = replace(known, clubs=clubs, windows=(*WINDOWS, late))
+    here = build_world([said(ANN, "Bexley", date(2021, 12, 31))], [], known, KnownBy.PUBLISHED)
+    found = forecast(MODEL, CaseMaker(here).case(f"p:{ANN}", WINTER, date(2021, 12, 31)))
+    reasons = {one.outcome: [reason.sentence for reason in one.reasons] for one in found.chances}
+    assert "a winter window, 26 days before it opens" in reasons[BEXLEY]
+    assert "a winter window, 1 day before it opens" in reasons["elsewhere"]
+
+
+@pytest.mark.parametrize(
+    ("until", "deal", "seller", "waits"),
+    [
+        ("2022", None, "Fleet", True),
+        ("2022-06", Deal.FREE, "Fleet", True),
+        (None, Deal.FREE, "Fleet", True),
+        ("2022-12", None, "Fleet", False),
+        ("2021-12", Deal.FREE, "Fleet", False),
+        (None, Deal.FREE, None, False),
+    ],
+)
+def test_only_who_is_bound_until_the_summer_waits_for_it(until, deal, seller, waits):
+    claims = [changed(said(ANN, "Bexley", january(5), from_=seller), deal=deal)]
+    if until:
+        claims.append(changed(said(ANN, "Fleet", january(5), None, kind=ClaimKind.CONTRACT), until=until))
+    assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
