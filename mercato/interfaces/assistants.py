@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from mercato.errors import MercatoError, needing
+from mercato.errors import MercatoError, Misused, needing
 from mercato.forecasting.kept import RECORDS, SCORES
 from mercato.interfaces.desk import Desk
-from mercato.interfaces.moments import as_moment
+from mercato.interfaces.moments import as_beginning, as_moment
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import Stage
 from mercato.model.rumours import RumourStatus
@@ -150,7 +150,7 @@ class Questions:
         from mercato.interfaces.claims import claims_asked
 
         with self._desk.book(_moment(as_of)) as book:
-            named, found = person_rumours(book, name)
+            named, found = person_rumours(book, _given(name))
             claims = [] if found else claims_asked(book, ClaimFilter(person=name, limit=MOST + 1))
             something_said(name, found, claims)
             return {"named": named} | _cut(MOST, rumours=_rumour_rows(book, found), claims=_claim_rows(book, claims))
@@ -162,7 +162,7 @@ class Questions:
         from mercato.rumours.club_view import club_view
 
         with self._desk.book(_moment(as_of)) as book:
-            club_is_named(book, name, newest_claims(book, club=name, count=1))
+            club_is_named(book, _given(name), newest_claims(book, club=name, count=1))
             view = club_view(book, name, open_only=not over)
             parts = {"in": view.ins, "out": view.outs, "stay": view.stays}
             meant = clubs_fitting(book, name, (*view.ins, *view.outs, *view.stays)) or [book.called(name)]
@@ -175,7 +175,7 @@ class Questions:
         from mercato.interfaces.api.answers import change_record
 
         with self._desk.book(_moment(as_of)) as book:
-            found = book.latest_changes(as_moment(since, start=True), _least(limit) + 1)
+            found = book.latest_changes(as_beginning(since, book.moment), _least(limit) + 1)
             return _cut(limit, changes=[change_record(change) for change in found])
 
     def claims(
@@ -198,7 +198,7 @@ class Questions:
         from mercato.interfaces.api.answers import source_claims, source_head
 
         with self._desk.book(_moment(as_of)) as book:
-            own, claims = source_claims(book, self._desk.publishers, name, ClaimFilter(), _FEW + 1)
+            own, claims = source_claims(book, self._desk.publishers, _given(name), ClaimFilter(), _FEW + 1)
             return source_head(self._desk.publishers, own, name) | _cut(_FEW, claims=_claim_rows(book, claims))
 
     def chain(self, name: str, as_of: str | None = None) -> dict[str, Any]:
@@ -206,7 +206,7 @@ class Questions:
         from mercato.interfaces.api.answers import takes_part
 
         with self._desk.book(_moment(as_of)) as book:
-            found = book.strands(name)
+            found = book.strands(_given(name))
             takes_part(book, name, found)
             return _cut(_FEW, chains=msgspec.to_builtins(found))
 
@@ -215,7 +215,7 @@ class Questions:
         from mercato.interfaces.api.answers import kept_forecasts_of
 
         until = _moment(as_of)
-        kept = kept_forecasts_of(self._desk, person, None, until, _LOOKED_AT)
+        kept = kept_forecasts_of(self._desk, _given(person), None, until, _LOOKED_AT)
         asked = dict.fromkeys((said.person_key, said.window) for _, said in kept)
         latest = [self._desk.kept.latest(key, window, until) for key, window in asked]
         note = "" if latest else "No forecast had been kept for that name; `mercato forecast NAME` makes one."
@@ -276,6 +276,13 @@ def _cut(limit: int, **lists: Sequence[Any]) -> dict[str, Any]:
     """Lists by name, each of at most so many rows, and whether one had `more`."""
     most = _least(limit)
     return {name: rows[:most] for name, rows in lists.items()} | {"more": any(len(r) > most for r in lists.values())}
+
+
+def _given(name: str) -> str:
+    """The name. Raises Misused for a blank one, which would narrow nothing."""
+    if not name.strip():
+        raise Misused("The name is empty. Give a name or an id; `find` has them.")
+    return name
 
 
 def _least(limit: int) -> int:

@@ -28,3 +28,11 @@ def as_moment(text: str, *, start: bool = False) -> datetime:
     if not years.FIRST_OF_THE_WEB <= found.year <= years.LAST:
         raise Misused(f"{text[:40]!r} is not between {years.FIRST_OF_THE_WEB} and {years.LAST}.")
     return found.astimezone(UTC) if found.tzinfo else found.replace(tzinfo=UTC)
+
+
+def as_beginning(since: str, as_of: datetime | None) -> datetime:
+    """The moment at which a span begins that ends `as_of`. Raises Misused, also where that is before it."""
+    start = as_moment(since, start=True)
+    if as_of is not None and start > as_of:
+        raise Misused("`since` is later than `as_of`: nothing can lie between.")
+    return start

@@ -63,6 +63,18 @@ def test_limits_hold_and_what_is_wrong_is_said(questions: Questions) -> None:
     assert questions.forecast("Perin")["note"]
 
 
+@pytest.mark.parametrize("tool", ["person", "club", "source", "chain", "forecast"])
+@pytest.mark.parametrize("name", ["", " "])
+def test_a_blank_name_is_refused(questions: Questions, tool: str, name: str) -> None:
+    with pytest.raises(Misused, match="empty"):
+        getattr(questions, tool)(name)
+
+
+def test_changes_that_end_before_they_begin_are_refused(questions: Questions) -> None:
+    with pytest.raises(Misused, match="later than"):
+        questions.changes("2025-07-01", as_of="2025-06-01")
+
+
 def test_every_tool_answers_on_the_samples(questions: Questions) -> None:
     assert questions.person("Perin")["rumours"]
     assert questions.club("AC Milan", over=True)["in"]

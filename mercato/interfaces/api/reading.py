@@ -7,7 +7,6 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Path, Query, Request, Response
 
-from mercato.errors import Misused
 from mercato.interfaces.api.answers import (
     change_record,
     checked_window,
@@ -37,7 +36,7 @@ from mercato.interfaces.api.shapes import (
 from mercato.interfaces.claims import checked
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.finding import Found, SourceCount, search, source_counts
-from mercato.interfaces.moments import as_moment
+from mercato.interfaces.moments import as_beginning, as_moment
 from mercato.interfaces.publishers import with_publisher
 from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
@@ -235,9 +234,7 @@ def changes(
     cursor: Cursor = None,
 ) -> Response:
     """The reports that brought something new since a moment, latest first."""
-    start = as_moment(since, start=True)
-    if as_of is not None and start > as_of:
-        raise Misused("`since` is later than `as_of`: nothing can lie between.")
+    start = as_beginning(since, as_of)
     with desk.book(as_of) as book:
         page, following = paged(
             lambda count: book.latest_changes(start, count),
