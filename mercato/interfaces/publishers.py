@@ -13,6 +13,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from mercato.ledger.queries import Where, visible_documents
+from mercato.rumours.entries import named_outlet
 from mercato.rumours.names import Names
 
 if TYPE_CHECKING:
@@ -24,6 +25,7 @@ _KEPT_DAYS = 4
 
 def publisher_name(names: Names, outlet: str | None, address: str | None) -> str | None:
     """What a document's publisher is called, as rumours call it; None without a name and an address."""
+    outlet = named_outlet(outlet)
     return names.publisher(outlet, address)[1] if outlet or address else None
 
 
@@ -103,7 +105,7 @@ class Publishers:
         sql = f"SELECT d.number, d.outlet, d.address, d.dated_at FROM document d{where.sql}"
         for number, outlet, address, dated_at in database.execute(sql, where.parameters):
             last = max(last, int(str(number)))
-            key = self.names.outlet_key(_text(outlet), _text(address))
+            key = self.names.outlet_key(named_outlet(_text(outlet)), _text(address))
             if key not in found:
                 found[key] = Publisher(key, self.name(_text(outlet), _text(address)))
             found[key].add(int(str(number)), str(dated_at))

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
+from functools import cache
 
 from mercato.ledger import DocumentHead
 from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, Deal, Role, Stage
+from mercato.model.folding import fold
+from mercato.model.languages import listed_given_names
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.names import Names, block_of, name_words, person_plain
@@ -63,6 +66,11 @@ def published(source: DocumentHead) -> TimeRange:
     return TimeRange(source.published.at, source.published.latest)
 
 
+def named_outlet(outlet: str | None) -> str | None:
+    """The outlet that a document came under; blanks and dots alone name none, and make no address of a page."""
+    return outlet if outlet and outlet.replace(".", "").strip() else None
+
+
 class EntryMaker:
     """Makes entries of claims, with the register's help."""
 
@@ -74,6 +82,8 @@ class EntryMaker:
     def entry(self, number: int, claim: Claim, source: DocumentHead) -> Entry:
         """The entry of a claim."""
         claim = self._with_sides(claim)
+        if source.outlet and not named_outlet(source.outlet):
+            source = replace(source, outlet=None)
         named = [(ref, self.names.club_key(ref)) for ref in (claim.to, claim.from_, claim.club) if ref]
         clubs = frozenset(key for _, key in named)
         goal = claim.goal
@@ -111,7 +121,7 @@ class EntryMaker:
         if claim.person.id and not is_split and not self._judged.are_apart(plain, claim.person.id):
             return claim.person.id
         known = [person.id for person in self.names.register.people_called(claim.person.name)]
-        if len(known) == 1 and not is_split:
+        if len(known) == 1 and not is_split and not self._is_namesake(claim, known[0], clubs):
             return known[0]
         fitting = [id_ for id_ in known if self.names.person_clubs(id_) & clubs]
         if len(fitting) == 1:
@@ -122,6 +132,15 @@ class EntryMaker:
         home = next((ref for ref in (claim.from_, claim.club, claim.to) if ref), None)
         return f"{plain}@{self.names.club_key(home)}" if home else plain
 
+    def _is_namesake(self, claim: Claim, known: str, clubs: frozenset[str]) -> bool:
+        """Whether a bare given name is at a club, and none of the claim's is the known man's.
+
+        The register's clubs may be out of date, so they don't speak against a name that few have.
+        """
+        his = self.names.person_clubs(known)
+        is_elsewhere = bool(his and (claim.from_ or claim.club)) and his.isdisjoint(clubs)
+        return is_elsewhere and fold(claim.person.name) in _given_names()
+
     def window(self, claim: Claim, day: date) -> str:
         """The window that a claim is for: the one it names, else the one of the day of its text where the club is."""
         when, goal = claim.when, claim.goal
@@ -131,6 +150,11 @@ class EntryMaker:
         if when and when.date and len(when.date) == 10:
             return self._calendar.current(datetime.fromisoformat(when.date).date(), country).name
         return self._calendar.current(day - _lag(claim, day), country).name
+
+
+@cache
+def _given_names() -> frozenset[str]:
+    return frozenset(map(fold, listed_given_names()))
 
 
 def _lag(claim: Claim, day: date) -> timedelta:

@@ -119,3 +119,21 @@ def test_one_report_tells_for_all_that_a_player_is_a_woman(
     for day, club in (("2024-07-01", "Chelsea"), ("2024-07-05", "Chelsea Women"), ("2025-01-05", "Chelsea")):
         say(ledger, day, "Marca", move(person, club, role=role))
     assert {rumour.club_name for rumour in book(ledger, register).rumours()} == clubs
+
+
+@pytest.mark.parametrize(
+    ("name", "to", "from_", "is_known"),
+    [
+        ("Pedro", "Zenit", "Flamengo", False),
+        ("Pedro", "Flamengo", "Lazio", True),
+        ("Pedro", "Flamengo", None, True),
+        ("Pedro Rodríguez", "Zenit", "Flamengo", True),
+        ("Pedri", "Zenit", "Flamengo", True),
+    ],
+)
+def test_a_bare_given_name_at_another_club_is_another_man(
+    ledger: Ledger, register: Register, name: str, to: str, from_: str | None, is_known: bool
+) -> None:
+    say(ledger, "2024-11-11", "Marca", move(name, to, from_))
+    (rumour,) = book(ledger, register).rumours()
+    assert (rumour.person in register.people) is is_known
