@@ -105,7 +105,9 @@ class Shelf:
 
     def append(self, document: Document, claims: list[Claim], version: ReaderVersion | None) -> Appended:
         """Store a document with its claims."""
-        return self.ledger.append(document, claims, self._seen(document), version, go_back=self.go_back)
+        # A text in a language that is not read has no reading: given its right language, it can still get one.
+        reader = None if is_foreign(document.language) else version
+        return self.ledger.append(document, claims, self._seen(document), reader, go_back=self.go_back)
 
     def seen_later(self, document: Document) -> bool:
         """Whether the article's last text, this or another, was seen after the date on which this is to count."""
@@ -195,9 +197,7 @@ def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) ->
     try:
         claims = claims_of(read)
         version = getattr(reader, "version", None)
-        # A text in a language that is not read has no reading: given its right language, it can still get one.
-        known = version if isinstance(version, ReaderVersion) and not is_foreign(document.language) else None
-        appended = shelf.append(document, claims, known)
+        appended = shelf.append(document, claims, version if isinstance(version, ReaderVersion) else None)
     except DocumentSkipped as skip:
         return skip
     if appended.document_new:

@@ -81,6 +81,7 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
 
     A text is known by its `address`; without one by its words and its `outlet`.
     """
+    from mercato.interfaces.ingest import Shelf
     from mercato.sources import document_from_text
 
     _check(sent)
@@ -91,7 +92,7 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
     claims, version = desk.read(document)
     with desk.book() as book:
         # The sender can't name a reader, so a text that is sent again is no wish for the rules' reading.
-        appended = book.ledger.append(document, claims, reader=version, go_back=False)
+        appended = Shelf(book.ledger, go_back=False).append(document, claims, version)
         stored = document_of(book.ledger, document.id)
         found = [claim_record(claim) for claim in claims_of_document(book, stored)]
     said = {

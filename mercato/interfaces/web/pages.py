@@ -133,10 +133,11 @@ def document(visit: Asked, document_id: Part) -> Response:
     with visit.desk.book(visit.moment) as book:
         stored = document_of(book.view, document_id)
         rows = claims_of_document(book, stored)
+        others = (last for last in book.view.documents(stored.document.key, "latest") if last.version != stored.version)
         return visit.page(
             "document.html", document=stored.document, version=stored.version, seen_at=stored.seen_at,
             passages=show.passages(stored.document, [row.claim for row in rows], whole=True),
-            claims=[claim_record(row) for row in rows],
+            claims=[claim_record(row) for row in rows], later=next(others, None),
         )  # fmt: skip
 
 
