@@ -9,7 +9,7 @@ import threading
 from collections import OrderedDict
 from collections.abc import Sequence
 from datetime import UTC, datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -110,6 +110,16 @@ class Kept:
         rows = self._rows(sql, (filed(person), window, _until(until), _until(until)))
         return msgspec.json.decode(str(rows[0][0]), type=KeptForecast) if rows else None
 
+    def history_of(self, rumour: Rumour, people: Sequence[str], until: datetime | None) -> list[KeptForecast]:
+        """The `history` of a rumour's window under all keys that its person has had, one forecast for each moment."""
+        found = (said for key in people for said in self.history(key, rumour.window, until))
+        return list({said.moment: said for said in sorted(found, key=partial(_rank, rumour))}.values())
+
+    def latest_of(self, rumour: Rumour, people: Sequence[str], until: datetime | None) -> KeptForecast | None:
+        """The last of `history_of`."""
+        found = (self.latest(key, rumour.window, until) for key in people)
+        return max(filter(None, found), key=partial(_rank, rumour), default=None)
+
     def forecasts(
         self, people: Sequence[str], window: str | None, until: datetime | None, limit: int
     ) -> list[tuple[str, KeptForecast]]:
@@ -160,6 +170,11 @@ class Kept:
 def filed(key: str) -> str:
     """A rumour's key as forecasts file it: an id, or the folded name ("name@club" for one of several of a name)."""
     return key.removeprefix(_PLAIN)
+
+
+def _rank(rumour: Rumour, said: KeptForecast) -> tuple[datetime, bool, bool, str]:
+    """Two who are one by now may each have a forecast of one moment: that holds which tells of the rumour."""
+    return said.moment, said.of(rumour) is not None, said.person_key == filed(rumour.person), said.person_key
 
 
 def _until(moment: datetime | None) -> str:

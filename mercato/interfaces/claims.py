@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from mercato.errors import Misused
 from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, with_publisher
 from mercato.model.languages import is_foreign, language_codes
+from mercato.rumours.filters import RumourFilter
+from mercato.rumours.reading import marks, parts
 
 if TYPE_CHECKING:
     from mercato.ledger import ClaimFilter, StoredClaim
@@ -17,6 +20,8 @@ if TYPE_CHECKING:
 
 _LOOKED_AT = 200
 """Documents of a publisher that are looked at together."""
+_FURTHER = 8
+"""Times as many claims are looked at where too few of a name were on the person meant."""
 
 
 def checked(asked: ClaimFilter) -> ClaimFilter:
@@ -29,13 +34,58 @@ def checked(asked: ClaimFilter) -> ClaimFilter:
 
 
 def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | None = None) -> list[StoredClaim]:
-    """The claims that a filter lets through, newest publication first; a club and an outlet by any of their names.
+    """The claims that a filter lets through, newest publication first; whoever is asked for by any of their names.
 
     `publishers` are those that a program which runs on keeps; else they are counted where an outlet is asked for.
     """
+    publishers = publishers or Publishers(book.names)
+    found = _of_any_side(book, asked, publishers)
+    if asked.person:
+        names, is_his = book.other_names(asked.person)
+        for name in names:
+            found += _those(is_his, partial(_of_any_side, book, publishers=publishers), replace(asked, person=name))
+    return _newest(found, asked.limit)
+
+
+def _those(
+    fits: Callable[[StoredClaim], bool], ask: Callable[[ClaimFilter], list[StoredClaim]], asked: ClaimFilter
+) -> list[StoredClaim]:
+    """The claims that fit among those asked for, as far as the filter's limit needs them."""
+    limit = asked.limit
+    while True:
+        every = ask(replace(asked, limit=limit))
+        found = list(filter(fits, every))
+        if not limit or len(every) < limit or len(found) >= (asked.limit or 0):
+            return found
+        limit *= _FURTHER
+
+
+def _newest(found: Iterable[StoredClaim], limit: int | None) -> list[StoredClaim]:
+    """Lists that are newest first as one. Claims of one moment keep their order, so it can be read page by page."""
+    once = {(stored.claim.id, stored.claim.reader): stored for stored in found}
+    return sorted(once.values(), key=dated, reverse=True)[:limit]
+
+
+def _of_any_side(book: RumourBook, asked: ClaimFilter, publishers: Publishers) -> list[StoredClaim]:
+    """The claims that name what is asked for, and those that mean a women's team by the name of the men's."""
     if asked.outlet is not None:
-        return claims_of_source(book, publishers or Publishers(book.names), asked.outlet, asked)[1]
-    return [with_publisher(book.names, stored) for stored in book.view.claims(book.with_club_meant(asked))]
+        found = claims_of_source(book, publishers, asked.outlet, asked)[1]
+    else:
+        found = [with_publisher(book.names, stored) for stored in book.view.claims(book.with_club_meant(asked))]
+    if not needs_rumours(book, asked):
+        return found
+    reports = [report for rumour in book.rumours(RumourFilter(club=asked.club)) for report in rumour.reports]
+    told = {claim for report in reports for claim in report.claims}
+    for part in parts(sorted({report.document_id for report in reports})):
+        rows = book.ledger.database.execute(f"SELECT number FROM document WHERE id IN ({marks(part)})", part)
+        there = book.view.claims_in([int(str(number)) for (number,) in rows], replace(asked, club=None))
+        found += [with_publisher(book.names, stored) for stored in there if stored.claim.id in told]
+    return _newest(found, asked.limit)
+
+
+def needs_rumours(book: RumourBook, asked: ClaimFilter) -> bool:
+    """Whether a women's team is asked for: which claims are on it is known from its rumours alone."""
+    return asked.club is not None and book.names.is_womens(book.club_key(asked.club))
 
 
 def claims_of_source(

@@ -4,19 +4,24 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import datetime
+from functools import lru_cache
+from itertools import islice
 from typing import TYPE_CHECKING
 
-from mercato.ledger.names import NameRole, as_words, names_meant
+from mercato.ledger.names import NameRole, as_words
 from mercato.ledger.queries import Where, visible_documents
 from mercato.model.folding import fold
+from mercato.rumours.filters import RumourFilter
+from mercato.rumours.reading import marks, parts
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
 
     from mercato.interfaces.publishers import Publisher, Publishers
     from mercato.ledger.dialect import Database
     from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook
+    from mercato.rumours.names import Names
 
 _LOOKED_AT = 200
 _MOST_WORDS = 50  # no name has more, and each is a term of the query
@@ -75,6 +80,10 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
                 found.setdefault((hit.kind, fold(hit.name)), hit)
             if len(found) >= enough:
                 break
+        # Pages go by the register's name, which no text may have.
+        known = _registered(book, publishers, role, _called(publishers.names, role, words), moment)
+        for hit in islice(known, max(0, enough - len(found))):
+            found.setdefault((hit.kind, fold(hit.name)), hit)
     meant, outlet = _club_meant(book, publishers, asked.strip(), moment), publishers.key(asked.strip())
     for one in publishers.of(database, moment).values():
         hit = Found(NameRole.OUTLET.value, one.name, one.name)
@@ -88,10 +97,40 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
 
 def _club_meant(book: RumourBook, publishers: Publishers, name: str, moment: datetime | None) -> list[Found]:
     """The register's club of a name, where a document of the moment has it."""
-    key, database = book.club_key(name), book.ledger.database
-    numbers = names_meant(database, NameRole.CLUB, key) if key in book.register.clubs else ()
-    hits = (_seen(database, publishers, NameRole.CLUB, number, key, moment) for number in numbers)
-    return [hit for hit in hits if hit is not None][:1]
+    key = book.club_key(name)
+    return list(_registered(book, publishers, NameRole.CLUB, [key] if key in book.register.clubs else [], moment))
+
+
+def _called(names: Names, role: NameRole, words: list[str]) -> Iterator[str]:
+    """The ids of the register's people or clubs whose name has these words."""
+    longest = max(words, key=len)
+    yield from (id_ for name, id_ in _folded(names).get(role, ()) if longest in name and _is_called(name, words))
+
+
+@lru_cache(maxsize=1)
+def _folded(names: Names) -> dict[NameRole, list[tuple[str, str]]]:
+    """The folded name and the id of each person and club of the register."""
+    return {
+        NameRole.PERSON: [(fold(person.name), person.id) for person in names.register.people.values()],
+        NameRole.CLUB: [(fold(club.name), club.id) for club in names.register.clubs.values()],
+    }
+
+
+def _registered(
+    book: RumourBook, publishers: Publishers, role: NameRole, ids: Iterable[str], moment: datetime | None
+) -> Iterator[Found]:
+    """Those of some ids that a document of the moment has; a women's team also where texts call it as the men's."""
+    database = book.ledger.database
+    for part in parts(ids):
+        sql = f"SELECT text, number FROM name WHERE role = ? AND text IN ({marks(part)})"
+        numbers = {str(text): int(str(number)) for text, number in database.execute(sql, (role.value, *part))}
+        for id_ in part:
+            if id_ in numbers and (hit := _seen(database, publishers, role, numbers[id_], id_, moment)):
+                yield hit
+            elif role is NameRole.CLUB and book.names.is_womens(id_):
+                reports = (report for rumour in book.iterate(RumourFilter(club=id_)) for report in rumour.reports)
+                if any(moment is None or report.known_at <= moment for report in reports):
+                    yield Found(role.value, id_, book.called(id_))
 
 
 def clubs_fitting(book: RumourBook, club: str, found: Iterable[Rumour]) -> list[str]:

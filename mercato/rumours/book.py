@@ -6,11 +6,12 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from functools import cache
+from heapq import nlargest
 from itertools import islice
 from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
-from mercato.ledger import ClaimFilter, Ledger, LedgerView
+from mercato.ledger import ClaimFilter, Ledger, LedgerView, StoredClaim
 from mercato.model import ClaimKind, ClubRef, Deal, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
@@ -23,8 +24,9 @@ from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
+from mercato.rumours.ids import rumour_id
 from mercato.rumours.joining import join
-from mercato.rumours.names import PLAIN
+from mercato.rumours.names import PLAIN, block_of
 from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
@@ -33,6 +35,8 @@ from mercato.rumours.store import Due, RumourStore
 from mercato.rumours.verdicts import judged, verdicts
 
 _SHOWN = 5
+_EVER = datetime.min.replace(tzinfo=UTC)
+_FURTHER = 8  # at most so many times as many rumours are looked at next, where those that changed last were not enough
 _PATIENCE = 0.03  # seconds that a book waits for another to join; an article takes a third of that
 
 
@@ -170,9 +174,29 @@ class RumourBook:
 
     def latest_changes(self, since: datetime, count: int) -> list[Change]:
         """The first so many of `changes`, without reading all the rumours that have changed."""
-        later = self._store.changed_at(count) if self.moment is None and self._is_stored() else None
+        later = self._changed_at(count)
         found = self.changes(later) if later and later > since else []
         return (found if len(found) >= count else self.changes(since))[:count]
+
+    def arrivals(self, asked: RumourFilter, count: int) -> list[Change]:
+        """So many of the reports with news that came in last, whenever they were published.
+
+        None is known before it has come in: so those known since a moment hold all that have come in since.
+        """
+        looked_at = count
+        while True:
+            since = self._changed_at(looked_at)
+            found = nlargest(count, self.changes(since or _EVER, asked), key=lambda change: change.report.arrival)
+            if since is None or (len(found) == count and found[-1].report.seen_at >= since):
+                return found
+            looked_at *= min(_FURTHER, 1 + count // max(1, len(found)))
+
+    def _changed_at(self, count: int) -> datetime | None:
+        """The moment since which so many rumours have changed; None where there are fewer."""
+        if self.moment is None and self._is_stored():
+            return self._store.changed_at(count)
+        latest = nlargest(count, (rumour.changed_at for rumour in self._all()))
+        return latest[-1] if len(latest) == count else None
 
     def chains(self, name: str, *, window: str | None = None, not_before: str | None = None) -> list[Chain]:
         """A person's or a club's part of each chain: of all windows, of one, or of one and those after it."""
@@ -205,6 +229,36 @@ class RumourBook:
             return known[0].id
         key = PLAIN + fold(name)
         return f"{key}@{self.names.club_key(ClubRef(club))}" if club else key
+
+    def person_keys(self, rumour: Rumour) -> list[str]:
+        """The key of a rumour's person, then those that it had before a merge, an import or a fuller name."""
+        plain = [PLAIN + fold(name) for name in rumour.names]
+        known = (person.id for name in rumour.names for person in self.register.people_called(name))
+        keys = sorted({*plain, *(f"{key}@{rumour.home}" for key in plain), *known})
+        had = (key for key in keys if rumour_id(key, rumour.kind, rumour.club, rumour.window) in rumour.aliases)
+        return [rumour.person, *had]
+
+    def other_names(self, name: str) -> tuple[list[str], Callable[[StoredClaim], bool]]:
+        """The ids and names under which further claims on a person may stand, and whether a claim is on that person.
+
+        Nothing is joined for it. Spellings that only joining finds to be one count as far as the store has them.
+        """
+        known = judged(verdicts(self.ledger.database, self.moment))
+        called = [person.id for person in self.register.people_called(name)]
+        nodes = {known.key(key) for key in ([name] if name in self.register.people else called or [PLAIN + fold(name)])}
+        if self.moment is None and self._store.is_usable:
+            his = "SELECT person FROM rumour_person WHERE block = ? AND node = ?"
+            sql = f"SELECT node FROM rumour_person WHERE person IN (SELECT CAST(? AS TEXT) UNION {his})"
+            rows = [row for node in nodes for row in self.ledger.database.execute(sql, (node, block_of(name), node))]
+            nodes |= {str(node) for (node,) in rows}
+        keys = nodes | {key for key, person in known.same.items() if person in nodes}
+        names = {key.removeprefix(PLAIN).partition("@")[0] for key in keys}
+        for person in filter(None, map(self.register.people.get, keys)):
+            names |= {fold(one) for one in (person.name, *(other.text for other in person.names))}
+        # Who asks for some words finds all names that hold them.
+        further = [one for one in names if not any(f" {part} " in f" {one} " for part in names - {one} | {fold(name)})]
+        maker = EntryMaker(self.names, known)
+        return sorted({*further} - {name, ""}), lambda stored: maker.entry(0, stored.claim, stored.source).node in nodes
 
     def _beginning(self, prefix: str) -> list[Rumour]:
         """The rumours whose ids begin so; where there is none, those that once had such an id."""

@@ -205,7 +205,8 @@ def kept_forecasts_of(
     if person is not None:
         with desk.book() as book:
             people = [person, fold(person), *(known.id for known in book.register.people_called(person))]
-            people += list(person_rumours(book, person)[0])[:_NAMESAKES]
+            keys = (key for rumour in book.rumours(RumourFilter(person=person)) for key in book.person_keys(rumour))
+            people += list(dict.fromkeys(keys))[:_NAMESAKES]
     return desk.kept.forecasts(people, checked_window(window), moment, count)
 
 

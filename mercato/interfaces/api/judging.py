@@ -26,7 +26,7 @@ def forecasts(rumour_id: Part, desk: AtDesk, as_of: AsOf) -> Response:
     """The kept forecasts of a rumour's person and window, oldest first: the chances of all outcomes, with reasons."""
     with desk.book(as_of) as book:
         rumour = book.rumour(rumour_id)
-    return answer(msgspec.to_builtins(desk.kept.history(rumour.person, rumour.window, as_of)))
+        return answer(msgspec.to_builtins(desk.kept.history_of(rumour, book.person_keys(rumour), as_of)))
 
 
 @router.get("/record", response_model=Answer[dict[str, Any]], tags=["forecasts"])

@@ -57,7 +57,7 @@ def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, curso
         page, following = paged(found, rumour_place, limit, cursor)
         cards = []
         for rumour in page:
-            said = desk.kept.latest(rumour.person, rumour.window, as_of)
+            said = desk.kept.latest_of(rumour, book.person_keys(rumour), as_of)
             cards.append({"rumour": rumour_record(book, rumour), "chance": _chance(said, rumour) if said else None})
     return answer(cards, following)
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.book_options import AS_PUBLISHED, doubts_about, open_book
+from mercato.interfaces.cli.book_options import AS_PUBLISHED, catch_up, doubts_about, open_book
 from mercato.interfaces.cli.options import WholeNumber, day, json_option, language, ledger_option, moment
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, money
@@ -59,7 +59,7 @@ def claims(
     limit: int | None,
 ) -> None:
     """List claims of the ledger, newest first. `mercato explain ID` shows the words behind one."""
-    from mercato.interfaces.claims import claims_asked
+    from mercato.interfaces.claims import claims_asked, needs_rumours
     from mercato.ledger import ClaimFilter
 
     if since and until and since > until:
@@ -70,6 +70,8 @@ def claims(
         limit, language,
     )  # fmt: skip
     with open_book(ledger_file, as_of, joined=False) as book:
+        if as_of is None and needs_rumours(book, asked):
+            catch_up(book)
         found = claims_asked(book, asked)
         if as_json:
             for stored in found:

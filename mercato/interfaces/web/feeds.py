@@ -25,8 +25,6 @@ from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 
 _ENTRIES = 50
-_RUMOURS = 100
-"""Rumours looked at, those with the latest news first: enough for the newest entries, however large the ledger."""
 _LONGEST = 300
 _NEVER = datetime(1970, 1, 1, tzinfo=UTC)
 
@@ -37,19 +35,19 @@ Form = Annotated[Literal["atom", "json"], Query(alias="format")]
 @router.get("/feed")
 def everything(request: Request, desk: AtDesk, as_of: AsOf, form: Form = "atom") -> Response:
     """The newest reports with news."""
-    return _feed(request, desk, as_of, form, RumourFilter(limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter())
 
 
 @router.get("/feed/club/{name:path}")
 def club(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
     """Those on a club; a club of which nothing is said has an empty feed, as something may be said tomorrow."""
-    return _feed(request, desk, as_of, form, RumourFilter(club=name, limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter(club=name))
 
 
 @router.get("/feed/person/{name:path}")
 def person(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
     """Those on a person."""
-    return _feed(request, desk, as_of, form, RumourFilter(person=name, limit=_RUMOURS))
+    return _feed(request, desk, as_of, form, RumourFilter(person=name))
 
 
 @router.get("/feed/source/{name:path}")
@@ -66,10 +64,7 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
     with desk.book(as_of) as book:
         name = asked.club or asked.person
         title = f"mercato: {book.called(name)}" if name else "mercato"
-        changes = [
-            Change(rumour, report) for rumour in book.rumours(asked) for report in rumour.reports if report.is_news
-        ]
-        newest = sorted(changes, key=lambda one: one.report.arrival, reverse=True)[:_ENTRIES]
+        newest = book.arrivals(asked, _ENTRIES)
         if form == "json":
             return answer([change_record(change) for change in newest])
         return _atom(request, title, [_of_change(book.view, change) for change in newest])

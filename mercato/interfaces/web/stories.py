@@ -46,7 +46,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
 
         standing = book.standing(found)
         nodes = show.path_nodes(found)
-        history = visit.desk.kept.history(found.person, found.window, visit.moment)
+        history = visit.desk.kept.history_of(found, book.person_keys(found), visit.moment)
         return visit.page(
             "rumour.html", rumour=found, standing=standing, closed=found.closes < book.now.date(),
             lead=lead_words(found.lead), purchase=said_fee(found.purchase) if found.purchase else "",
@@ -160,8 +160,9 @@ def _one_person(
     visit: Visit, book: RumourBook, key: str, names: Sequence[str], found: Sequence[Rumour]
 ) -> dict[str, Any]:
     windows = _by_window(visit, book, found)
-    kept = visit.desk.kept
-    said = next((f for window in windows if (f := kept.latest(key, window, visit.moment)) is not None), None)
+    keys = list(dict.fromkeys(one for rumour in found for one in book.person_keys(rumour)))
+    kept = (visit.desk.kept.latest_of(cards[0]["rumour"], keys, visit.moment) for cards in windows.values())
+    said = next(filter(None, kept), None)
     return {
         "key": key,
         "name": found[0].person_name,

@@ -97,14 +97,15 @@ class Visit:
         """Rumours with where they stand, who was first, the chance last said of them, and whether they are news."""
         return [
             {
-                "rumour": r, "standing": book.standing(r), "lead": lead_words(r.lead), "chance": self._chance(r),
+                "rumour": r, "standing": book.standing(r), "lead": lead_words(r.lead),
+                "chance": self._chance(book, r),
                 "fresh": self.before is not None and r.last_news.seen_at > self.before,
             }
             for r in rumours
         ]  # fmt: skip
 
-    def _chance(self, rumour: Rumour) -> Any:
-        said = self.desk.kept.latest(rumour.person, rumour.window, self.moment)
+    def _chance(self, book: RumourBook, rumour: Rumour) -> Any:
+        said = self.desk.kept.latest_of(rumour, book.person_keys(rumour), self.moment)
         chance = said.of(rumour) if said else None
         return {"said": said, "of": chance} if chance else None
 
