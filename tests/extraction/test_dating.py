@@ -305,3 +305,9 @@ def test_around_the_turn_of_the_year_the_words_tell_summer_from_winter(case: dic
     """An arrival told apart, a pre-contract for January, "not before the summer", and their lookalikes."""
     when = move(case["text"], case["day"], case["language"]).when
     assert (when.window if when and when.window else "2026-winter") == f"2026-{case['window']}"
+
+
+def test_who_waits_a_year_for_a_free_transfer_dates_no_rival() -> None:
+    text = "Leeds have bid £5m for Tom Harkin. Inter want to sign Harkin on a free transfer next summer."
+    windows = {claim.to.name: claim.when and claim.when.window for claim in steps(text, "2025-07-30") if claim.to}
+    assert windows == {"Leeds United": None, "Inter Milan": "2026-summer"}

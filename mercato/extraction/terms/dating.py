@@ -43,6 +43,7 @@ from mercato.model import (
 # Months in which "in the summer" beside a past tense is the last one, and in which it is so beside no tense at all.
 _BEHIND = {"summer": (9, 10, 11, 12, 1), "winter": range(2, 9)}
 _JUST_BEHIND = {"summer": (9, 10), "winter": range(2, 7)}
+_SUMMER = (6, 7, 8)
 _NOVEMBER = 11  # the last month in which "ha cercato in estate" is of the summer that was
 _FRESH = 7  # days of such a month in which interest that came before something is that of the closed window
 _FARTHEST_MONTH = 9  # months ahead
@@ -97,7 +98,7 @@ class Dating:
         ends: dict[str, Timing] = {}
         for claim, found in zip(claims, own, strict=True):
             if found and not found.behind and found.timing.window and _is_open(claim):
-                ahead.setdefault(claim.person.name, found.timing)
+                (ends if _waits_a_year(claim, found.timing, day) else ahead).setdefault(claim.person.name, found.timing)
             elif claim.kind is ClaimKind.CONTRACT and (end := _summer_of_end(claim, day)):
                 ends.setdefault(claim.person.name, end)
         contracted = {claim.person.name for claim in claims if claim.kind is ClaimKind.CONTRACT}
@@ -260,6 +261,12 @@ def _without_those_of_others(claims: list[Claim], times: list[_Dated | None]) ->
         None if found and owners[found.timing] and claim.person.name not in owners[found.timing] else found
         for claim, found in zip(claims, times, strict=True)
     ]
+
+
+def _waits_a_year(claim: Claim, timing: Timing, day: date) -> bool:
+    """Whether a suitor sits out a summer window to have somebody for nothing: his rivals may buy now."""
+    is_a_year_off = day.month in _SUMMER and timing.window == f"{day.year + 1}-summer"
+    return claim.kind is ClaimKind.MOVE and claim.deal is Deal.FREE and is_a_year_off
 
 
 def _is_open(claim: Claim) -> bool:

@@ -122,4 +122,4 @@ present_perfect: ["ha", "han"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó", "cedido"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
-no_outlets: ["del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]
+no_outlets: ["corrección", "rectificación", "actualización", "aclaración", "análisis", "resumen", "del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]

@@ -120,4 +120,4 @@ last_of_its_name: ["dernier"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué", "prêté"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
-no_outlets: ["du monde", "equipe de france"]
+no_outlets: ["rectificatif", "correction", "précision", "analyse", "récapitulatif", "décryptage", "du monde", "equipe de france"]

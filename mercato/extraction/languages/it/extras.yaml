@@ -118,3 +118,4 @@ year_ranges: ["dal al"]
 last_of_its_name: ["scorso"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivato", "arrivata", "acquistato", "acquistata", "preso", "prelevato", "pagato", "pagata", "costato", "costata", "comprato", "approdato", "sbarcato", "arrivò", "costò", "prestato"]
+no_outlets: ["rettifica", "correzione", "aggiornamento", "precisazione", "analisi", "riepilogo", "editoriale"]

@@ -119,4 +119,4 @@ last_of_its_name: ["passado", "último"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
-no_outlets: ["do mundo", "boletim informativo diário"]
+no_outlets: ["correção", "retificação", "atualização", "esclarecimento", "análise", "resumo", "do mundo", "boletim informativo diário"]
