@@ -67,6 +67,30 @@ def test_an_edited_article_is_told_again_only_where_it_says_more(fan: Fan) -> No
     assert [one["stage"] for one in fan.told()] == ["done"]
 
 
+@pytest.mark.parametrize(("events", "again"), [(("--on", "origin"), 0), (("--on", "origin", "--on", "news"), 1)])
+def test_an_edited_article_is_no_further_origin(fan: Fan, events: tuple[str, ...], again: int) -> None:
+    fan.wants(*events)
+    fan.reads(BID)
+    assert len(fan.told()) == 1
+    for edited in (BID.replace("40", "45"), "Arsenal have signed Aston Villa striker Ollie Watkins for £45m."):
+        fan.reads(edited)
+        assert len(fan.told()) == again
+    fan.reads("Arsenal have completed a deal for Ollie Watkins, who leaves Aston Villa.", "theguardian.com")
+    assert len(fan.told()) == 1
+
+
+def test_an_origin_that_was_told_under_the_key_of_its_facts_is_not_told_again(fan: Fan) -> None:
+    fan.wants("--on", "news")
+    fan.reads(BID)
+    assert len(fan.told()) == 1
+    rules = fan.home / "alerts.yaml"
+    rules.write_text(rules.read_text().replace("news", "origin"))
+    assert load_rules(rules)[0].events == ("origin",)
+    assert fan.told() == []
+    fan.reads(BID.replace("40", "45"))
+    assert fan.told() == []
+
+
 def test_a_rule_begins_when_it_is_added(fan: Fan) -> None:
     fan.reads(BID)
     fan.wants("--club", "Aston Villa")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
@@ -31,13 +31,17 @@ OLD_NEWS = timedelta(days=7)
 
 @dataclass(frozen=True, slots=True)
 class Alert:
-    """One thing to tell. `title` is a line for people, `body` the same for programs."""
+    """One thing to tell. `title` is a line for people, `body` the same for programs.
+
+    `other_key` is one under which it may have been told already.
+    """
 
     key: str
     rule: str
     event: Event
     title: str
     body: dict[str, Any]
+    other_key: str | None = None
 
 
 def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Alert]:
@@ -56,12 +60,20 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
         stored = book.view.document(report.document_id)
         # What is dated today is known at the end of the day, though it may have been read before the rule was there.
         if stored.seen_at >= since:
-            key = _key(rule.name, stored.document.key, *_said(book, rumour, report))
-            yield _alert(key, rule, event, rumour, report, report_words(book.view, report))
+            about = (rule.name, stored.document.key, *_about(book, rumour, report))
+            key = _key(*about, str(report.stage), *report.facts)
+            alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
+            # With another stage or other facts an article is news again, but no further origin.
+            yield replace(alert, key=_key(*about), other_key=key) if _is_only_origin(rule, rumour, report) else alert
 
 
-def _said(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
-    """What an article says, the same after an edit that changes neither stage nor facts.
+def _is_only_origin(rule: Rule, rumour: Rumour, report: Report) -> bool:
+    others = tuple(event for event in rule.events if event is not Event.ORIGIN)
+    return _event_of(replace(rule, events=others), rumour, report) is None
+
+
+def _about(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
+    """Which rumour an article tells of, the same after an edit.
 
     The person is as the text has him: a rumour gets another id when two names turn out to be one person. So is the
     window, which a later report may change.
@@ -69,7 +81,7 @@ def _said(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
     stored, _ = book.view.claim(report.claims[0])
     who = stored.claim.person.id or fold(stored.claim.person.name)
     window = EntryMaker(book.names).entry(0, stored.claim, stored.source).window
-    return who, str(rumour.kind), rumour.club, window, str(report.stage), *report.facts
+    return who, str(rumour.kind), rumour.club, window
 
 
 def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:

@@ -129,7 +129,7 @@ class Outbox:
             for alert in alerts:
                 row = (alert.key, alert.rule, alert.title, json.dumps(alert.body, ensure_ascii=False), _text(until))
                 self._db.execute("INSERT OR IGNORE INTO alert VALUES (?, ?, ?, ?, ?)", row)
-                if self._db.changes():
+                if self._db.changes() and not self._value("SELECT 1 FROM alert WHERE key = ?", alert.other_key):
                     new += 1
                     rows = [(alert.key, receiver, State.DUE, 0, _text(until), "") for receiver in to]
                     self._db.executemany("INSERT INTO delivery VALUES (?, ?, ?, ?, ?, ?)", rows)
