@@ -85,6 +85,7 @@ def _entry(item: Any, base: str, mapping: FieldMap) -> Entry | None:
     address = entry_address(_words(item, mapping.address), base)
     if address is None:
         return None
+    body = _words(item, mapping.body) or (_words(item, "content_text") if mapping is JSON_FEED else None)
     return Entry(
         address=address,
         title=plain(_words(item, mapping.title)),
@@ -93,12 +94,13 @@ def _entry(item: Any, base: str, mapping: FieldMap) -> Entry | None:
         author=plain(_words(item, mapping.author)),
         language=_words(item, mapping.language),
         summary=plain(_words(item, mapping.summary), 2_000),
-        body=(_words(item, mapping.body) or "")[:_MAX_BODY] or None,
+        body=(body or "")[:_MAX_BODY] or None,
     )
 
 
 def _moment(item: Any, path: str) -> Moment | None:
-    words = _words(item, path)
+    found = _at(item, path)
+    words = str(int(found)) if isinstance(found, int | float) else _words(item, path)  # seconds since 1970
     return parse_moment(words) if words else None
 
 

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import re
 import zlib
 from typing import Any
 
 from mercato.sources.dates import parse_moment
-from mercato.sources.entries import Entry, Listing, entry_address, once
+from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, once
 from mercato.sources.skips import Reason, skipped
 
 _MAX_MORE = 500
+_NUMBER = re.compile(r"\d{1,18}")
+_YEAR = re.compile(r"(?<!\d)20[0-3]\d(?:\d\d){0,2}(?!\d)")
 
 
 def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
@@ -28,8 +31,16 @@ def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
         return Listing((), _further(root, address))
     if name != "urlset":
         raise skipped(address, Reason.BROKEN_FEED, "It is no sitemap")
-    entries = (_entry(url, address) for url in root if _name(url) == "url")
+    urls = [url for url in root if _name(url) == "url"]
+    if len(urls) > MAX_ENTRIES:  # some will be cut, and many sites list the oldest first
+        urls.sort(key=_date_as_written, reverse=True)
+    entries = (_entry(url, address) for url in urls)
     return Listing(once(entry for entry in entries if entry))
+
+
+def _date_as_written(url: Any) -> str:
+    """Dates of sitemaps begin with the year, so they sort as text; reading 50,000 of them would take seconds."""
+    return (url.findtext("{*}lastmod") or url.findtext(".//{*}publication_date") or "").strip()
 
 
 def _entry(url: Any, base: str) -> Entry | None:
@@ -51,7 +62,7 @@ def _entry(url: Any, base: str) -> Entry | None:
 
 
 def _further(root: Any, base: str) -> tuple[str, ...]:
-    """The sitemaps of an index, those changed last first."""
+    """The sitemaps of an index, those changed last first; where dates don't tell, the numbers of the parts do."""
     found: list[tuple[str, str]] = []
     for one in root:
         fields = {_name(child): (child.text or "").strip() for child in one if isinstance(child.tag, str)}
@@ -60,7 +71,19 @@ def _further(root: Any, base: str) -> tuple[str, ...]:
             moment = parse_moment(fields["lastmod"]) if fields.get("lastmod") else None
             found.append((str(moment or ""), address))
     found.sort(key=lambda pair: pair[0], reverse=True)
-    return tuple(dict.fromkeys(address for _, address in found))[:_MAX_MORE]
+    series: dict[tuple[str, str], list[str]] = {}
+    for changed, address in found:
+        series.setdefault((changed, _NUMBER.sub("", address)), []).append(address)
+    parts = {name: iter(_likely_newest(addresses)) for name, addresses in series.items()}
+    ordered = (next(parts[changed, _NUMBER.sub("", address)]) for changed, address in found)
+    return tuple(dict.fromkeys(ordered))[:_MAX_MORE]
+
+
+def _likely_newest(parts: list[str]) -> list[str]:
+    """The parts of one series, the highest first. Some sites count from the newest, so the lowest comes second."""
+    down = sorted(parts, key=lambda address: [int(number) for number in _NUMBER.findall(address)], reverse=True)
+    is_by_date = _YEAR.search(down[0].split("/", 3)[-1])
+    return down if is_by_date else [down[0], *down[1:][-1:], *down[1:-1]]
 
 
 def _name(element: Any) -> str:

@@ -10,7 +10,7 @@ import pytest
 from mercato.errors import DataFileError, DocumentSkipped, SourceUnusable
 from mercato.sources.canonical import canonical_address
 from mercato.sources.discovery import feeds_named_in, find_source
-from mercato.sources.entries import SourceKind
+from mercato.sources.entries import MAX_ENTRIES, SourceKind
 from mercato.sources.feeds import read_feed
 from mercato.sources.fetch import Answer, max_age, retry_after
 from mercato.sources.newsjson import FieldMap, mapping_from, read_json
@@ -144,6 +144,41 @@ def test_an_index_names_the_newest_sitemaps_first() -> None:
     <sitemap><loc>/none.xml</loc></sitemap><sitemap><loc>/new.xml</loc><lastmod>2025-06-09</lastmod></sitemap></sitemapindex>"""
     more = read_sitemap(index, BASE, LIMIT).more
     assert [address.rpartition("/")[2] for address in more] == ["new.xml", "old.xml", "none.xml"]
+
+
+@pytest.mark.parametrize(
+    ("named", "first"),
+    [
+        ("post-1 post-2 post-3 post-9 post-10 page-1 users-1", "post-10 post-1 post-9"),
+        ("news post post2 post3", "news post3 post"),
+        ("2024-11 2024-12 2025-1 2025-2", "2025-2 2025-1 2024-12"),
+        ("2025-02 2025-01 2024-12 2024-11", "2025-02 2025-01 2024-12"),
+    ],
+)
+def test_parts_without_dates_are_taken_by_their_numbers(named: str, first: str) -> None:
+    index = "".join(f"<sitemap><loc>/{name}</loc></sitemap>" for name in named.split())
+    more = read_sitemap(f"<sitemapindex>{index}</sitemapindex>".encode(), BASE, LIMIT).more
+    assert [address.rpartition("/")[2] for address in more[:3]] == first.split()
+
+
+def test_of_a_long_sitemap_the_newest_are_kept() -> None:
+    old = "".join(f"<url><loc>/{n}</loc><lastmod>2020-01-01</lastmod></url>" for n in range(MAX_ENTRIES))
+    data = f"<urlset>{old}<url><loc>/new</loc><lastmod>2025-06-09</lastmod></url></urlset>".encode()
+    entries = read_sitemap(data, BASE, LIMIT).entries
+    assert (entries[0].address, len(entries)) == ("https://desk.example/new", MAX_ENTRIES)
+
+
+@pytest.mark.parametrize("when", [1749549600, 1749549600000, 1749549600.5])
+def test_a_date_in_json_may_be_a_number(when: float) -> None:
+    data = json.dumps({"all": [{"at": "/a", "when": when}]}).encode()
+    (entry,) = read_json(data, BASE, FieldMap("all", "at", published="when")).entries
+    assert str(entry.published) == "2025-06-10T10:00:00Z"
+
+
+def test_a_json_feed_may_give_its_articles_as_plain_text() -> None:
+    items = [{"url": "/a", "content_text": "a"}, {"url": "/b", "content_text": "b", "content_html": "<p>b</p>"}]
+    entries = read_json(json.dumps({"items": items}).encode(), BASE).entries
+    assert [entry.body for entry in entries] == ["a", "<p>b</p>"]
 
 
 @pytest.mark.parametrize("data", [b"", b"<rss/>", b"\x1f\x8bnot gzip", gzip.compress(bytes(5_000_000))])
