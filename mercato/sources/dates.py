@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import time
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from mercato.errors import Misused
@@ -31,7 +32,11 @@ _CLOCK_FIRST = re.compile(r"^(\d{1,2}:\d{2}(?: [A-Z]{3,4})?)(?:,| [-–])? (.*\d
 _ZONES = {
     "BST": 1, "WEST": 1, "CET": 1, "MEZ": 1, "CEST": 2, "MESZ": 2, "EET": 2, "EEST": 3, "BRT": -3, "ART": -3,
     "EDT": -4, "EST": -5, "CDT": -5, "CST": -6, "MDT": -6, "MST": -7, "PDT": -7, "PST": -8,
+    "UT": 0, "GMT": 0, "WET": 0, "MSK": 3, "TRT": 3, "WAT": 1, "SAST": 2, "EAT": 3, "WIB": 7, "SGT": 8, "HKT": 8,
+    "AWST": 8, "JST": 9, "KST": 9, "AEST": 10, "AEDT": 11, "NZST": 12, "NZDT": 13,
 }  # fmt: skip
+# Names that stand for winter and summer time alike.
+_PLACES = {"ET": "America/New_York", "CT": "America/Chicago", "PT": "America/Los_Angeles"}
 _DAY_FIRST = re.compile(
     r"(?:[\w-]+\.?,? )?(?P<day>\d{1,2})(?:st|nd|rd|th|er|º|\.)?(?: de| of)? "
     r"(?P<name>[^\W\d_]+)\.?(?: de|,)? (?P<year>\d{4})"
@@ -46,8 +51,8 @@ def parse_moment(value: str) -> Moment | None:
     """The moment that `value` states, or None where it states none that is certain.
 
     Read are ISO 8601 (from year to second), RFC 822, seconds since 1970, and days in figures or with the month's name
-    in any of our languages, with a time and a zone or without. A time without a zone is taken as UTC. "03/04/2025" is
-    None: nobody knows which is the month.
+    in any of our languages, with a time and a zone or without. A time without a zone is taken as UTC; with one
+    that is unknown or ambiguous ("IST") only the day is kept. "03/04/2025" is None: nobody knows which is the month.
     """
     value = _CLOCK_FIRST.sub(r"\2 \1", " ".join(value.split())[:80])
     try:
@@ -56,6 +61,8 @@ def parse_moment(value: str) -> Moment | None:
         clock = _CLOCK.search(value)
         written = value[: clock.start()] if clock else value
         day = _from_numbers(written) or _from_slashes(written) or _from_names(written)
+        if day is None and clock and (midnight := _from_mail(f"{written} 00:00")):  # its reader knows few zones
+            day = Moment(midnight.at, Precision.DAY)
         moment = _from_mail(value) if day is None else _at(day, clock) if clock else day
     except (ValueError, OverflowError):
         return None
@@ -70,6 +77,12 @@ def is_to_come(moment: Moment | None, now: float | None = None) -> bool:
 def believed(moment: Moment | None, now: float | None = None) -> Moment | None:
     """The date that a page or a feed gives, if it can be true of what is seen `now` (seconds since 1970)."""
     return moment if moment and moment.at.year >= years.FIRST_OF_THE_WEB and not is_to_come(moment, now) else None
+
+
+def as_crawled(document: Document) -> Document:
+    """The document without its date, where that was yet to come when it was fetched."""
+    is_ahead = document.fetched is not None and is_to_come(document.published, document.fetched.timestamp())
+    return replace(document, published=None) if is_ahead else document
 
 
 def check_date(value: str | None, called: str) -> None:
@@ -114,12 +127,23 @@ def _at(day: Moment, clock: re.Match[str]) -> Moment | None:
     if clock["half"]:
         hour = hour % 12 + (12 if clock["half"] in "pP" else 0)
     local = day.at.replace(hour=hour, minute=int(clock["minute"]), second=int(clock["second"] or 0))
-    return Moment(local - _offset(clock), Precision.SECOND if clock["second"] else Precision.MINUTE)
+    offset = _offset(clock) if clock["offset"] else _zone_offset((clock["zone"] or "").upper(), local)
+    return day if offset is None else Moment(local - offset, Precision.SECOND if clock["second"] else Precision.MINUTE)
+
+
+def _zone_offset(name: str, local: datetime) -> timedelta | None:
+    """None for a zone that can't be placed. Their names end in T; other words behind a time ("Uhr") are no zones."""
+    if name in _PLACES:
+        from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+        try:
+            return local.replace(tzinfo=ZoneInfo(_PLACES[name])).utcoffset()
+        except ZoneInfoNotFoundError:
+            return None
+    return timedelta(hours=_ZONES.get(name, 0)) if name in _ZONES or not name.endswith("T") else None
 
 
 def _offset(clock: re.Match[str]) -> timedelta:
-    if not clock["offset"]:
-        return timedelta(hours=_ZONES.get((clock["zone"] or "").upper(), 0))
     digits = clock["offset"][1:].replace(":", "")
     hours, minutes = divmod(int(digits), 100) if len(digits) > 2 else (int(digits), 0)
     if hours > 14 or minutes > 59:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import io
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pyarrow as pa
@@ -130,3 +131,26 @@ def test_crawls_are_imported_in_the_order_of_time(tmp_path: Path) -> None:
 def test_the_command_fails_where_nothing_could_be_read(tmp_path: Path) -> None:
     notes = put(tmp_path, "notes.csv", b"id,text\n1,no archive\n")
     assert mercato("archive", notes, tmp_path / "out", "--languages", "en", home=tmp_path).returncode == 1
+
+
+def imported(**row: str) -> tuple[str, datetime]:
+    """The date of a row in the ledger, and when it counts as seen."""
+    run(put(Path("rows"), "a.jsonl", jsonl([{"id": "a", "text": CLAIM, **row}])))
+    with Ledger.open(Path("ledger.sqlite")) as ledger:
+        import_results("out", ledger)
+        (stored,) = ledger.documents()
+    return str(stored.document.published), stored.seen_at
+
+
+@pytest.mark.parametrize("fetched", ["2099-01-01", "1970-01-01", "2025-06"])
+def test_a_crawl_that_can_not_have_been_then_counts_as_now(fetched: str) -> None:
+    before = datetime.now(UTC)
+    published, seen = imported(date="2025-06-09", fetched=fetched)
+    assert published == "2025-06-09"
+    assert before <= seen <= datetime.now(UTC)
+
+
+@pytest.mark.parametrize(("date", "kept"), [("2025-10-06", "None"), ("2025-06-11", "2025-06-11")])
+def test_a_date_more_than_a_day_after_the_crawl_is_none(date: str, kept: str) -> None:
+    assert imported(date=date, fetched="2025-06-10") == (kept, datetime(2025, 6, 10, tzinfo=UTC))
+    assert any(row["published"] for row in rows(Path("out"))) is (kept != "None")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
@@ -15,7 +15,7 @@ from mercato.engines.archive.rows import BAD, DOCUMENT, SCHEMA, Row, reading_of
 from mercato.engines.archive.storage import FAULTS, list_shards, open_shard, unusable
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import ReaderVersion, document_id
-from mercato.sources.dates import check_published
+from mercato.sources.dates import as_crawled, check_published
 
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
@@ -82,6 +82,9 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
         document, claims = reading_of(row)
         if document.id != document_id(document.key, document.text):
             raise ValueError("its id does not belong to its text")
+        if document.fetched and document.fetched > datetime.now(UTC):  # only here: results don't depend on the clock
+            document = replace(document, fetched=None)
+        document = as_crawled(document)
         check_published(document)
         reader = ReaderVersion(row["reader"], row["reader_version"])
         # Results tell of a reading in the past: importing them once more is no wish to return to it.

@@ -190,9 +190,14 @@ class PageReader:
 
 
 def _known_as(document: Document, page: Page) -> Document:
-    """The document under the key that it has when it comes another way: its row's id, else its canonical address."""
+    """The document under the key that it has when it comes another way: its row's id, else its canonical address.
+
+    A false date goes here already, as the reader would reckon from it.
+    """
+    from mercato.sources.dates import as_crawled
     from mercato.sources.listing import with_canonical_key
 
+    document = as_crawled(document)
     if page.has_id:
         return dataclasses.replace(document, key=page.key, id=document_id(page.key, document.text))
     return with_canonical_key(document)

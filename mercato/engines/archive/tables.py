@@ -7,6 +7,7 @@ import io
 import json
 import zlib
 from collections.abc import Iterator
+from datetime import datetime
 from typing import IO, Any, cast
 
 import msgspec
@@ -14,6 +15,7 @@ import msgspec
 from mercato.engines.archive.payload import ZSTANDARD
 from mercato.engines.archive.records import Bad, Fault, Limits, Page, Record
 from mercato.errors import described
+from mercato.model import Precision, years
 from mercato.sources import Declared
 from mercato.sources.dates import parse_moment
 from mercato.sources.jsonl import FIELDS, declared_in, field
@@ -126,8 +128,7 @@ def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) ->
         data = normalise(str(body)).encode()
     if limits is not None and len(data) > limits.page_bytes:
         return Bad(where, Fault.TOO_LARGE, f"{len(data):,} bytes")
-    fetched = parse_moment(field(fields, "fetched") or "")
-    declared = declared_in(fields, Declared(fetched=fetched.at if fetched else None))
+    declared = declared_in(fields, Declared(fetched=_fetched(fields)))
     id_ = field(fields, "id")
     key = id_ or declared.address
     if not key:
@@ -135,3 +136,11 @@ def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) ->
     if page is None and isinstance(text, str) and is_html(text):
         return Page(where, key, as_page(data.decode()), declared, charset="utf-8", has_id=bool(id_))
     return Page(where, key, data, declared, page is not None, "utf-8" if isinstance(body, str) else None, bool(id_))
+
+
+def _fetched(fields: dict[str, Any]) -> datetime | None:
+    """When a row was crawled. A month or a year doesn't say, and 1970 is what an empty cell becomes."""
+    moment = parse_moment(field(fields, "fetched") or "")
+    if moment is None or moment.precision in (Precision.MONTH, Precision.YEAR):
+        return None
+    return moment.at if moment.at.year >= years.FIRST_OF_THE_WEB else None
