@@ -86,9 +86,11 @@ def open_watch(
         def fetch(address: str, known: Known) -> Answer:
             return ask(address, limit, known=known, client=client, allowed=allowed)
 
-        tools = Tools(
-            fetch, parser, ingest_into(ledger, reader, stand_in), clock or SystemClock(), threads, limit, tell
-        )
+        def last_version(key: str) -> Document | None:
+            return next((stored.document for stored in ledger.documents(key, "latest")), None)
+
+        take = ingest_into(ledger, reader, stand_in)
+        tools = Tools(fetch, parser, take, clock or SystemClock(), threads, limit, tell, last_version)
         yield Watch(with_outlet_names(sources, reader), state, tools, policy)
 
 

@@ -17,6 +17,15 @@ _SAFE_IN_PATH = ":@!$&'()*+,;=~-._"
 MAX_ADDRESS = 2_000
 # The file that a server gives for a folder: `/index.php` is `/`.
 _INDEX_FILE = re.compile(r"(?:^|/)(?:index|default)\.(?:php|[sx]?html?|aspx?|jsp|cfm)$", re.IGNORECASE)
+_SCRIPT = re.compile(r"\.(?:php|aspx?|jsp|cfm)$", re.IGNORECASE)
+_LANGUAGE_FOLDER = re.compile(r"[a-z]{2}(?:[-_][a-z]{2})?", re.IGNORECASE)
+# A folder that is named as sections are: in words, maybe with a small number ("ligue-1"), but by no id or date.
+_WORDS = re.compile(r"(?:\d[-_])?[^\W\d_]+(?:[-_](?:[^\W\d_]+|\d\d?))*")
+_BETWEEN_WORDS = re.compile(r"[-_/]")
+# What is hung on an article's address for another form of it, and for a further page of it.
+_FORM, _FURTHER_PAGE = re.compile(r"(?:amp|print)(?:\.html)?"), re.compile(r"(?:page/)?\d\d?")
+_ID_NAME = re.compile(r"(?:^|_)(?i:id)|[a-z]I[dD]$")
+_HEADLINE_WORDS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +113,8 @@ def host_of(address: str) -> str:
 def leads_away(asked: str, other: str) -> bool:
     """Whether an address that an article names as its own, or redirects to, is plainly not that of an article.
 
-    Such are the front page, the section above it, and a gate (consent, login) that is told where to send us back.
+    Such are the front page (also of one language), a section above it, the script that shows all articles, and a gate
+    (consent, login) that is told where to send us back.
     """
     try:
         article, there = urlsplit(asked), urlsplit(other)
@@ -115,8 +125,38 @@ def leads_away(asked: str, other: str) -> bool:
         return path not in ("", other_path) and any(f"/{path}" in value for _, value in parse_qsl(there.query))
     folder, other_path = _INDEX_FILE.sub("", path), _INDEX_FILE.sub("", other_path)
     if folder == other_path:  # the same page, unless the query alone says which article
-        return bool(article.query) and (not path or folder != path)
-    return not other_path or (other_path.isalpha() and path.startswith(f"{other_path}/"))
+        return bool(article.query) and (not path or folder != path or _picks_article(path, article.query))
+    if not other_path or _LANGUAGE_FOLDER.fullmatch(other_path):
+        return True
+    return path.startswith(f"{other_path}/") and _is_section(other_path, path[len(other_path) + 1 :])
+
+
+def _is_section(above: str, rest: str) -> bool:
+    """Whether the beginning of a path is a section and the rest its article, not the article and a part of it."""
+    if _FORM.fullmatch(rest) or not _is_in_words(above):
+        return False
+    if above.isalpha():
+        return True
+    words = _words_in(above.rpartition("/")[2])
+    is_headline = words >= _HEADLINE_WORDS and words > _words_in(rest)
+    return not is_headline and not _FURTHER_PAGE.fullmatch(rest)
+
+
+def _picks_article(path: str, query: str) -> bool:
+    """Whether a path names no article and its query does: `/story.php?n=12`, `/story?id=7`."""
+    name = _SCRIPT.sub("", path)
+    if not _is_in_words(name) or _words_in(name.rpartition("/")[2]) >= _HEADLINE_WORDS:
+        return False
+    # One digit is a switch ("rss=1"), and behind a path that is no script any number may be a campaign's.
+    return any(_ID_NAME.search(key) or (name != path and value[1:].isdigit()) for key, value in parse_qsl(query))
+
+
+def _is_in_words(path: str) -> bool:
+    return all(_WORDS.fullmatch(folder) for folder in path.split("/"))
+
+
+def _words_in(path: str) -> int:
+    return len(_BETWEEN_WORDS.split(path))
 
 
 def _host_in_ascii(host: str) -> str | None:

@@ -12,7 +12,7 @@ from mercato.errors import DataFileError
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = ("agencies", "wires", "platforms", "joiners")
-_LISTS = ("links", "starts", "inside", "whole", "follow", "bylines", "photo", "date_labels")
+_LISTS = ("links", "starts", "inside", "whole", "follow", "walls", "bylines", "photo", "date_labels")
 _FIELDS = (*_LISTS, "months")
 
 
@@ -21,13 +21,14 @@ class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
     `links`, `starts`, `follow`, `photo`, `date_label`, `place_date` and `dated` are matched at the start of a block;
-    `byline`, `credit` (a photo credit in brackets) and `closing_credit` (one that ends a line) are searched. `inside`,
-    `whole`, `credit_words`, `agencies` and `platforms` are lower case.
+    `wall`, `byline`, `credit` (a photo credit in brackets) and `closing_credit` (one that ends a line) are searched.
+    `inside`, `whole`, `credit_words`, `agencies` and `platforms` are lower case.
     """
 
     links: re.Pattern[str]
     starts: re.Pattern[str]
     follow: re.Pattern[str]
+    wall: re.Pattern[str]
     byline: re.Pattern[str]
     closing_credit: re.Pattern[str]
     photo: re.Pattern[str]
@@ -130,6 +131,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         follow=re.compile(
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
+        wall=re.compile(_either(every["walls"]), re.IGNORECASE),
         byline=_byline(every["bylines"], shared["joiners"]),
         # "... Photo: A. Nother", "... / EFE", and "... (ANSA) - site.it", as networks of sites sign their pictures.
         closing_credit=re.compile(

@@ -95,18 +95,8 @@ def read_bytes(
         raise skipped(name, Reason.NO_LINES)
     if page or looks_like_page(data):
         return parse(name, _read_page, data, name, declared, key, charset)
-    return document_from_text(
-        decode(data, name, charset),
-        key=declared.address or key,
-        title=declared.title,
-        date=declared.date,
-        address=declared.address,
-        outlet=declared.outlet,
-        language=declared.language,
-        author=declared.author,
-        fetched=declared.fetched,
-        name=name,
-    )
+    text = decode(data, name, charset)
+    return document_from_text(text, key=declared.address or key, name=name, **dataclasses.asdict(declared))
 
 
 def _read_page(data: bytes, name: str, declared: Declared, key: str, charset: str | None) -> Document:

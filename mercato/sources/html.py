@@ -9,14 +9,14 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from mercato.errors import DocumentSkipped
-from mercato.model import Block, BlockKind, Document, Moment, document_id
+from mercato.model import BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
 from mercato.sources.bylines import author_in, moment_in, publisher
 from mercato.sources.canonical import leads_away
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
-from mercato.sources.language import KNOWN, language_code, language_of
+from mercato.sources.language import language_code, language_despite
 from mercato.sources.live_blogs import join_posts
 from mercato.sources.mending import ungarbled
 from mercato.sources.normalise import normalise
@@ -136,9 +136,10 @@ def _part_spans(tree: Any) -> None:
 
 
 def _own_only(tree: Any) -> Any:
-    """A copy of the page in which no date of a caption, a quoted post or a teaser can be taken for the page's own."""
+    """A copy of the page in which no date of a picture, a quoted post or a teaser can be taken for the page's own."""
     bare = copy.deepcopy(tree)
-    for element in [*bare.iter("figure", "figcaption", "blockquote"), *teasers(bare)]:
+    pictures = bare.iterfind(".//meta[@property='og:image']")  # their folders tell the day of the upload
+    for element in [*bare.iter("figure", "figcaption", "blockquote"), *pictures, *teasers(bare)]:
         parent = element.getparent()
         if parent is not None:
             parent.remove(element)
@@ -257,6 +258,7 @@ def _assemble(
     address = _canonical(head.address, declared.address, key)
     canonical, site = address or key, address or head.address
     author = declared.author or head.author
+    said = language_code(page_language) or declared.listed_language
     return Document(
         id=document_id(canonical, text),
         key=canonical,
@@ -266,15 +268,18 @@ def _assemble(
         outlet=publisher(declared.outlet or head.outlet or (_host(site) if site else None), author),
         title=next((words for kind, words in parts if kind is BlockKind.HEADLINE), None),
         author=author or author_in(text, blocks),
-        published=(parse_moment(declared.date) if declared.date else None) or _published(head, text, blocks),
+        published=parse_moment(declared.date or "") or _published(head, moment_in(text, blocks), declared.listed_date),
         fetched=declared.fetched,
-        language=language_code(declared.language) or _language(text, blocks, page_language),
+        language=language_code(declared.language) or language_despite(said, text, blocks),
     )
 
 
-def _published(head: PageHead, text: str, blocks: tuple[Block, ...]) -> Moment | None:
-    """What the page declares, else its date line, unless the page was there before that day."""
-    known = filter(None, (moment_in(text, blocks), head.touched))
+def _published(head: PageHead, date_line: Moment | None, listed: str | None) -> Moment | None:
+    """What the page declares, else its date line, unless the page was there before that day.
+
+    That day alone is a guess, and a feed knows better.
+    """
+    known = filter(None, (date_line, head.touched) if date_line or not listed else (parse_moment(listed),))
     return head.published or min(known, key=lambda moment: moment.latest, default=None)
 
 
@@ -298,14 +303,6 @@ def _host(address: str) -> str:
     except ValueError:
         return ""
     return host.removeprefix("www.").removeprefix("m.").removeprefix("amp.")
-
-
-def _language(text: str, blocks: tuple[Block, ...], page_language: str | None) -> str | None:
-    """What the text shows goes before what the page says, as many sites' templates call every page English."""
-    said = language_code(page_language)
-    if said and said not in KNOWN:
-        return said
-    return language_of(text, blocks) or said
 
 
 def _joined(parts: list[_Part]) -> tuple[str, list[Piece]]:

@@ -102,6 +102,12 @@ def language_of(text: str, blocks: tuple[Block, ...]) -> str | None:
     return find_language(text[start : start + _SEARCHED])
 
 
+def language_despite(said: str | None, text: str, blocks: tuple[Block, ...]) -> str | None:
+    """What the text shows goes before what a page or a feed says, as many templates call everything English."""
+    code = language_code(said)
+    return code if code and code not in KNOWN else language_of(text, blocks) or code
+
+
 def language_code(declared: str | None) -> str | None:
     """The two letters of a declared language ("en-GB", "IT_it"); None for all else ("eng", "und"): the text tells."""
     code = (declared or "").strip().replace("_", "-").split("-")[0].lower()

@@ -10,6 +10,7 @@ from typing import Any
 
 from mercato.model import Moment
 from mercato.sources.dates import believed, parse_moment
+from mercato.sources.entries import entry_address
 from mercato.sources.normalise import normalise
 
 # Meta names and properties that hold the moment of first publication, surest first.
@@ -42,6 +43,7 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     """What the parsed page declares; the date comes from its markup alone, never from its running text."""
     from trafilatura.metadata import extract_metadata
 
+    _resolve_own_address(tree, address)
     found = extract_metadata(tree, address, {"original_date": True, "extensive_search": False})
     nodes = _linked_data(tree)
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
@@ -55,6 +57,14 @@ def read_head(tree: Any, address: str | None) -> PageHead:
         published=_published(tree, own),
         touched=parse_moment(found.date) if found.date else None,
     )
+
+
+def _resolve_own_address(tree: Any, address: str | None) -> None:
+    """Make a relative canonical address whole. A bare word is left: it is what a template failed to fill in."""
+    for link in tree.iterfind(".//link[@rel='canonical'][@href]"):
+        named = link.get("href").strip()
+        if address and named.startswith(("/", "../")) and not named.startswith("//"):
+            link.set("href", entry_address(named, address) or "")
 
 
 def _without_site(title: str | None, site: str | None) -> str | None:

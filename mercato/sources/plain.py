@@ -9,7 +9,7 @@ from mercato.model import Document, document_id
 from mercato.sources.blocks import blocks_of
 from mercato.sources.bylines import author_in, moment_in, publisher
 from mercato.sources.dates import parse_moment
-from mercato.sources.language import language_code, language_of
+from mercato.sources.language import language_code, language_despite
 from mercato.sources.mending import mended
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.wrapping import unwrapped
@@ -17,7 +17,10 @@ from mercato.sources.wrapping import unwrapped
 
 @dataclass(frozen=True, slots=True)
 class Declared:
-    """What the caller knows of a document beforehand; it goes before what the document says of itself."""
+    """What the caller knows of a document beforehand; it goes before what the document says of itself.
+
+    Not so what a feed has `listed`: its language stands in for the page's, its date for one that would be guessed.
+    """
 
     title: str | None = None
     date: str | None = None
@@ -26,6 +29,8 @@ class Declared:
     language: str | None = None
     author: str | None = None
     fetched: datetime | None = None
+    listed_language: str | None = None
+    listed_date: str | None = None
 
 
 def document_from_text(
@@ -39,6 +44,8 @@ def document_from_text(
     language: str | None = None,
     author: str | None = None,
     fetched: datetime | None = None,
+    listed_language: str | None = None,
+    listed_date: str | None = None,
     name: str | None = None,
 ) -> Document:
     """The document that a plain text is, with its blocks, its publication date and its language.
@@ -63,9 +70,9 @@ def document_from_text(
         outlet=publisher(outlet, author),
         title=heading or None,
         author=author or author_in(text, blocks),
-        published=parse_moment(date) if date else moment_in(text, blocks),
+        published=parse_moment(date) if date else moment_in(text, blocks) or parse_moment(listed_date or ""),
         fetched=fetched,
-        language=language_code(language) or language_of(text, blocks),
+        language=language_code(language) or language_despite(listed_language, text, blocks),
     )
 
 

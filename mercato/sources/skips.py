@@ -24,6 +24,7 @@ class Reason(StrEnum):
     REFUSED_ANSWER = "gave no page"
     BROKEN_FEED = "is no feed, sitemap or list of articles"
     ROBOTS = "is closed to robots"
+    WALLED = "has gone behind a paywall"
     PARSER_KILLED = "took the parser too long or too much memory"
 
     @property
@@ -45,6 +46,7 @@ _ADVICE = {
     Reason.FEED: "To read its articles: `mercato sources add ADDRESS`, then `mercato watch`.",
     Reason.BROKEN_FEED: "`mercato sources add ADDRESS` finds the feed of a site.",
     Reason.ROBOTS: "The site's robots.txt asks us not to read it, and we don't.",
+    Reason.WALLED: "The text that was read before stays.",
     Reason.PARSER_KILLED: "Save the page as plain text and read that.",
     Reason.REFUSED_ANSWER: "Open the address in a browser, or save the page and read the file.",
 }

@@ -88,6 +88,32 @@ def test_a_page_that_asks_for_consent_is_not_the_article(world: World) -> None:
         ("/perin/index.amp.html", "/transfer-index.html", False),
         ("/perin-to-milan", "/perin-to-milan/?from=/perin-to-milan", False),
         ("/perin-to-milan", "/login?next=https://desk.example/perin-to-milan", True),
+        ("/sport/football/a0", "/sport/football/", True),
+        ("/transfer-news/gone-story", "/transfer-news/", True),
+        ("/sport/football/12345", "/sport/football", True),
+        ("/football/ligue-1/eze-joins", "/football/ligue-1/", True),
+        ("/man-utd-news/eze-is-on-his-way", "/man-utd-news/index.html", True),
+        ("/news/x-y", "/en/", True),
+        ("/news/x-y", "/pt-BR", True),
+        ("/story.php?id=1", "/story.php", True),
+        ("/news/read.asp?n=4711", "/news/read.asp", True),
+        ("/article?articleId=7", "/article", True),
+        ("/2025/07/eze/amp/", "/2025/07/eze", False),
+        ("/2025/07/eze/2", "/2025/07/eze", False),
+        ("/n/12345/eze-joins-arsenal", "/n/12345", False),
+        ("/news/c4g7x/eze-joins-arsenal", "/news/c4g7x", False),
+        ("/eze/amp", "/eze", False),
+        ("/news/eze-joins/2/", "/news/eze-joins/", False),
+        ("/news/eze-joins/page/2", "/news/eze-joins", False),
+        ("/news/eze-joins/print", "/news/eze-joins", False),
+        ("/news/perin-to-milan/12345", "/news/perin-to-milan", False),
+        ("/news/perin-to-milan/comments", "/news/perin-to-milan", False),
+        ("/news/eze-joins", "/eze", False),
+        ("/news/eze-joins", "/en/news/eze-joins", False),
+        ("/eze?cid=123", "/eze", False),
+        ("/eze.php?rss=1", "/eze.php", False),
+        ("/news/12345.php?id=12345", "/news/12345.php", False),
+        ("/perin-to-milan?id=12", "/perin-to-milan", False),
     ],
 )
 def test_which_addresses_lead_away_from_an_article(asked: str, other: str, away: bool) -> None:
@@ -183,3 +209,133 @@ def test_plain_rss_gives_its_articles_whole_in_the_description(world: World) -> 
     world.run(Source(FEED, full_text=True), once=True)
     assert "Roma have made a bid" in world.documents[0].text
     assert not world.times_asked(A)
+
+
+def test_a_request_that_the_server_gave_up_waiting_for_is_made_again(world: World) -> None:
+    good, world.sites[A] = world.sites[A], Site(status=408)
+    world.run(once=True)
+    world.sites[A] = good
+    world.run(seconds=HOUR)
+    assert keys(world) == [A, B]
+
+
+@pytest.mark.parametrize("own", ["/football/a-1", "../../a-1"])
+def test_an_address_of_its_own_may_be_relative(world: World, own: str) -> None:
+    world.sites[FEED] = Site(rss((f"{A}/amp/", "Perin to Milan")))
+    picture = b'<head><meta property="og:image" content="https://pictures.example/a.jpg">'
+    world.sites[f"{A}/amp/"] = Site(page("Perin to Milan", canonical=own).replace(b"<head>", picture))
+    world.run(once=True)
+    assert keys(world) == [A]
+
+
+def test_what_a_template_left_unfilled_is_no_relative_address(world: World) -> None:
+    world.sites[A] = world.sites[B] = Site(page("Perin to Milan", canonical="undefined"))
+    world.run(once=True)
+    assert keys(world) == [A, B]
+
+
+ITALIAN = "La Juventus ha presentato una nuova offerta per il portiere, ma la trattativa è ancora lunga."
+
+
+@pytest.mark.parametrize(
+    ("of_list", "of_feed", "of_page", "text", "language"),
+    [
+        ("", "en-US", "it", ITALIAN, "it"),
+        ("", "en-US", "", ITALIAN, "it"),
+        ("", "ca", "it", ITALIAN, "it"),
+        ("", "ca", "", ITALIAN, "ca"),
+        ("", "it", "", "Perin, Milan", "it"),
+        ("es", "en-US", "it", ITALIAN, "es"),
+    ],
+)
+def test_a_feeds_language_counts_only_as_a_pages_would(
+    world: World, of_list: str, of_feed: str, of_page: str, text: str, language: str
+) -> None:
+    world.sites[FEED] = Site(rss((A, "Perin"), ttl=f"<language>{of_feed}</language>"))
+    world.sites[A] = Site(f'<html lang="{of_page}"><body><article><p>{text}</p></article></body></html>'.encode())
+    world.run(Source(FEED, language=of_list), once=True)
+    assert world.documents[0].language == language
+
+
+LISTED = "<pubDate>Sat, 07 Jun 2025 10:00:00 GMT</pubDate>"
+CHANGED = '<meta property="article:modified_time" content="2025-06-09T07:00:00Z">'
+PICTURE = '<meta property="og:image" content="https://desk.example/uploads/2023/05/14/perin.jpg">'
+DECLARED = '<meta property="article:published_time" content="2025-06-05">'
+DUBLIN_CORE = '<dc:date xmlns:dc="http://purl.org/dc/elements/1.1/">2025-06-07T12:00:00+02:00</dc:date>'
+UPDATED = '<a:updated xmlns:a="http://www.w3.org/2005/Atom">2025-06-08T10:00:00Z</a:updated>'
+
+
+@pytest.mark.parametrize(
+    ("in_feed", "in_page", "published"),
+    [
+        (LISTED, CHANGED, "2025-06-07T10:00:00Z"),
+        (LISTED, PICTURE, "2025-06-07T10:00:00Z"),
+        (LISTED, DECLARED, "2025-06-05"),
+        ("", PICTURE, "None"),
+        ("", CHANGED, "2025-06-09"),
+        (LISTED.replace("2025", "2035"), CHANGED, "2025-06-09"),
+        (DUBLIN_CORE, "", "2025-06-07T10:00:00Z"),
+        (UPDATED, "", "2025-06-08T10:00:00Z"),
+        (UPDATED, DECLARED, "2025-06-05"),
+        (UPDATED + LISTED, "", "2025-06-07T10:00:00Z"),
+    ],
+)
+def test_whose_date_counts(world: World, in_feed: str, in_page: str, published: str) -> None:
+    world.sites[FEED] = Site(rss((A, "Perin to Milan")).replace(b"</item>", f"{in_feed}</item>".encode()))
+    world.sites[A] = Site(page("Perin to Milan").replace(b"<head>", f"<head>{in_page}".encode()))
+    world.run(once=True)
+    assert str(world.documents[0].published) == published
+
+
+TITLE, LEAD = "Perin to Milan", "Milan want Mattia Perin of Juventus, the paper reports."
+WALL, OFFER = "This article is for subscribers only.", "Get all of our journalism for one pound a month."
+
+
+def article(title: str, *paragraphs: str) -> Site:
+    body = "".join(f"<p>{words}</p>" for words in paragraphs)
+    return Site(f"<html><title>{title}</title><body><article><h1>{title}</h1>{body}</article></body></html>".encode())
+
+
+def read_again(world: World, site: Site) -> None:
+    world.run(once=True)
+    world.sites |= {FEED: Site(rss((A, "Changed"))), A: site}
+    world.run(seconds=HOUR)
+
+
+@pytest.mark.parametrize(
+    "later",
+    [
+        article("Subscribe to the Desk", f"{WALL} {OFFER}"),
+        article(TITLE, WALL, OFFER),
+        article(TITLE, LEAD, WALL),
+        article(TITLE, f"{LEAD[:30]}…", WALL, OFFER),
+        article(TITLE, "Questo articolo è riservato agli abbonati."),
+    ],
+)
+def test_a_paywall_that_goes_up_later_is_no_version(world: World, later: Site) -> None:
+    read_again(world, later)
+    assert keys(world) == [A, B]
+    assert world.state.health()[0].unread == {"has gone behind a paywall": 1}
+
+
+@pytest.mark.parametrize(
+    "later",
+    [
+        article("Correction", "This story was wrong and has been withdrawn."),
+        article("Correction", "This story was wrong and has been withdrawn.", WALL),
+        article(TITLE, f"This story was wrong and has been withdrawn. {WALL}"),
+        article("Milan never asked for Perin", WALL),
+        article(TITLE, LEAD.replace("want", "no longer want"), WALL),
+        article(TITLE, WALL, "We were wrong about Perin, and are sorry."),
+        article(TITLE, LEAD),
+    ],
+)
+def test_a_correction_is_a_version_with_a_paywall_or_without(world: World, later: Site) -> None:
+    read_again(world, later)
+    assert keys(world) == [A, A, B]
+
+
+def test_what_stood_before_a_paywall_from_the_start_is_read_and_may_change(world: World) -> None:
+    world.sites[A] = article(TITLE, LEAD, WALL)
+    read_again(world, article(TITLE, WALL))
+    assert keys(world) == [A, A, B]

@@ -109,8 +109,14 @@ class World:
         self.documents.append(document)
         return new, 1
 
+    def last_version(self, key: str) -> Document | None:
+        return next((document for document in reversed(self.documents) if document.key == key), None)
+
     def watch(self, *sources: Source) -> Watch:
-        tools = Tools(self.fetch, self.parser, self.ingest, self.clock, InThisThread(), 1_000_000, self.events.append)
+        tools = Tools(
+            self.fetch, self.parser, self.ingest, self.clock, InThisThread(), 1_000_000, self.events.append,
+            self.last_version,
+        )  # fmt: skip
         return Watch(sources or (Source(FEED),), self.state, tools, self.policy)
 
     def run(self, *sources: Source, seconds: float = 0.0, once: bool = False) -> Watch:

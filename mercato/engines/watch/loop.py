@@ -82,7 +82,7 @@ class _Fetched:
 
 @dataclass(frozen=True, slots=True)
 class Tools:
-    """What the loop works with, all of it handed in."""
+    """What the loop works with, all of it handed in. `last_version` gives what the ledger has under a key."""
 
     fetch: Fetcher
     parse: Parser
@@ -91,6 +91,7 @@ class Tools:
     threads: Executor
     limit: int
     tell: Callable[[Event], None] = lambda event: None  # noqa: ARG005
+    last_version: Callable[[str], Document | None] = lambda key: None  # noqa: ARG005
 
 
 class Watch:

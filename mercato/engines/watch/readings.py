@@ -18,12 +18,14 @@ from mercato.sources.fetch import Answer, Known
 from mercato.sources.listing import read_article, read_entry
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason
+from mercato.sources.walls import has_wall, is_walled_off
 from mercato.sources.watchlist import Source
 
 if TYPE_CHECKING:
     from mercato.engines.watch.loop import Tools
 
-_NOT_MODIFIED, _TOO_MANY = 304, 429
+_NOT_MODIFIED = 304
+_NOT_NOW = (408, 429)
 _GONE = (404, 410)
 _TEXT = ("text/", "application/xhtml", "application/xml")
 
@@ -48,7 +50,7 @@ class ItemReadings:
             self._say(EventKind.READ, item, detail="unchanged")
         elif answer.status in _GONE:
             self._leave(item, "gone", f"answered with status {answer.status}")
-        elif answer.status == _TOO_MANY or answer.status >= 500:
+        elif answer.status in _NOT_NOW or answer.status >= 500:
             self._put_off(item, f"answered with status {answer.status}", answer.wait)
         elif not 200 <= answer.status < 300:
             self._leave(item, "skipped", f"answered with status {answer.status}")
@@ -96,6 +98,10 @@ class ItemReadings:
             self._leave(item, "skipped", skip.reason)
 
     def _hand_in(self, item: DueItem, document: Document, known: Known) -> None:
+        earlier = self._tools.last_version(document.key) if has_wall(document) else None
+        if earlier is not None and is_walled_off(document, earlier):
+            self._leave(item, "skipped", Reason.WALLED.value)
+            return
         document = _dated(document, item, self._now())
         try:
             new, claims = self._tools.ingest(document)
@@ -106,13 +112,15 @@ class ItemReadings:
         self._say(EventKind.READ, item, claims, new=new)
 
     def _declared(self, item: DueItem, address: str, fetched: datetime) -> Declared:
-        """What the list of sources says of an article beforehand."""
-        source = self._sources.get(item.source)
+        """What the list of sources, and the source, say of an article beforehand."""
+        source, listed = self._sources.get(item.source), believed(item.entry.published, self._now())
         return Declared(
             address=address,
             outlet=(source.outlet or None) if source else None,
-            language=(source.language or item.entry.language) if source else item.entry.language,
+            language=(source.language or None) if source else None,
             fetched=fetched,
+            listed_language=item.entry.language,
+            listed_date=str(listed) if listed else None,
         )
 
     def _put_off(self, item: DueItem, reason: str, wait: float | None) -> None:
@@ -138,9 +146,13 @@ _FINENESS = (Precision.UNKNOWN, Precision.YEAR, Precision.MONTH, Precision.DAY, 
 
 
 def _dated(document: Document, item: DueItem, now: float) -> Document:
-    """The document with the source's date where the page has none to be believed, or a coarser one for that time."""
+    """The document with the source's date where the page has none to be believed, or a coarser one for that time.
+
+    The source's date of the last change is the last resort: many feeds have no other (Atom, `dc:date`).
+    """
     own, listed = believed(document.published, now), believed(item.entry.published, now)
-    return replace(document, published=listed if listed and _is_finer(listed, own) else own)
+    published = listed if listed and _is_finer(listed, own) else own
+    return replace(document, published=published or believed(item.entry.updated, now))
 
 
 def _is_finer(listed: Moment, own: Moment | None) -> bool:

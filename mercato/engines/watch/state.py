@@ -32,7 +32,7 @@ _FAILURES = """
 SELECT s.owner, f.reason, sum(f.count) AS times FROM failure f JOIN source s ON s.address = f.source
 GROUP BY s.owner, f.reason ORDER BY times DESC"""
 _UNREAD = """
-SELECT source, reason, count(*) AS times FROM item WHERE readings = 0 AND reason IS NOT NULL
+SELECT source, reason, count(*) AS times FROM item WHERE (readings = 0 OR state = 'skipped') AND reason IS NOT NULL
 GROUP BY source, reason ORDER BY times DESC"""
 
 # What stands in the list that a source had last stays, however long ago that list was new.

@@ -4,6 +4,7 @@
 #   inside       a block of at most 400 characters that holds these words is boilerplate (cookies, rights)
 #   whole        a block that consists of these words is boilerplate
 #   follow       a block of at most 300 characters that begins so and names a platform or an @account is boilerplate
+#   walls        words by which a page says that its article is for those who pay
 #   bylines      words before the author's name on a line at the top
 #   photo        words that open a photo credit: in brackets, or at the start of a block
 #   date_labels  words before the publication date on a line at the top ("date 2025-06-09", "Stand: 15.02.2024")
@@ -104,6 +105,7 @@ languages:
       - Loading
       - Skip to content
     follow: [Follow, You can follow, You can also follow, Like us, Find us]
+    walls: [for subscribers only, only available to subscribers, exclusive to subscribers, subscriber-only article, subscribe to continue reading, subscribe to read, subscribe to unlock, already a subscriber]
     bylines: [By, Written by, Words by, Story by]
     photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Image caption,", "Pictures:", "Photos:"]
     date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
@@ -146,6 +148,7 @@ languages:
       - pubblicità personalizzata
     whole: [Pubblicità, Condividi, Commenti, Correlati, I più letti]
     follow: [Segui, Seguite, Seguiteci, Puoi seguire]
+    walls: [riservato agli abbonati, riservata agli abbonati, solo per abbonati, abbonati per continuare, abbonati per leggere, sei già abbonato]
     bylines: [Di, A cura di, Scritto da, Articolo di]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
     date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento]
@@ -190,6 +193,7 @@ languages:
       - publicidad personalizada
     whole: [Publicidad, Compartir, Comentarios, Relacionado, Relacionadas, Lo más leído]
     follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir]
+    walls: [exclusivo para suscriptores, solo para suscriptores, sólo para suscriptores, suscríbete para seguir leyendo, ya eres suscriptor]
     bylines: [Por, Escrito por]
     photo: ["Foto de", "Foto:", "Fotografía:", "Imagen:", "Crédito:"]
     date_labels: [fecha, publicado, publicado el, actualizado, actualizado a, actualizado el]
@@ -230,6 +234,7 @@ languages:
       - personalisierte werbung
     whole: [Anzeige, Werbung, Teilen, Kommentare, Ähnliche Artikel, Meistgelesen, Zum Thema]
     follow: [Folge, Folgt, Folgen Sie]
+    walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
     bylines: [Von, Ein Artikel von]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
     date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
@@ -273,6 +278,7 @@ languages:
       - publicités personnalisées
     whole: [Publicité, La suite après cette publicité, Partager, Commentaires, Articles liés, Les plus lus]
     follow: [Suivez, Rejoignez]
+    walls: [réservé aux abonnés, réservée aux abonnés, réservé à nos abonnés, abonnez-vous pour lire, déjà abonné]
     bylines: [Par, Rédigé par, Écrit par]
     photo: ["Photo :", "Crédit photo", "Crédits photo", "Crédit :", "Crédit:", "Photo de"]
     date_labels: [date, publié, publié le, mis à jour, mis à jour le]
@@ -316,6 +322,7 @@ languages:
       - publicidade personalizada
     whole: [Publicidade, Compartilhar, Partilhar, Comentários, Relacionadas, Mais lidas]
     follow: [Siga, Segue o, Segue a]
+    walls: [exclusivo para assinantes, exclusiva para assinantes, apenas para assinantes, assine para continuar, já é assinante]
     bylines: [Por, Texto de]
     photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
     date_labels: [data, publicado, publicado em, atualizado, atualizado em]
@@ -356,6 +363,7 @@ languages:
       - gepersonaliseerde advertenties
     whole: [Advertentie, Delen, Reacties, Gerelateerd, Meest gelezen]
     follow: [Volg]
+    walls: [alleen voor abonnees, exclusief voor abonnees, abonneer om verder te lezen, ben je al abonnee]
     bylines: [Door, Geschreven door]
     photo: ["Foto:", "Foto's:", "Beeld:"]
     date_labels: [datum, gepubliceerd, gepubliceerd op, laatste update, bijgewerkt, bijgewerkt op]

@@ -1,0 +1,44 @@
+"""A paywall that goes up after an article was read: the page changes, and the article has not."""
+
+from __future__ import annotations
+
+import re
+
+from mercato.model import BlockKind, Document
+from mercato.sources.cues import cues
+
+# Characters that a wall spends on its notice and its offers; behind a longer one the article goes on.
+_MAX_WALL = 1_000
+_NAME = re.compile(r"\b[A-ZÀ-ÞĀ-Ž]\w{2,}")
+_SENTENCE_END = re.compile(r"[.!?…]\s|\n")
+_CUT_SHORT = " .…[]()"
+
+
+def has_wall(document: Document) -> bool:
+    """Whether a text says that it is for those who pay."""
+    return cues().wall.search(document.text) is not None
+
+
+def is_walled_off(document: Document, earlier: Document) -> bool:
+    """Whether a text is no more than a wall that the earlier one had not, behind a beginning of that one or none.
+
+    In doubt it is not, as a correction must not be missed: any new words before the wall make a version, and so do
+    those in the headline or behind the wall that have a name of the earlier headline.
+    """
+    notice = cues().wall.search(document.text)
+    if notice is None or has_wall(earlier):
+        return False
+    wall = max((end.end() for end in _SENTENCE_END.finditer(document.text, 0, notice.start())), default=0)
+    if len(document.text) - wall > _MAX_WALL:
+        return False
+    names = set(_NAME.findall(earlier.title or earlier.text.partition("\n")[0]))
+    for block in (block for block in document.blocks if block.kind.is_read):
+        before = "" if block.kind is BlockKind.HEADLINE else document.text[block.start : min(block.end, wall)]
+        rest = document.text[block.start + len(before) : block.end]
+        if _is_new(before, earlier) or (_is_new(rest, earlier) and names.intersection(_NAME.findall(rest))):
+            return False
+    return True
+
+
+def _is_new(words: str, earlier: Document) -> bool:
+    return words.strip(_CUT_SHORT) not in earlier.text
