@@ -6,10 +6,14 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner, Result
 
+from mercato.interfaces.cli.main import cli
 from mercato.ledger import Ledger
 from mercato.register import Register, load_shipped
 from tests.ledger.cluster import Cluster, running
+from tests.rumours.running import Run
+from tests.rumours.saga import fill
 
 
 @pytest.fixture(scope="session")
@@ -32,3 +36,17 @@ def ledger(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Ledger]:
         place = cluster.new_address()
     with Ledger.open(place) as opened:
         yield opened
+
+
+@pytest.fixture
+def run(tmp_path: Path, register: Register, monkeypatch: pytest.MonkeyPatch) -> Run:
+    """The command line, on a ledger that holds the saga."""
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    monkeypatch.setenv("MERCATO_LEDGER", "")
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        fill(ledger, register)
+
+    def runner(*arguments: str) -> Result:
+        return CliRunner().invoke(cli, list(arguments), catch_exceptions=True)
+
+    return runner

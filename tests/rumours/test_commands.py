@@ -3,48 +3,21 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
-from contextlib import closing
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner, Result
 
 from mercato.errors import LedgerError, Misused
-from mercato.forecasting.kept import RECORDS, Kept
-from mercato.forecasting.tables import store_place
-from mercato.interfaces.cli.main import cli
 from mercato.interfaces.cli.serve import make_app
 from mercato.interfaces.wording.rumours import lead_words
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, Deal, Money, MoneyKind, PersonRef, Role
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, Money, MoneyKind, PersonRef
 from mercato.model.reports import Lead
 from mercato.register import Register
 from mercato.rumours.store import RumourStore
 from tests.cli.support import mercato
-from tests.ledger.cluster import Cluster
 from tests.rumours.made import move, say
-from tests.rumours.saga import fill
-
-Run = Callable[..., Result]
-
-
-@pytest.fixture
-def run(tmp_path: Path, register: Register, monkeypatch: pytest.MonkeyPatch) -> Run:
-    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
-    monkeypatch.setenv("MERCATO_LEDGER", "")
-    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
-        fill(ledger, register)
-
-    def runner(*arguments: str) -> Result:
-        return CliRunner().invoke(cli, list(arguments), catch_exceptions=True)
-
-    return runner
-
-
-def rows(result: Result) -> list[dict[str, object]]:
-    assert result.exit_code == 0, result.output
-    return [json.loads(line) for line in result.stdout.splitlines()]
+from tests.rumours.running import Run, rows
 
 
 def test_rumours_filters(run: Run) -> None:
@@ -261,93 +234,10 @@ def test_a_command_on_tables_that_can_not_be_written_says_what_it_does(
     assert run("ledger", "upgrade").exit_code == 1
 
 
-def listed(run: Run, folder: Path, *moves: str) -> None:
-    header = "player,from,to,date,age,to_id"
-    whole = [move + "," * (header.count(",") - move.count(",")) for move in moves]
-    (folder / "moves.csv").write_text("\n".join([header, *whole]), encoding="utf-8")
-    assert run("outcomes", "import", str(folder / "moves.csv")).exit_code == 0
-
-
-def goals(run: Run, status: str, *more: str) -> set[object]:
-    found = rows(run("rumours", "--person", "Perin", "--window", "2025-summer", "--status", status, "--json", *more))
-    return {row["club_name"] for row in found}
-
-
-def test_a_listed_move_closes_rumours_from_when_it_is_known(run: Run, tmp_path: Path) -> None:
-    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
-    assert goals(run, "done") == {"Como"}
-    assert goals(run, "elsewhere") == {"AC Milan", "Bologna"}
-    assert goals(run, "open", "--as-of", "2025-07-20") == {"AC Milan", "Bologna", "Como"}
-    assert "broken: with Como since 2025-07-15, as listed by moves" in run("chain", "Perin").stdout
-
-
-@pytest.mark.parametrize("row", ["Arsenal,Chelsea,2025-07-15,32", ",Como,2025-07-15", ",Como,2025-07-15,,own:7"])
-def test_a_move_is_the_persons_by_their_age_or_by_the_club_of_another_rumour(
-    run: Run, tmp_path: Path, row: str
-) -> None:
-    listed(run, tmp_path, f"Mattia Perin,{row}")
-    assert goals(run, "elsewhere") >= {"AC Milan", "Bologna"}
-
-
-@pytest.mark.parametrize(
-    "row",
-    ["Arsenal,Chelsea,2025-07-15", "Juventus,Como,2025-07-15,19", "Genoa,Juventus,2025-07-01",
-     "Juventus,Como,2024-07-15", "Chelsea U23,Chelsea,2025-07-15,32"],
-)  # fmt: skip
-def test_a_namesake_an_arrival_and_another_window_close_nothing(run: Run, tmp_path: Path, row: str) -> None:
-    listed(run, tmp_path, f"Mattia Perin,{row}")
-    assert goals(run, "window closed") == {"AC Milan", "Bologna", "Como"}
-
-
-def test_outcomes_go_along_with_a_backup(run: Run, tmp_path: Path) -> None:
-    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
-    saved, restored = str(tmp_path / "saved.sqlite"), str(tmp_path / "restored.sqlite")
-    assert (
-        run("ledger", "backup", saved).exit_code == run("ledger", "restore", saved, "--ledger", restored).exit_code == 0
-    )
-    assert goals(run, "done", "--ledger", restored) == {"Como"}
-
-
-def test_a_team_has_its_outcomes_and_forecasts_on_the_server(
-    run: Run, tmp_path: Path, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
-    address = cluster.new_address()
-    assert run("ledger", "copy", str(tmp_path / "ledger.sqlite"), address).exit_code == 0
-    monkeypatch.setenv("MERCATO_LEDGER", address)
-    monkeypatch.setenv("MERCATO_HOME", str(tmp_path / "a colleague"))
-    assert goals(run, "done") == {"Como"}
-    assert rows(run("outcomes", "import", str(tmp_path / "moves.csv"), "--json"))[0]["new"] == 0
-    assert rows(run("outcomes", "--json"))[0]["moves"] == 1
-    assert run("forecast", "Perin", "--at", "2025-06-10").exit_code == run("records").exit_code == 0
-    assert run("ledger", "backup", str(tmp_path / "saved.sqlite")).exit_code == 0
-    for place in (address, store_place(tmp_path / "saved.sqlite")):
-        with closing(Kept(place)) as kept:
-            ((_, said),) = kept.forecasts([], "2025-summer", None, 10)
-            assert kept.history(said.person_key, said.window) == [kept.latest(said.person_key, said.window)] == [said]
-            assert kept.whole(RECORDS) is not None
-    with Ledger.open(address) as ledger, pytest.raises(LedgerError, match="append-only"):
-        ledger.database.execute("DELETE FROM forecast")
-
-
 def test_a_long_table_is_cut_and_says_so(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("mercato.interfaces.cli.rumours._SHOWN", 3)
     assert "the first 3" in run("rumours").stderr
     assert len(rows(run("rumours", "--json"))) == 11
-
-
-def test_upgrading_brings_a_teams_old_file_to_the_server(
-    run: Run, tmp_path: Path, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    address = cluster.new_address()
-    assert run("ledger", "copy", str(tmp_path / "ledger.sqlite"), address).exit_code == 0
-    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
-    (tmp_path / "ledger.forecasts.sqlite").rename(tmp_path / "forecasts.sqlite")
-    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
-    monkeypatch.setenv("MERCATO_LEDGER", address)
-    assert goals(run, "done") == set()
-    assert run("ledger", "upgrade").exit_code == 0
-    assert goals(run, "done") == {"Como"}
 
 
 def test_names_that_mean_nothing_or_too_much_are_said(run: Run) -> None:
@@ -465,11 +355,3 @@ def test_a_rumour_tells_that_its_condition_has_come_true(run: Run, tmp_path: Pat
     told = 'happened: "Bea Lindqvist leaves Fulham": reported as done'
     assert told in run("rumour", str(rumour["id"]), "--as-of", "2024-07-20").stdout
     assert "happened" not in run("rumour", str(rumour["id"]), "--as-of", "2024-07-05").stdout
-
-
-def test_a_list_closes_a_coachs_story_across_the_deadline(run: Run, tmp_path: Path) -> None:
-    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
-        say(ledger, "2024-09-01", "Marca", move("Ada Novello", "Fulham", "Roma", "agreed", role=Role.COACH))
-    listed(run, tmp_path, "Ada Novello,Roma,Fulham,2024-09-02")
-    (rumour,) = rows(run("rumours", "--json", "--person", "Novello", "--status", "done"))
-    assert rumour["window"] == "2025-winter"

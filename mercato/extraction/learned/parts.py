@@ -93,11 +93,17 @@ class Parts:
 
     def _lender(self, wording: Wording) -> None:
         """The first club that it names owns him, and is no suitor unless it is named for more than that."""
-        club, being = next((m.value for m in wording.named if isinstance(m.value, ClubName)), None), self._subject(wording)
+        club, being = (
+            next((m.value for m in wording.named if isinstance(m.value, ClubName)), None),
+            self._subject(wording),
+        )
         if club is None or (at := self._find(being, _MOVE, club)) is None:
             return
         if all(_meets(mention.start, mention.end, [wording]) for mention in self._mentions(club)):
-            self._claimed[at], self._home[at] = -math.inf, max(_SURE, *(self._home[one] + 1 for one in self._his[being]))
+            self._claimed[at], self._home[at] = (
+                -math.inf,
+                max(_SURE, *(self._home[one] + 1 for one in self._his[being])),
+            )
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""
