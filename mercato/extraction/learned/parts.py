@@ -97,8 +97,8 @@ class Parts:
             next((m.value for m in wording.named if isinstance(m.value, ClubName)), None),
             self._subject(wording),
         )
-        if club is None or (at := self._find(being, _MOVE, club)) is None:
-            return
+        if club is None or (at := self._find(being, _MOVE, club)) is None or self._likely(being, _MOVE) == [at]:
+            return  # without another suitor it is his return that is told
         if all(_meets(mention.start, mention.end, [wording]) for mention in self._mentions(club)):
             self._claimed[at], self._home[at] = (
                 -math.inf,

@@ -20,6 +20,7 @@ from mercato.model import ENDS, Stage
 
 # Steps that a conditional of hearsay reports as taken: "lui offrirait un contrat".
 _SAID = frozenset({"talks", "bid"})
+_PASSIVE_MOODS = {"passive_futures": "sure", "passive_wishes": "plan"}
 _PARTING = CLAUSE_WORDS | {"conjunctions"}
 # Forms of a verb that are nouns as well: "move", "plans".
 _LIKE_NOUNS = frozenset({"base", "third"})
@@ -125,7 +126,7 @@ class Chains(Negation):
         frame = core.attributes["frame"]
         if frame == "none" or not self._has_needed(nodes, chain.nodes[-1], core) or self._is_of_old(nodes, chain, core):
             return None
-        governors = tuple(e.get("governs") for e in chain.entries[:-1])
+        governors = (*self._passive_mood(nodes, chain), *(e.get("governs") for e in chain.entries[:-1]))
         head, tail = nodes[chain.nodes[0]], nodes[chain.nodes[-1]]
         stage = self._stage(nodes, chain, core, governors)
         event = Event(
@@ -155,6 +156,24 @@ class Chains(Negation):
         if event.negated:
             negate(event, chain)
         return event
+
+    def _passive_mood(self, nodes: list[Node], chain: Chain) -> tuple[str, ...]:
+        """ "será cedido", "soll verpflichtet werden": before a participle, and only there, a form of "be" governs."""
+        at, first = chain.nodes[0], chain.entries[0]
+        is_participle = any(e.form == "pp" for e in nodes[at].entries) or (
+            not first.form and first.get("bare") == "done"
+        )
+        if not is_participle:
+            return ()
+        # Where verbs are parted, what the participle is about stands between the two.
+        for low in range(at - 1, -1 if self.fronted else max(at - 3, -1), -1):
+            keys = {nodes[low].key, f"{nodes[low - 1].key} {nodes[low].key}" if low else ""}
+            for name, governor in _PASSIVE_MOODS.items():
+                if not keys.isdisjoint(self.language.words.get(name, ())):
+                    return (governor,)
+            if nodes[low].kind in (NodeKind.EVENT, NodeKind.MARK) or not nodes[low].categories.isdisjoint(_PARTING):
+                break
+        return ()
 
     def _is_of_old(self, nodes: list[Node], chain: Chain, core: Entry) -> bool:
         """ "Neymar's 2017 switch to PSG": a step of a past year."""

@@ -68,6 +68,8 @@ class Arrivals:
         names = (item for item in row.items if start <= item.start < end and item.kind in _ELSEWHERE)
         if any(getattr(item.value, "name", item.key) not in own | seller for item in names):
             return False
+        if event.span[1] < time.start and not self._times.is_plain(event.span[1], time.start):
+            return False  # "will join training in January"
         return bool(event.people) or self._has_no_subject(event, time)
 
     def _has_no_subject(self, event: Event, time: Time) -> bool:

@@ -234,7 +234,11 @@ class Dating:
         """Whether a time is that of signing one. What is settled before January may be for a move in January."""
         if not self._pre_contract.search(self._document.text, stretch.start, stretch.end):
             return False
-        comes = self._times.is_aim(time) or any(time in told.times for told in self._arrivals.of(claim))
+        arrivals = [one for told in self._arrivals.of(claim) for one in told.times]
+        is_later = bool(arrivals) or self._at_expiry.search(
+            self._document.text, time.end, self._times.row(time.start).end
+        )
+        comes = time in arrivals or (self._times.is_aim(time) and not is_later)
         return day.month == 1 or claim.stage not in SETTLED or not comes
 
     def _looking_back(self, stretch: Stretch, claim: Claim, day: date) -> tuple[int, int] | None:

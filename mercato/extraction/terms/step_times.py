@@ -10,7 +10,7 @@ from datetime import date
 from itertools import pairwise, takewhile
 from typing import NamedTuple
 
-from mercato.extraction.grammar.items import Item
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.thesaurus import load_thesaurus
@@ -31,6 +31,8 @@ _BOUND_REACH = 4  # words before a time: "until the end of June"
 _OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
 _LEAD = 40  # characters before a time in which it is said what it is to the step
 _WORD = re.compile(r"[^\W\d_]+")
+_TOKEN = re.compile(r"\b[^\W\d_]+['’]?")
+_NAMES = (ItemKind.CLUB, ItemKind.CITY, ItemKind.PERSON)
 _COMMA = re.compile(r"(?<!, \d\d), (?!\d\d,)")  # an age parts nothing
 _YEAR = re.compile(r" (?:\w+ )?\d{4}")
 # Classes of the thesaurus.
@@ -76,6 +78,7 @@ class StepTimes:
         self._breaks = any_of(words("breaks"))
         self._prepositions = language.preposition_roles
         self._linking = language.articles.union(language.preposition_roles)
+        self._of_a_move = self._linking | words("of_a_move")
         self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
         self._told: dict[int, list[TimedStretch]] = {}
 
@@ -125,6 +128,13 @@ class StepTimes:
         aims = self._aiming.finditer(text, max(time.start - _LEAD, 0), time.end)
         return any(self._linking.issuperset(text[words.end() : time.start].split()) for words in aims)
 
+    def is_plain(self, start: int, end: int) -> bool:
+        """Whether some characters of a sentence hold nothing but names and the words that go with any move."""
+        names = [item for item in self.row(start).items if item.kind in _NAMES]
+        words = (word for word in _TOKEN.finditer(self._document.text, start, end))
+        others = (word for word in words if not any(name.start <= word.start() < name.end for name in names))
+        return all(word[0].lower().replace("’", "'") in self._of_a_move for word in others)
+
     def put_off(self, claim: Claim, places: Sequence[int]) -> Offsets | None:
         """The "before the summer" behind "will not happen", in a sentence of a claim's steps or in the next."""
         text = self._document.text
@@ -137,7 +147,7 @@ class StepTimes:
             start = max((one.end() for one in parts), default=row.start)
             is_bare = self._negations.fullmatch(text[start : words.start()].strip())
             denial = self._not_happening.search(text, start, row.end)
-            is_said = is_bare or (denial and denial.start() < words.start())
+            is_said = is_bare or (denial and denial.start() < words.start() and self.is_plain(start, denial.start()))
             is_of_other = self._is_of_a_career(start, row.end) or self._no_arrival.search(text, start, row.end)
             if is_said and not is_of_other and _is_all_of(claim, row, start):
                 return words.span()

@@ -4,7 +4,14 @@
   frame: acquire
   core: done
   bare: interest
-  patterns: ["{verpflichten}", "{holen}", "{kaufen}", "{angeln}", "{schnappen}", "{wegschnappen}", "{lotsen}", "{zurückholen}", "{loseisen}", "{abwerben}", "{weglotsen}", "{hinzuholen}", "{sichern}", "{sichern} die? dienste von|des|der", "{krallen}", "{eintüten}", "{präsentieren}", "{vorstellen}", "{nehmen} unter vertrag", "unter vertrag {nehmen}", "{herauskaufen}", "{ködern}", "{einsammeln}", "{transferieren}", "{aktivieren}", "{ziehen} .. kaufoption", "{bringen} .. zurück zum", "{engagieren}", "{machen} das rennen um?", "{verstärken} mit", "{erhalten}|{bekommen} den zuschlag für|bei"]
+  patterns: ["{verpflichten}", "{holen}", "{kaufen}", "{angeln}", "{schnappen}", "{wegschnappen}", "{lotsen}", "{zurückholen}", "{loseisen}", "{abwerben}", "{weglotsen}", "{hinzuholen}", "{sichern}", "{sichern} die? dienste von|des|der", "{krallen}", "{eintüten}", "{präsentieren}", "{vorstellen.base}|{vorstellen.third}|{vorstellen.past}", "{nehmen} unter vertrag", "unter vertrag {nehmen}", "{herauskaufen}", "{ködern}", "{einsammeln}", "{transferieren}", "{aktivieren}", "{ziehen} .. kaufoption", "{bringen} .. zurück zum", "{engagieren}", "{machen} das rennen um?", "{verstärken} mit", "{erhalten}|{bekommen} den zuschlag für|bei"]
+# Somebody is presented "bei" the club that has got him, and fetched "bei" the one that had him.
+- name: sign
+  frame: acquire
+  core: done
+  bare: interest
+  preps: {place: buyer}
+  patterns: ["{vorstellen.pp}"]
 - name: borrow
   frame: acquire
   core: done
@@ -83,7 +90,7 @@
 - name: shall
   frame: none
   governs: plan
-  patterns: ["soll|sollen|solle|muss|müssen|müsste|müssten", "soll werden"]
+  patterns: ["soll|sollen|solle|muss|müssen|müsste|müssten"]
 - name: will
   frame: none
   governs: sure

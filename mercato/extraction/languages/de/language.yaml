@@ -89,6 +89,7 @@ pronouns:
   both: ["beide spieler", "die beiden spieler", "das duo", "beide profis", "die beiden"]
 negations: ["nicht", "nie", "niemals", "kein", "keine", "keinen", "keinem", "keiner", "keinerlei", "weder", "ohne", "kaum", "nichts", "nicht mehr"]
 be: ["ist", "sind", "war", "waren", "sei", "seien", "wäre", "wären", "wird", "werden", "wurde", "wurden", "worden", "werde", "würde", "sein", "gewesen", "soll sein", "sollen sein", "soll werden", "ist worden", "sind worden", "war worden", "sei worden", "soll worden sein", "soll sein worden"]
+passive_wishes: ["soll werden"]
 have: ["hat", "haben", "hatte", "hatten", "habe", "hätte", "hätten", "soll haben", "sollen haben", "könnte haben", "dürfte haben"]
 until_words: ["bis", "bis zum", "bis ende", "bis ins", "bis sommer", "bis mitte", "bis zum sommer", "bis juni", "bis einschließlich"]
 site_words: ["in", "bei", "nahe"]

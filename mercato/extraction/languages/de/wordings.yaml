@@ -161,7 +161,6 @@ qualifiers:
   put_off:
     - "nicht vor dem sommer verpflichten|holen"
   recalled:
-    - "<club> beendet|beendete die [leihe] von <person> vorzeitig"
     - "<club> beendet|beendete die [leihe] von <person> an|[zu]|[bei] <club> vorzeitig"
   signed:
     - "jetzt|nun ist es offiziell .|!"

@@ -71,11 +71,13 @@ expiring: ["ending", "expiring", "expires", "expire", "ends", "runs"]
 pre_contract: ["pre-contract", "pre-contracts", "precontract"]
 # Beside these, "will join in the summer" is not the time of the move that is told.
 no_arrival: ["loan", "loaned", "permanently", "return", "returns", "rejoin", "first-team", "first team", "brother", "sign"]
+# All that may stand beside names there, and before "will not happen": any other word may be the real subject.
+of_a_move: ["a", "agent", "any", "are", "be", "beginning", "club", "contract", "deal", "end", "expires", "formally", "free", "he", "her", "his", "is", "it", "likely", "move", "officially", "on", "only", "opens", "set", "she", "start", "switch", "team", "then", "there", "they", "to", "transfer", "when", "will", "window", "would"]
 # A pre-contract that is settled "ahead of January" is for a move in January.
 ahead_of: ["ahead of"]
 # Behind a bare negation or one of `not_happening`, the move is for the summer.
 before_summer: ["before the summer", "before the end of the season", "until the summer", "until the end of the season"]
-not_happening: ["not happen", "not move", "not leave", "not bid", "not make a move", "not make a bid", "not be sold", "won't happen", "won't move", "won't leave", "won't bid", "won't make a move", "won't make a bid", "won't be sold", "unlikely to happen", "unlikely to move", "unlikely to leave", "unlikely to bid", "unlikely to make a move", "unlikely to make a bid", "unlikely to be sold", "not expected to happen", "not expected to move", "not expected to leave", "not expected to bid", "not expected to make a move", "not expected to make a bid", "not expected to be sold", "no move", "no deal", "no bid"]
+not_happening: ["not happen", "not move", "not leave", "not bid", "not make a move", "not make a bid", "not be sold", "won't happen", "won't move", "won't leave", "won't bid", "won't make a move", "won't make a bid", "won't be sold", "unlikely to happen", "unlikely to move", "unlikely to leave", "unlikely to bid", "unlikely to make a move", "unlikely to make a bid", "unlikely to be sold", "not expected to happen", "not expected to move", "not expected to leave", "not expected to bid", "not expected to make a move", "not expected to make a bid", "not expected to be sold", "no move", "no bid"]
 # Like "until": a time behind one of these is where something begins or ends.
 bounding: ["since", "beyond", "before"]
 # "When his contract ends in June" is the time of a move too.

@@ -59,6 +59,7 @@ no_hindsight: ["es", "está", "ha", "han", "será", "podría", "quiere", "-rá",
 expiring: ["acaba", "termina", "vence", "expira", "libre"]
 pre_contract: ["precontrato", "pre-contrato"]
 no_arrival: ["cedido", "cesión", "préstamo", "volverá", "regresará", "vuelve", "regresa", "primer equipo", "hermano", "firmará"]
+of_a_move: ["agente", "cero", "club", "coste", "equipo", "fichaje", "gratis", "libre", "oficialmente", "partir", "próximo", "solo", "traspaso", "él"]
 ahead_of: ["de cara a", "de cara al"]
 before_summer: ["antes del verano", "hasta el verano", "hasta verano", "antes de final de temporada", "hasta final de temporada"]
 not_happening: ["no llegará", "no llegaría", "no saldrá", "no se moverá", "no se hará", "no se cerrará", "no irá a por", "no lo intentará", "no fichará"]

@@ -54,6 +54,8 @@ pronouns:
 negations: ["no", "ni", "nunca", "jamás", "tampoco", "sin", "nadie"]
 be: ["es", "son", "fue", "fueron", "era", "eran", "será", "serán", "sería", "serían", "ser", "sido", "siendo", "sea", "sean", "está", "están", "estaba", "estaban", "estará", "estarán", "estaría", "estarían", "estar", "estado", "estuvo", "queda", "quedó", "quedará"]
 be_infinitives: ["ser"]
+passive_futures: ["será", "serán"]
+passive_wishes: ["sería", "serían", "quiere ser", "quería ser", "pide ser", "pidió ser", "pedido ser"]
 have: ["ha", "han", "había", "habían", "habrá", "habrán", "habría", "habrían", "haber", "haya", "hayan", "hubiera", "hubieran"]
 question_openers: ["qué", "quién", "cuándo", "dónde", "cómo", "por qué", "será", "podrá", "fichará"]
 # Before a club these have an article with them: "a Sevilla" is the town, "al Sevilla" the club.

@@ -182,7 +182,7 @@ qualifiers:
     - "no irá a por <person> antes del verano"
     - "no fichará a <person> antes del verano"
   recalled:
-    - "<club> ha? rompe|roto|rompió|cancela|cancelado|canceló la|el cesión|préstamo de <person> en <club>"
+    - "<club> ha? rompe|roto|rompió|cancela|cancelado|canceló la|el cesión|préstamo de <person> en <club> ."
   signed:
     - "ha firmado ya un contrato de|por|hasta"
     - "ya ha firmado ."

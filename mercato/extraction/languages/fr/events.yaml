@@ -865,6 +865,7 @@
 - name: idle
   frame: none
   patterns:
+    - "proche|proches d' un retour à la compétition"
     - "{signer} .. but|doublé|triplé|victoire|succès|prestation|match|réalisation|performance|partition|égalisation|ouverture"
     - "s'|se {offrir} .. victoire|succès|doublé|triplé|but|place|bol|luxe|finale|derby|qualification"
     - "{s'être} {offrir.pp} .. victoire|succès|doublé|place|bol|finale"
@@ -1070,4 +1071,4 @@
 - name: swap
   frame: swap
   core: interest
-  patterns: ["échange entre|avec|de|impliquant", "échange", "{inclure} .. dans l'_opération|la_transaction|le_deal", "{inclure}", "monnaie d' échange", "en échange de|du|d'|des", "dans l'_opération|la_transaction"]
+  patterns: ["échange entre|avec|de|impliquant", "échange", "{inclure} <person> dans l'_opération|la_transaction|le_deal", "{inclure}", "monnaie d' échange", "en échange de|du|d'|des"]

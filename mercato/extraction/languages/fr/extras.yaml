@@ -60,6 +60,7 @@ no_hindsight: ["est", "sont", "a", "ont", "sera", "va", "pourrait", "veut", "-ra
 expiring: ["expire", "libre"]
 pre_contract: ["pré-contrat", "précontrat"]
 no_arrival: ["prêt", "prêté", "reviendra", "retournera", "retour", "équipe première", "frère", "signera"]
+of_a_move: ["club", "compter", "elle", "gratuitement", "il", "libre", "n'", "ne", "officiellement", "opération", "partir", "seulement", "transfert"]
 ahead_of: ["en vue de", "en vue du"]
 before_summer: ["avant l'été", "avant cet été", "avant la fin de la saison"]
 not_happening: ["se fera pas", "arrivera pas", "partira pas", "bougera pas", "viendra pas", "passera pas", "recrutera pas", "aucun transfert", "aucune offre"]

@@ -202,7 +202,7 @@
 - name: may
   frame: none
   governs: can
-  patterns: ["{poder}", "talvez", "possibilidade|chance|hipótese|hipóteses de", "capaz|capazes de", "em condições de", "livre para", "candidato|candidatos a", "arrisca-se a", "admite|admitem"]
+  patterns: ["{poder}", "não vai|vão dificultar|impedir|travar|barrar", "talvez", "possibilidade|chance|hipótese|hipóteses de", "capaz|capazes de", "em condições de", "livre para", "candidato|candidatos a", "arrisca-se a", "admite|admitem"]
 - name: will
   frame: none
   governs: sure
@@ -536,6 +536,7 @@
 - name: idle
   frame: none
   patterns:
+    - "não vai|vão contar com"
     - "{assinar} .. golo|gol|bis|hat-trick|golos|gols|exibição|vitória|empate|tento|jogada|dobradinha|assistência"
     - "{fechar} .. marcador|contas|placar|jogo|época|temporada|primeiro|rodada|goleada|triunfo|treino"
     - "{abrir} .. marcador|placar|caminho|ativo|espaço"

@@ -57,6 +57,7 @@ no_hindsight: ["é", "está", "tem", "vai", "pode", "quer", "-rá", "-rão", "-r
 expiring: ["acaba", "termina", "vence", "expira", "livre"]
 pre_contract: ["pré-contrato"]
 no_arrival: ["empréstimo", "emprestado", "cedido", "regressa", "regressará", "volta", "voltará", "equipa principal", "irmão", "assinará"]
+of_a_move: ["apenas", "clube", "custo", "ele", "livre", "negócio", "oficialmente", "partir", "só", "transferência", "zero"]
 ahead_of: ["com vista a", "com vista ao"]
 before_summer: ["antes do verão", "até ao verão", "antes do final da época", "antes do fim da temporada"]
 not_happening: ["não avança", "não avançará", "não vai avançar", "não sai", "não sairá", "não deve sair", "não chega", "não chegará", "não vai acontecer"]
