@@ -85,3 +85,14 @@ def test_no_code_knows_which_languages_there_are() -> None:
         if named.search(path.read_text("utf-8"))
     ]
     assert found == ["register/lookup.py"]  # how a language is called in English, where it has such a name
+
+
+@pytest.mark.parametrize("code", folders.language_codes())
+def test_no_pattern_has_a_bar_between_phrases(code: str) -> None:
+    """ "el fichaje|la cesión" asks for three words and never matches. An article at the end of a choice gives it away."""
+    language = loading.load_language(code)
+    small = language.articles.union(language.preposition_roles)
+    patterns = (one for entry in loading.load_table(code, "events") for one in entry["patterns"])
+    choices = ((one, word.split("|")) for one in patterns for word in one.split()[:-1] if "|" in word)
+    ending = ((one, words) for one, words in choices if words[-1] in language.articles)
+    assert not [one for one, words in ending if len(words[0]) > len("their") and small.isdisjoint(words[:-1])]

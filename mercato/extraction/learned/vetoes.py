@@ -62,6 +62,7 @@ class Vetoes:
             *((Stage.BID,) if self._only_supposes_a_bid(candidate) else ()),
             *self._still_going_on(candidate, heeded),
             *((Stage.INTEREST,) if self._is_foretold(candidate, heeded) else ()),
+            *((Stage.DONE,) if self._is_to_come(candidate, heeded) else ()),
         )
 
     def _only_supposes_a_bid(self, candidate: Candidate) -> bool:
@@ -87,6 +88,14 @@ class Vetoes:
         plain = (d.event and d.event.frame == "acquire" and d.event.entry.form == "future" for d in drafts)
         is_near = bool(drafts) and all(plain) and all(draft.stage is Stage.ADVANCED for draft in drafts)
         return is_near and self._is_only_in(candidate, sentence)
+
+    def _is_to_come(self, candidate: Candidate, sentence: int) -> bool:
+        """Whether the only step of a text is in the future: "cederá", "confirmará el fichaje"."""
+        sentences = self._candidates.trace.sentences
+        if len(sentences) != 1 or len(sentences[sentence].events) != 1 or not self._of(candidate):
+            return False
+        (step,) = sentences[sentence].events
+        return step.stage is Stage.ADVANCED and (step.entry.form == "future" or step.governors[:1] == ("sure",))
 
     def _still_going_on(self, candidate: Candidate, sentence: int) -> Collection[Stage]:
         """What is about to be announced is not done, what drags on not over; unless the rules have found the end."""

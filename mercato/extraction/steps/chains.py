@@ -126,7 +126,7 @@ class Chains(Negation):
         frame = core.attributes["frame"]
         if frame == "none" or not self._has_needed(nodes, chain.nodes[-1], core) or self._is_of_old(nodes, chain, core):
             return None
-        governors = (*self._passive_mood(nodes, chain), *(e.get("governs") for e in chain.entries[:-1]))
+        governors = (*self._moods(nodes, chain), *(e.get("governs") for e in chain.entries[:-1]))
         head, tail = nodes[chain.nodes[0]], nodes[chain.nodes[-1]]
         stage = self._stage(nodes, chain, core, governors)
         event = Event(
@@ -156,6 +156,13 @@ class Chains(Negation):
         if event.negated:
             negate(event, chain)
         return event
+
+    def _moods(self, nodes: list[Node], chain: Chain) -> tuple[str, ...]:
+        """What governs a chain without a word of its own: "confirmará el fichaje" is foretold, like "fichará"."""
+        first = chain.entries[0]
+        if len(chain.entries) > 1 and first.get("governs") == "complete" and first.form in MOODS:
+            return (MOODS[first.form],)
+        return self._passive_mood(nodes, chain)
 
     def _passive_mood(self, nodes: list[Node], chain: Chain) -> tuple[str, ...]:
         """ "será cedido", "soll verpflichtet werden": before a participle, and only there, a form of "be" governs."""

@@ -151,7 +151,6 @@
     - "se ha|han|había|habían|habría|haber {sumar.pp} a la carrera|puja|pelea|pugna|lista por|de"
     - "se {unir} a la carrera|puja|pelea|pugna por"
     - "se ha|han|había|habían|habría|haber {unir.pp} a la carrera|puja|pelea|pugna por"
-    - 
     - "{encabezar} la carrera|puja|pugna por"
     - "{liderar} la carrera|puja|pugna por"
     - "pugna|carrera|puja|pelea|batalla|lucha por"
@@ -603,7 +602,7 @@
   core: advanced
   bare: advanced
   preps: {agent: keeper, partner: keeper, of: "player|keeper", goal: player}
-  patterns: ["muy? cerca de renovar|ampliar con|su?", "{ultimar} .. renovación|ampliación de|del|con?", "{tener} .. renovación encarrilada|cerrada|hecha|avanzada", "renovación encarrilada|avanzada|cerca|próxima|inminente", "{renovar.future} con|hasta|por?", "{renovar.future}", "{encarrilar} .. renovación de|del", "a un paso de renovar|la con|renovación?", "muy? cerca de renovar|ampliar con|su|contrato?", "a punto de renovar|ampliar con|su|contrato?", "a un paso de renovar|ampliar con|su|contrato?", "muy? cerca de la|su renovación con?", "a punto de cerrar la|su renovación con|de|del?"]
+  patterns: ["muy? cerca de renovar|ampliar con|su?", "{ultimar} .. renovación|ampliación de|del|con?", "{tener} .. renovación encarrilada|cerrada|hecha|avanzada", "renovación encarrilada|avanzada|cerca|próxima|inminente", "{renovar.future} con|hasta|por?", "{renovar.future}", "{encarrilar} .. renovación de|del", "a un paso de renovar|la_renovación con?", "muy? cerca de renovar|ampliar con|su|contrato?", "a punto de renovar|ampliar con|su|contrato?", "a un paso de renovar|ampliar con|su|contrato?", "muy? cerca de la|su renovación con?", "a punto de cerrar la|su renovación con|de|del?"]
 - name: renew_refused
   frame: renew
   core: rejected
