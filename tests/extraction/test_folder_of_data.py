@@ -89,7 +89,7 @@ def test_no_code_knows_which_languages_there_are() -> None:
 
 @pytest.mark.parametrize("code", folders.language_codes())
 def test_no_pattern_has_a_bar_between_phrases(code: str) -> None:
-    """ "el fichaje|la cesión" asks for three words and never matches. An article at the end of a choice gives it away."""
+    """ "el fichaje|la cesión" asks for three words and never matches: an article ends one of its choices."""
     language = loading.load_language(code)
     small = language.articles.union(language.preposition_roles)
     patterns = (one for entry in loading.load_table(code, "events") for one in entry["patterns"])
