@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from mercato.forecasting.reports import KnownBy, reports_from
-from mercato.interfaces.alerts.finding import _said
+from mercato.interfaces.alerts.finding import _about
 from mercato.ledger import Ledger
 from mercato.model import Deal, Role, Timing
 from mercato.register import Register
@@ -135,7 +135,7 @@ def test_a_report_that_changes_its_window_is_not_alerted_again(ledger: Ledger, r
         say(ledger, *told)
         held = book(ledger, register)
         (rumour,) = held.rumours()
-        said[rumour.window] = _said(held, rumour, rumour.reports[0])
+        said[rumour.window] = _about(held, rumour, rumour.reports[0])
     assert said["2024-summer"] == said["2025-winter"]
 
 
