@@ -33,9 +33,12 @@ def _is_back(told: Sequence[Report], reports: Sequence[Report]) -> bool:
     done = next((report for report in told if report.stage is Stage.DONE), None)
     if done is None:
         return False
-    is_bought = any(report.fee or report.deal is Deal.PERMANENT for report in told)
-    arrival = _passage(done.from_, done.to, done)
-    return is_return(arrival, _loans(reports), is_bought=is_bought) or _was_theirs(told, arrival, reports)
+    is_bought = any(report.fee or report.deal is Deal.PERMANENT or report.stage is Stage.BID for report in told)
+    # A loan that has become a sale has no end from which he could return.
+    sales = (one for one in reports if one.stage is Stage.DONE and one.published_at < done.published_at)
+    buyers = {club_key(one.to) for one in sales if one.to and (_is_paid_for(one) or one.deal is Deal.LOAN_OBLIGATION)}
+    loans = (loan for loan in _loans(reports) if loan.joined not in buyers)
+    return is_return(_passage(done.from_, done.to, done), loans, is_bought=is_bought)
 
 
 def _loans(reports: Sequence[Report]) -> Iterator[Passage]:
@@ -49,14 +52,8 @@ def _loans(reports: Sequence[Report]) -> Iterator[Passage]:
             yield _passage(spell.parent or next(sellers, None), report.club, report)
 
 
-def _was_theirs(told: Sequence[Report], arrival: Passage, reports: Sequence[Report]) -> bool:
-    """Where the loan was never read: he has come without talk, fee or form, and that club is since to lend him."""
-    if any(report.stage is not Stage.DONE or report.fee or report.deal for report in told):
-        return False
-    since = (one for one in reports if one.published_at > arrival.at and one.filed_under == told[0].filed_under)
-    loans = (_passage(one.from_, one.to, one) for one in since if one.deal in LOANS)
-    # Who is lent back to the club that he came from has been bought.
-    return any(loan.left == arrival.joined and loan.joined != arrival.left for loan in loans)
+def _is_paid_for(report: Report) -> bool:
+    return report.deal is Deal.PERMANENT or (report.fee is not None and report.deal not in LOANS)
 
 
 def _passage(left: ClubRef | None, joined: ClubRef | None, report: Report) -> Passage:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 import msgspec
 
@@ -34,7 +34,7 @@ class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
     """What places an entry. `window` is the one that it has by itself; `timed` where its text names that.
 
     `sources` are the keys of its path, origin first. It is `early` where it is told before its window opens,
-    and `late` in the last days of that window or after them.
+    which `closes` on that day.
     """
 
     number: int
@@ -46,7 +46,7 @@ class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
     sources: tuple[str, ...]
     timed: bool
     early: bool
-    late: bool
+    closes: date
     is_staff: bool
     is_loan: bool
 
@@ -69,7 +69,7 @@ def trail_of(entry: Entry, names: Names) -> Trail | None:
     season = names.register.calendar.window(entry.window, names.country(entry.club))
     return Trail(
         entry.number, claim.kind, entry.club, entry.window, at, claim.stage, sourced([entry], names).keys,
-        timed=claim.when is not None, early=at.date() < season.opens, late=at.date() > season.closes - _LAST_DAYS,
+        timed=claim.when is not None, early=at.date() < season.opens, closes=season.closes,
         is_staff=claim.role is Role.COACH, is_loan=claim.deal in LOANS,
     )  # fmt: skip
 
@@ -130,10 +130,10 @@ def _is_dated_deal(trail: Trail) -> bool:
 
 
 def _retells(trail: Trail, deal: Trail) -> bool:
-    """Whether a report tells of a deal for a later window, without the time. New bargaining may be for now."""
+    """Whether a report tells of a deal for a later window, without the time. A new step may be for now."""
     if trail.timed or not trail.is_transfer or trail.stage in ENDS or order(trail.window) >= order(deal.window):
         return False
-    may_be_sooner = trail.late or trail.stage not in (*SETTLED, Stage.INTEREST, None)
+    may_be_sooner = trail.at.date() > trail.closes - _LAST_DAYS or trail.stage not in (Stage.INTEREST, None)
     return trail.at - deal.at <= (RETOLD_WITHIN if may_be_sooner else _PASSED_ON)
 
 
@@ -143,7 +143,7 @@ def _place_run_up(story: Sequence[Trail], found: dict[int, str]) -> None:
         if not _is_dated_deal(deal):
             continue
         before = [trail for trail in story[:place] if order(found[trail.number]) < order(deal.window)]
-        if not before or deal.at - before[-1].at > UNBROKEN:
+        if not before or deal.at - before[-1].at > UNBROKEN or deal.at.date() > before[-1].closes:
             continue
         run_up = [trail for trail in before if found[trail.number] == found[before[-1].number]]
         is_over = any(trail.stage is Stage.DONE and deal.at - trail.at > RETOLD_WITHIN for trail in run_up)

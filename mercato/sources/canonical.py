@@ -23,8 +23,10 @@ _LANGUAGE_FOLDER = re.compile(r"[a-z]{2}(?:[-_][a-z]{2})?", re.IGNORECASE)
 _WORDS = re.compile(r"(?:\d[-_])?[^\W\d_]+(?:[-_](?:[^\W\d_]+|\d\d?))*")
 _BETWEEN_WORDS = re.compile(r"[-_/]")
 # What is hung on an article's address for another form of it, and for a further page of it.
-_FORM, _FURTHER_PAGE = re.compile(r"(?:amp|print)(?:\.html)?"), re.compile(r"(?:page/)?\d\d?")
-_ID_NAME = re.compile(r"(?:^|_)(?i:id)|[a-z]I[dD]$")
+_FORM = re.compile(r"(?:index\.)?(?:amp|print|lite)(?:\.html|/\d\d?)?")
+_FURTHER_PAGE = re.compile(r"(?:(?:comment-)?(?:page|pagina|seite)[-/])?\d\d?")
+_ID = re.compile(r"[a-z]{0,3}[\da-f-]{5,40}")
+_ID_NAME = re.compile(r"(?:(?i:article|story|news|post|item)_?)?(?i:id)")
 _HEADLINE_WORDS = 3
 
 
@@ -138,7 +140,7 @@ def _is_section(above: str, rest: str) -> bool:
     if above.isalpha():
         return True
     words = _words_in(above.rpartition("/")[2])
-    is_headline = words >= _HEADLINE_WORDS and words > _words_in(rest)
+    is_headline = (words >= _HEADLINE_WORDS and words > _words_in(rest)) or (words > 1 and _ID.fullmatch(rest))
     return not is_headline and not _FURTHER_PAGE.fullmatch(rest)
 
 
@@ -148,7 +150,7 @@ def _picks_article(path: str, query: str) -> bool:
     if not _is_in_words(name) or _words_in(name.rpartition("/")[2]) >= _HEADLINE_WORDS:
         return False
     # One digit is a switch ("rss=1"), and behind a path that is no script any number may be a campaign's.
-    return any(_ID_NAME.search(key) or (name != path and value[1:].isdigit()) for key, value in parse_qsl(query))
+    return any(_ID_NAME.fullmatch(key) or (name != path and value[1:].isdigit()) for key, value in parse_qsl(query))
 
 
 def _is_in_words(path: str) -> bool:

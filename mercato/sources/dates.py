@@ -81,8 +81,11 @@ def believed(moment: Moment | None, now: float | None = None) -> Moment | None:
 
 def as_crawled(document: Document) -> Document:
     """The document without its date, where that was yet to come when it was fetched."""
-    is_ahead = document.fetched is not None and is_to_come(document.published, document.fetched.timestamp())
-    return replace(document, published=None) if is_ahead else document
+    if document.fetched is None:
+        return document
+    at = document.fetched.timestamp()
+    at += 0 if at % _DAY else _DAY  # midnight stands for a whole day
+    return replace(document, published=None) if is_to_come(document.published, at) else document
 
 
 def check_date(value: str | None, called: str) -> None:

@@ -268,18 +268,21 @@ def _assemble(
         outlet=publisher(declared.outlet or head.outlet or (_host(site) if site else None), author),
         title=next((words for kind, words in parts if kind is BlockKind.HEADLINE), None),
         author=author or author_in(text, blocks),
-        published=parse_moment(declared.date or "") or _published(head, moment_in(text, blocks), declared.listed_date),
+        published=parse_moment(declared.date or "") or _published(head, moment_in(text, blocks), declared),
         fetched=declared.fetched,
         language=language_code(declared.language) or language_despite(said, text, blocks),
     )
 
 
-def _published(head: PageHead, date_line: Moment | None, listed: str | None) -> Moment | None:
+def _published(head: PageHead, date_line: Moment | None, declared: Declared) -> Moment | None:
     """What the page declares, else its date line, unless the page was there before that day.
 
-    That day alone is a guess, and a feed knows better.
+    That day alone is a guess, and a feed knows better, unless it is in the address: feeds date old articles anew.
     """
-    known = filter(None, (date_line, head.touched) if date_line or not listed else (parse_moment(listed),))
+    listed, address = declared.listed_date, declared.address or ""
+    is_in_address = head.touched is not None and f"{head.touched.at:/%Y/%m/%d/}" in address
+    touched = head.touched if date_line or not listed or is_in_address else None
+    known = filter(None, (date_line or parse_moment(listed or ""), touched))
     return head.published or min(known, key=lambda moment: moment.latest, default=None)
 
 

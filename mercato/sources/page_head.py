@@ -60,10 +60,11 @@ def read_head(tree: Any, address: str | None) -> PageHead:
 
 
 def _resolve_own_address(tree: Any, address: str | None) -> None:
-    """Make a relative canonical address whole. A bare word is left: it is what a template failed to fill in."""
+    """Make a relative canonical address whole. One that ends otherwise than the page's is a template's slip."""
     for link in tree.iterfind(".//link[@rel='canonical'][@href]"):
         named = link.get("href").strip()
-        if address and named.startswith(("/", "../")) and not named.startswith("//"):
+        is_relative = named.startswith(("/", "../")) and not named.startswith("//")
+        if address and is_relative and named.rstrip("/").rpartition("/")[2] in re.split(r"[/?]", address):
             link.set("href", entry_address(named, address) or "")
 
 

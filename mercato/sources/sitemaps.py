@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import zlib
+from itertools import zip_longest
 from typing import Any
 
 from mercato.sources.dates import parse_moment
@@ -32,7 +33,8 @@ def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
     if name != "urlset":
         raise skipped(address, Reason.BROKEN_FEED, "It is no sitemap")
     urls = [url for url in root if _name(url) == "url"]
-    if len(urls) > MAX_ENTRIES:  # some will be cut, and many sites list the oldest first
+    # Some will be cut, and many sites list the oldest first.
+    if len(urls) > MAX_ENTRIES and all(_YEAR.match(_date_as_written(url)) for url in (urls[0], urls[-1])):
         urls.sort(key=_date_as_written, reverse=True)
     entries = (_entry(url, address) for url in urls)
     return Listing(once(entry for entry in entries if entry))
@@ -82,7 +84,12 @@ def _further(root: Any, base: str) -> tuple[str, ...]:
 def _likely_newest(parts: list[str]) -> list[str]:
     """The parts of one series, the highest first. Some sites count from the newest, so the lowest comes second."""
     down = sorted(parts, key=lambda address: [int(number) for number in _NUMBER.findall(address)], reverse=True)
-    is_by_date = _YEAR.search(down[0].split("/", 3)[-1])
+    columns = list(zip_longest(*map(_NUMBER.findall, down), fillvalue=""))
+    varying = [place for place, column in enumerate(columns) if len(set(column)) > 1]
+    years = [place for place, column in enumerate(columns) if _YEAR.fullmatch(column[0])]
+    if varying and years and years[-1] > varying[0]:
+        return parts  # "31-12-2025": numbers that end with the year don't sort
+    is_by_date = bool(varying) and varying[0] in years
     return down if is_by_date else [down[0], *down[1:][-1:], *down[1:-1]]
 
 

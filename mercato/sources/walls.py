@@ -22,8 +22,8 @@ def has_wall(document: Document) -> bool:
 def is_walled_off(document: Document, earlier: Document) -> bool:
     """Whether a text is no more than a wall that the earlier one had not, behind a beginning of that one or none.
 
-    In doubt it is not, as a correction must not be missed: any new words before the wall make a version, and so do
-    those in the headline or behind the wall that have a name of the earlier headline.
+    In doubt it is not, as a correction must not be missed. A text that keeps its end is a version. So is one with new
+    words before the wall, or with such in the headline or behind it that have a name of the earlier headline.
     """
     notice = cues().wall.search(document.text)
     if notice is None or has_wall(earlier):
@@ -31,6 +31,9 @@ def is_walled_off(document: Document, earlier: Document) -> bool:
     wall = max((end.end() for end in _SENTENCE_END.finditer(document.text, 0, notice.start())), default=0)
     if len(document.text) - wall > _MAX_WALL:
         return False
+    last = next((block for block in reversed(earlier.blocks) if block.kind.is_read), None)
+    if last is None or earlier.text[last.start : last.end] in document.text:
+        return False  # nothing was cut: it is a box that asks for subscribers
     names = set(_NAME.findall(earlier.title or earlier.text.partition("\n")[0]))
     for block in (block for block in document.blocks if block.kind.is_read):
         before = "" if block.kind is BlockKind.HEADLINE else document.text[block.start : min(block.end, wall)]

@@ -32,8 +32,8 @@ ON_LOAN = [_TALK, replace(changed(_SPELL, spell=Spell(on_loan=True)), source=_TA
 
 @pytest.mark.parametrize(
     "claims",
-    [[LENT, BACK, WANTED], [*ON_LOAN, BACK, WANTED], [BACK, TO_BE_LENT]],
-    ids=["the loan was told", "told in passing", "to be lent again"],
+    [[LENT, BACK, WANTED], [*ON_LOAN, BACK, WANTED]],
+    ids=["the loan was told", "told in passing"],
 )
 def test_a_return_from_loan_is_no_outcome_no_destination_and_no_hit(claims):
     case = case_of(claims, window=WINTER)
@@ -49,17 +49,14 @@ def test_a_return_from_loan_is_no_outcome_no_destination_and_no_hit(claims):
     "claims",
     [
         [LENT, changed(BACK, deal=Deal.PERMANENT), TO_BE_LENT],
-        [said(ANN, "Ashford", january(1), Stage.TALKS), BACK, TO_BE_LENT],
+        [BACK, TO_BE_LENT],
+        [LENT, changed(said(ANN, "Fleet", date(2021, 8, 30), Stage.DONE, from_="Ashford"), deal=Deal.PERMANENT), BACK],
         [BACK, changed(said(ANN, "Fleet", january(4), Stage.DONE, from_="Ashford"), deal=Deal.LOAN)],
     ],
-    ids=["bought back", "talked of before", "lent back"],
+    ids=["bought back", "signed and to be lent", "sold since", "lent back"],
 )
 def test_a_signing_is_no_return(claims):
     assert case_of(claims, window=WINTER).settled.to.name == "Ashford"
-
-
-def test_a_later_loan_does_not_change_what_was_known_before_it():
-    assert case_of([BACK, TO_BE_LENT], day=january(5), window=WINTER).settled is not None
 
 
 def test_a_clubs_word_without_a_time_settles_the_window_of_the_deal():

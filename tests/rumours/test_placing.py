@@ -66,10 +66,14 @@ STORIES: dict[str, tuple[list[Told], dict[str, int]]] = {
         [("2025-01-10", "Marca", step("interest", when=SUMMER)), ("2025-01-15", "Bild", relay("talks"))],
         BOTH,
     ),
-    "a signing told without its time": ([SIGNED, ("2025-01-20", "Bild", step("done"))], {"2025-summer": 2}),
+    "a signing told without its time": ([SIGNED, ("2025-01-11", "Bild", step("done"))], {"2025-summer": 2}),
     "a signing told before its time is": ([("2025-01-09", "Bild", step("done")), SIGNED], {"2025-summer": 2}),
     "brought forward": ([SIGNED, ("2025-01-12", "Bild", step("done", when=JANUARY))], BOTH),
-    "brought forward weeks later": ([SIGNED, ("2025-01-28", "Bild", step("done"))], BOTH),
+    "talks before a deadline": (
+        [("2025-01-28", "Bild", step("talks")), ("2025-02-12", "Marca", step("done", when=SUMMER))],
+        BOTH,
+    ),
+    "brought forward days later": ([SIGNED, ("2025-01-20", "Bild", step("done"))], BOTH),
     "brought forward at the deadline": (
         [("2025-01-22", "Marca", step("done", when=SUMMER)), ("2025-01-31", "Bild", step("done"))],
         BOTH,
@@ -106,7 +110,7 @@ def test_the_windows_of_a_story(ledger: Ledger, register: Register, name: str, b
     for day, outlet, claim in reversed(told) if backwards else told:
         say(ledger, day, outlet, claim)
         store.update()
-    for rumours in (store.rumours(), book(ledger, register, "2025-02-01").rumours()):
+    for rumours in (store.rumours(), book(ledger, register, "2025-02-15").rumours()):
         assert {one.window: len(one.reports) for one in rumours} == reports
 
 

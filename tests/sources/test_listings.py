@@ -150,6 +150,8 @@ def test_an_index_names_the_newest_sitemaps_first() -> None:
     ("named", "first"),
     [
         ("post-1 post-2 post-3 post-9 post-10 page-1 users-1", "post-10 post-1 post-9"),
+        ("02-2026 01-2026 12-2025 12-2024", "02-2026 01-2026 12-2025"),
+        ("2026-p1 2026-p2 2026-p3 2026-p4", "2026-p4 2026-p1 2026-p3"),
         ("news post post2 post3", "news post3 post"),
         ("2024-11 2024-12 2025-1 2025-2", "2025-2 2025-1 2024-12"),
         ("2025-02 2025-01 2024-12 2024-11", "2025-02 2025-01 2024-12"),

@@ -103,6 +103,10 @@ def test_a_page_that_asks_for_consent_is_not_the_article(world: World) -> None:
         ("/n/12345/eze-joins-arsenal", "/n/12345", False),
         ("/news/c4g7x/eze-joins-arsenal", "/news/c4g7x", False),
         ("/eze/amp", "/eze", False),
+        ("/noticias/oficial-rios/812345", "/noticias/oficial-rios", False),
+        ("/news/transfer-ticker/seite-2", "/news/transfer-ticker", False),
+        ("/news/eze-joins/index.amp.html", "/news/eze-joins/", False),
+        ("/news/eze-joins/?feed_id=123", "/news/eze-joins/", False),
         ("/news/eze-joins/2/", "/news/eze-joins/", False),
         ("/news/eze-joins/page/2", "/news/eze-joins", False),
         ("/news/eze-joins/print", "/news/eze-joins", False),
@@ -228,8 +232,9 @@ def test_an_address_of_its_own_may_be_relative(world: World, own: str) -> None:
     assert keys(world) == [A]
 
 
-def test_what_a_template_left_unfilled_is_no_relative_address(world: World) -> None:
-    world.sites[A] = world.sites[B] = Site(page("Perin to Milan", canonical="undefined"))
+@pytest.mark.parametrize("own", ["undefined", "/undefined", "/news/detail.html"])
+def test_what_a_template_left_unfilled_is_no_relative_address(world: World, own: str) -> None:
+    world.sites[A] = world.sites[B] = Site(page("Perin to Milan", canonical=own))
     world.run(once=True)
     assert keys(world) == [A, B]
 
@@ -339,3 +344,17 @@ def test_what_stood_before_a_paywall_from_the_start_is_read_and_may_change(world
     world.sites[A] = article(TITLE, LEAD, WALL)
     read_again(world, article(TITLE, WALL))
     assert keys(world) == [A, A, B]
+
+
+def test_a_text_that_keeps_its_end_may_gain_a_box_for_subscribers_and_news(world: World) -> None:
+    world.sites[A] = article(TITLE, LEAD)
+    read_again(world, article(TITLE, LEAD, WALL, "The deal has collapsed after a failed medical."))
+    assert keys(world) == [A, A, B]
+
+
+def test_an_old_article_that_a_feed_dates_anew_keeps_the_day_of_its_address(world: World) -> None:
+    old = A.replace("/football/", "/2023/07/15/")
+    world.sites[FEED] = Site(rss((old, "Perin to Milan")).replace(b"</item>", f"{LISTED}</item>".encode()))
+    world.sites[old] = Site(page("Perin to Milan"))
+    world.run(once=True)
+    assert str(world.documents[0].published) == "2023-07-15"
