@@ -73,12 +73,12 @@ def _further(root: Any, base: str) -> tuple[str, ...]:
             moment = parse_moment(fields["lastmod"]) if fields.get("lastmod") else None
             found.append((str(moment or ""), address))
     found.sort(key=lambda pair: pair[0], reverse=True)
+    names = [(changed, _NUMBER.sub("", address)) for changed, address in found]
     series: dict[tuple[str, str], list[str]] = {}
-    for changed, address in found:
-        series.setdefault((changed, _NUMBER.sub("", address)), []).append(address)
+    for name, (_, address) in zip(names, found, strict=True):
+        series.setdefault(name, []).append(address)
     parts = {name: iter(_likely_newest(addresses)) for name, addresses in series.items()}
-    ordered = (next(parts[changed, _NUMBER.sub("", address)]) for changed, address in found)
-    return tuple(dict.fromkeys(ordered))[:_MAX_MORE]
+    return tuple(dict.fromkeys(next(parts[name]) for name in names))[:_MAX_MORE]
 
 
 def _likely_newest(parts: list[str]) -> list[str]:

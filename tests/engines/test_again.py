@@ -154,3 +154,7 @@ def test_a_crawl_that_can_not_have_been_then_counts_as_now(fetched: str) -> None
 def test_a_date_more_than_a_day_after_the_crawl_is_none(date: str, kept: str) -> None:
     assert imported(date=date, fetched="2025-06-10") == (kept, datetime(2025, 6, 10, tzinfo=UTC))
     assert any(row["published"] for row in rows(Path("out"))) is (kept != "None")
+
+
+def test_a_crawl_without_an_hour_may_have_been_late_on_its_day() -> None:
+    assert imported(date="2025-06-09T23:30:00-05:00", fetched="2025-06-09")[0] == "2025-06-10T04:30:00Z"

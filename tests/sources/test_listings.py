@@ -341,3 +341,9 @@ def test_a_site_with_nothing_to_watch_says_so() -> None:
     with pytest.raises(SourceUnusable, match="no feed, no sitemap and no list of articles"):
         find_source(HOME, ask, LIMIT)
     assert len(asked) < 30
+
+
+def test_a_long_sitemap_that_begins_without_a_date_keeps_its_order() -> None:
+    old = "".join(f"<url><loc>/{n}</loc><lastmod>2020-01-01</lastmod></url>" for n in range(MAX_ENTRIES))
+    entries = read_sitemap(f"<urlset><url><loc>/new</loc></url>{old}</urlset>".encode(), BASE, LIMIT).entries
+    assert entries[0].address == "https://desk.example/new"

@@ -56,8 +56,9 @@ class Parts:
             for wording in self._said[name]:
                 correct(wording)
         for sentence in self._trace.sentences:
-            for draft in sentence.drafts if _rules_out_parting(sentence.events) else ():
-                self._stays(draft.being if draft.kind is _STAY else None)
+            for draft in sentence.drafts:
+                if draft.kind is _STAY and _rules_out_parting(sentence.events):
+                    self._stays(draft.being)
 
     def stages_ruled_out(self, at: int) -> Collection[Stage]:
         """The stages that a candidate can't have with the part that it is given."""
@@ -93,17 +94,12 @@ class Parts:
 
     def _lender(self, wording: Wording) -> None:
         """The first club that it names owns him, and is no suitor unless it is named for more than that."""
-        club, being = (
-            next((m.value for m in wording.named if isinstance(m.value, ClubName)), None),
-            self._subject(wording),
-        )
+        club, being = wording.first(ClubName), self._subject(wording)
         if club is None or (at := self._find(being, _MOVE, club)) is None or self._likely(being, _MOVE) == [at]:
             return  # without another suitor it is his return that is told
         if all(_meets(mention.start, mention.end, [wording]) for mention in self._mentions(club)):
-            self._claimed[at], self._home[at] = (
-                -math.inf,
-                max(_SURE, *(self._home[one] + 1 for one in self._his[being])),
-            )
+            self._claimed[at] = -math.inf
+            self._home[at] = max(_SURE, *(self._home[one] + 1 for one in self._his[being]))
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""

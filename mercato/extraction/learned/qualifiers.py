@@ -96,7 +96,7 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
         case "unannounced":
             return True
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
-            ending = next((one.value for one in wording.named if isinstance(one.value, ClubName)), None)
+            ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key
         case "bid_again":  # "a second bid after the first was refused"
             return not any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)

@@ -36,6 +36,10 @@ class Wording(NamedTuple):
         """Whether the words of its entry behave so."""
         return trait in MEANINGS[self.name].traits
 
+    def first(self, sort: type[_Value]) -> _Value | None:
+        """The first club, person or source that it names."""
+        return next((one.value for one in self.named if isinstance(one.value, sort)), None)
+
     def last(self, sort: type[_Value]) -> _Value | None:
         """The last club, person or source that it names: the one that it is about."""
         return next((one.value for one in reversed(self.named) if isinstance(one.value, sort)), None)
