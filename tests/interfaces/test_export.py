@@ -259,3 +259,19 @@ def test_fees_are_whole_euros(ledger_file: Path, capsys: pytest.CaptureFixture[s
     main(["export", "rumours", "--format", "jsonl", "--ledger", str(ledger_file)])
     fused = [json.loads(line)["standing"]["fee"] for line in capsys.readouterr().out.split("\n") if line]
     assert {fee["middle"] % 1 for fee in fused if fee} == {0}
+
+
+def test_tables_tell_a_return_from_loan(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    text, ledger = tmp_path / "a.txt", ["--ledger", str(tmp_path / "ledger")]
+    text.write_text(
+        "Jadon Sancho has returned to Manchester United after his loan at Chelsea.\n\nMilan want to sign Mattia Perin."
+    )
+    assert main(["read", str(text), *ledger]) == 0
+    for what in ("claims", "rumours"):
+        capsys.readouterr()
+        assert main(["export", what, *ledger]) == 0
+        told = {row["person"]: row["loan_return"] for row in csv.DictReader(io.StringIO(capsys.readouterr().out))}
+        assert told == {"Jadon Sancho": "True", "Mattia Perin": "False"}
+    parquet = pytest.importorskip("pyarrow.parquet", reason="the extra `archive` is not installed")
+    assert main(["export", "claims", "--out", str(tmp_path / "a.parquet"), *ledger]) == 0
+    assert set(parquet.read_table(tmp_path / "a.parquet")["loan_return"].to_pylist()) == {True, False}

@@ -35,7 +35,7 @@ COLUMNS = {
         "id", "kind", *_with_ids("person", "club", "from"), "window", "closes", "saga", "stage", "status",
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
-        "inferred_from", "confidence",
+        "inferred_from", "confidence", "loan_return",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -45,7 +45,7 @@ COLUMNS = {
         "id", "kind", *_with_ids("person", "to", "from", "club"), "role", "stage", "certainty", "deal", "fee_low",
         "fee_high", "fee_currency", "fee_kind", "until", "condition", "sources", "confidence", "words", "outlet",
         "published", "language", "title", "address", "document_id", "seen_at", "reader", "wage_low", "wage_high",
-        "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent",
+        "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent", "loan_return",
     ),
     "windows": ("country", "season", "kind", "opens", "closes"),
 }  # fmt: skip
@@ -58,7 +58,9 @@ _FIGURES = frozenset({
 
 
 def column_type(name: str) -> type:
-    """int, float or str. It goes by the column's name, so that an empty one has the same as a full one."""
+    """bool, int, float or str. It goes by the column's name, so that an empty one has the same as a full one."""
+    if name == "loan_return":
+        return bool
     return int if name in _WHOLE else float if name in _FIGURES else str
 
 
@@ -147,6 +149,7 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "new_contract": rumour.new_contract,
         "inferred_from": rumour.inferred_from,
         "confidence": rumour.confidence,
+        "loan_return": rumour.loan_return,
     }
 
 
@@ -215,6 +218,7 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
         "length_years": claim.terms.length_years,
         "new_contract": claim.terms.contract_until,
         "sell_on_percent": claim.terms.sell_on_percent,
+        "loan_return": claim.loan_return,
     }
 
 

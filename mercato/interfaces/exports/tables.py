@@ -40,14 +40,14 @@ def harmless(cell: object) -> object:
 
 
 def write_parquet(columns: Sequence[str], rows: Iterable[Mapping[str, Any]], path: Path) -> int:
-    """Write a Parquet file, whole or not at all; how many rows. Columns that hold figures are numbers, others text.
+    """Write a Parquet file, whole or not at all; how many rows. Each column has its `column_type`.
 
     Raises NotInstalled without pyarrow, MercatoError where the file can't be written.
     """
     with needing("Parquet", extra="archive"):
         import pyarrow as pa
         import pyarrow.parquet as pq
-    types = {int: pa.int32(), float: pa.float64(), str: pa.string()}
+    types = {bool: pa.bool_(), int: pa.int32(), float: pa.float64(), str: pa.string()}
     schema = pa.schema([(name, types[column_type(name)]) for name in columns])
     count = 0
     with (
