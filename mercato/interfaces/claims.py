@@ -12,7 +12,7 @@ from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.ledger.search import document_numbers
 from mercato.model.languages import is_foreign, language_codes
-from mercato.rumours.entries import EntryMaker
+from mercato.rumours.entries import with_sides
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import parts
 
@@ -39,7 +39,7 @@ def checked(asked: ClaimFilter) -> ClaimFilter:
 def as_meant(names: Names, stored: StoredClaim) -> StoredClaim:
     """The claim with its publisher's name as the outlet, and the women's teams where its player or a club tells."""
     source = replace(stored.source, outlet=publisher_name(names, stored.source.outlet, stored.source.address))
-    return replace(stored, claim=EntryMaker(names).entry(0, stored.claim, source).claim, source=source)
+    return replace(stored, claim=with_sides(stored.claim, names), source=source)
 
 
 def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | None = None) -> list[StoredClaim]:

@@ -71,6 +71,16 @@ def named_outlet(outlet: str | None) -> str | None:
     return outlet if outlet and outlet.replace(".", "").strip() else None
 
 
+def with_sides(claim: Claim, names: Names) -> Claim:
+    """News of women's football mostly says "Arsenal" for Arsenal Women: the player or the other club tells."""
+    clubs = claim.to, claim.from_, claim.club
+    keys = (claim.person.id or "", *(names.club_key(club) for club in clubs if club))
+    if claim.role is not Role.PLAYER or not any(map(names.is_womens, keys)):
+        return claim
+    to, from_, own = (club and names.womens_side(club) for club in clubs)
+    return replace(claim, to=to, from_=from_, club=own)
+
+
 class EntryMaker:
     """Makes entries of claims, with the register's help."""
 
@@ -81,7 +91,7 @@ class EntryMaker:
 
     def entry(self, number: int, claim: Claim, source: DocumentHead) -> Entry:
         """The entry of a claim."""
-        claim = self._with_sides(claim)
+        claim = with_sides(claim, self.names)
         if source.outlet and not named_outlet(source.outlet):
             source = replace(source, outlet=None)
         named = [(ref, self.names.club_key(ref)) for ref in (claim.to, claim.from_, claim.club) if ref]
@@ -104,15 +114,6 @@ class EntryMaker:
         # Where the season is the calendar year, three years from January end in a December.
         early = 0.5 if self.names.country(club) in self._calendar.by_calendar_year else 0
         return str(max(day.year, int(start + length - early)))
-
-    def _with_sides(self, claim: Claim) -> Claim:
-        """News of women's football mostly says "Arsenal" for Arsenal Women: the player or the other club tells."""
-        clubs = claim.to, claim.from_, claim.club
-        keys = (claim.person.id or "", *(self.names.club_key(club) for club in clubs if club))
-        if claim.role is not Role.PLAYER or not any(map(self.names.is_womens, keys)):
-            return claim
-        to, from_, own = (club and self.names.womens_side(club) for club in clubs)
-        return replace(claim, to=to, from_=from_, club=own)
 
     def _node(self, claim: Claim, clubs: frozenset[str]) -> str:
         """The person's key as this one claim gives it; a name of several people is told apart by its club."""

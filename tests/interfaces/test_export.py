@@ -275,3 +275,9 @@ def test_tables_tell_a_return_from_loan(tmp_path: Path, capsys: pytest.CaptureFi
     parquet = pytest.importorskip("pyarrow.parquet", reason="the extra `archive` is not installed")
     assert main(["export", "claims", "--out", str(tmp_path / "a.parquet"), *ledger]) == 0
     assert set(parquet.read_table(tmp_path / "a.parquet")["loan_return"].to_pylist()) == {True, False}
+
+
+def test_claims_are_exported_without_looking_people_up(ledger_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Who is who is the rumours' question: asked for each claim, it slows a large export."""
+    monkeypatch.delattr("mercato.register.Register.people_called")
+    assert main(["export", "claims", "--ledger", str(ledger_file)]) == 0
