@@ -92,7 +92,8 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     """
     maker = CaseMaker(world)
     seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
-    reports = (report for report in world.reports.reports if report.known <= end_of(as_of))
+    moment = end_of(as_of)
+    reports = (world.reports.as_meant(report, moment) for report in world.reports.reports if report.known <= moment)
     for report in sorted(reports, key=lambda report: report.published_at):
         if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
             rumour = (world.reports.key_of(report.node, as_of), club_key(report.to), report.filed_under)
@@ -103,7 +104,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     for (person, _, window), by_key in seen.items():
         sources = dict(by_key.values())
         last = max(sources.values(), key=lambda report: report.known)
-        if last in world.returns(last.node, end_of(as_of)):
+        if last in world.returns(last.node, moment):
             continue
         case, club = maker.case(last.node, window, last.day), next(iter(sources.values())).to
         if case is None or club is None:

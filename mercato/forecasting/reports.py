@@ -6,7 +6,7 @@ import re
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from enum import StrEnum
 from typing import NamedTuple
@@ -32,6 +32,8 @@ from mercato.model import (
     Stage,
 )
 from mercato.model.folding import fold
+from mercato.register.seasons import order
+from mercato.rumours.clubs import at_womens_sides, tells_of_a_woman
 from mercato.rumours.entries import Entry, EntryMaker, published
 from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
@@ -120,7 +122,7 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
                 club = names.club_key(entry.claim.to)
                 clubs[club] = clubs.get(club, False) or entry.claim.stage in AT_HAND
             found.append((entry, known, clubs))
-    return ReportBook((_report(entry, known, clubs, names) for entry, known, clubs in found), people)
+    return ReportBook((_report(entry, known, clubs, names) for entry, known, clubs in found), people, names)
 
 
 def _placed(entries: Sequence[tuple[datetime, Entry]], names: Names) -> list[tuple[datetime, Entry]]:
@@ -223,20 +225,41 @@ def _words(claim: Claim) -> tuple[str, ...]:
 class ReportBook:
     """All reports, findable by person and by club up to a moment."""
 
-    def __init__(self, reports: Iterable[Report], people: People) -> None:
-        self._people = people
+    def __init__(self, reports: Iterable[Report], people: People, names: Names) -> None:
+        self._people, self._names = people, names
         self.reports = sorted(reports, key=lambda report: (report.known, report.document_id, report.claim_id))
         self._of_person: dict[str, list[Report]] = defaultdict(list)
         self._at_club: dict[str, list[Report]] = defaultdict(list)
+        self._of_woman: dict[str, list[Report]] = defaultdict(list)  # those that tell what the register can't
         for report in self.reports:
             for key in people.ever(report.node):
                 self._of_person[key].append(report)
+                if key not in names.register.people and tells_of_a_woman(report.entry, names):
+                    self._of_woman[key].append(report)
+        for report in self.as_first_known():
             for club in {club_key(club) for club in (report.to, report.from_, report.club) if club}:
                 self._at_club[club].append(report)
 
     def key_of(self, node: str, day: date = date.max) -> str:
         """What a person is filed under, by the reports known on a day; else by all."""
         return self._people.key(node, day)
+
+    def as_meant(self, report: Report, moment: datetime) -> Report:
+        """A report at the women's teams, where by a moment one on its window or an earlier has the player at one."""
+        day = moment.date()
+        person = self.key_of(report.node, day)
+        if person not in self._of_woman:
+            return report
+        hers = (one for one in _slice(self._of_woman[person], moment, None) if self.key_of(one.node, day) == person)
+        if all(order(one.filed_under) > order(report.filed_under) for one in hers):
+            return report
+        entry = at_womens_sides(report.entry, self._names)
+        to, from_, own = (with_id(club, self._names) for club in (entry.claim.to, entry.claim.from_, entry.claim.club))
+        return replace(report, to=to, from_=from_, club=own, entry=entry)
+
+    def as_first_known(self) -> Iterator[Report]:
+        """All reports, each as it could be understood when it became known."""
+        return (self.as_meant(report, report.known) for report in self.reports)
 
     def people(self, moment: datetime) -> list[str]:
         """Everybody reported on by a moment, in the order of their first report."""
@@ -247,7 +270,8 @@ class ReportBook:
         day = moment.date()
         person = self.key_of(key, day)
         found = _slice(self._of_person.get(person, []), moment, since)
-        return [report for report in found if self.key_of(report.node, day) == person]
+        found = [report for report in found if self.key_of(report.node, day) == person]
+        return [self.as_meant(report, moment) for report in found] if person in self._of_woman else found
 
     def at_club(self, key: str, moment: datetime, since: datetime | None = None) -> list[Report]:
         """What was known of a club's business at a moment (and was published after `since`), oldest first."""
@@ -256,7 +280,7 @@ class ReportBook:
 
     def until(self, moment: datetime) -> ReportBook:
         """The book as it stood: later reports are not in it."""
-        return ReportBook(_slice(self.reports, moment, None), self._people.until(moment.date()))
+        return ReportBook(_slice(self.reports, moment, None), self._people.until(moment.date()), self._names)
 
     def days(self) -> Iterator[tuple[str, date]]:
         """Each person and each day with something new on them."""

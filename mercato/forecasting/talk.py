@@ -36,7 +36,7 @@ class Listener:
     def __init__(self, names: Names) -> None:
         self._names = names
         # A person's cases follow one another day by day, and most of his stories are as they were.
-        self._stories: dict[tuple[Subject, tuple[str, ...]], Story] = {}
+        self._stories: dict[tuple[Subject, tuple[object, ...]], Story] = {}
 
     def stories(self, reports: Sequence[Report]) -> dict[Subject, Story]:
         """The rumours in a person's reports, which are in the order of publication."""
@@ -46,7 +46,7 @@ class Listener:
                 groups.setdefault((report.kind, report.entry.club, report.filed_under), []).append(report)
         found = {}
         for subject, group in groups.items():
-            key = subject, tuple(report.claim_id for report in group)
+            key = subject, tuple((report.claim_id, report.entry.clubs) for report in group)
             if key not in self._stories:
                 self._stories[key] = self._story(group, self._closes(subject))
             found[subject] = self._stories[key]

@@ -40,7 +40,7 @@ def build_world(
     calendar = register.calendar
     outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
     reports = reports_from(claims, names, judged or Judged(), known_by)
-    listed = [*moves, *announcements(reports.reports, register)]
+    listed = [*moves, *announcements(reports.as_first_known(), register)]
     outcomes.add(replace(m, from_=listed_club(m.from_, names), to=listed_club(m.to, names)) for m in listed)
     return World(register, calendar, reports, outcomes)
 

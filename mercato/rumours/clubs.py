@@ -18,11 +18,21 @@ _NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the 
 
 def with_womens_sides(person: str, entries: Sequence[Entry], earlier: Iterable[Rumour], names: Names) -> list[Entry]:
     """The entries of a player whom the register lacks, all at the women's teams once one of her clubs is one."""
-    told = (key for entry in entries if entry.claim.role is Role.PLAYER for key in entry.clubs)
     before = (key for rumour in earlier if not rumour.post for key in (rumour.club, *rumour.from_keys))
-    if person in names.register.people or not any(map(names.is_womens, (*told, *before))):
+    is_told = any(tells_of_a_woman(entry, names) for entry in entries) or any(map(names.is_womens, before))
+    if person in names.register.people or not is_told:
         return list(entries)
-    return [_renamed(e, names.womens_side, names) if e.claim.role is Role.PLAYER else e for e in entries]
+    return [at_womens_sides(entry, names) for entry in entries]
+
+
+def tells_of_a_woman(entry: Entry, names: Names) -> bool:
+    """Whether an entry has a player at a women's team; a coach there may be a man."""
+    return entry.claim.role is Role.PLAYER and any(map(names.is_womens, entry.clubs))
+
+
+def at_womens_sides(entry: Entry, names: Names) -> Entry:
+    """A player's entry with the women's teams of its clubs."""
+    return _renamed(entry, names.womens_side, names) if entry.claim.role is Role.PLAYER else entry
 
 
 def with_one_name(entries: Sequence[Entry], earlier: Iterable[Rumour], names: Names) -> list[Entry]:
