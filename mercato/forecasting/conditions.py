@@ -7,11 +7,12 @@ from datetime import date
 from typing import NamedTuple
 
 from mercato.forecasting.cases import Case, CaseMaker, Destination
-from mercato.forecasting.outcomes import same_club
+from mercato.forecasting.outcomes import club_key, same_club
 from mercato.forecasting.reports import with_id
 from mercato.forecasting.talk import Listener
-from mercato.model import SETTLED, STEP_KINDS, ClaimKind, ClubRef, Condition, PersonRef, Stage, rung
+from mercato.model import STEP_KINDS, ClaimKind, ClubRef, Condition, PersonRef, Stage
 from mercato.model.folding import fold
+from mercato.rumours.conditions import Awaited, awaited, stay_holds
 from mercato.rumours.names import Names
 
 _DONE = {ClaimKind.MOVE: "have joined", ClaimKind.EXIT: "have left", ClaimKind.STAY: "be staying with"}
@@ -48,13 +49,13 @@ def decided(case: Case, destination: Destination) -> Decided | None:
     other = CaseMaker(case.world).case(key, case.window, case.day) or untold
     names = Names(case.world.register)
     home, to = with_id(said.from_ or said.club, names) or other.current, with_id(said.to, names)
-    goal = (to or destination.club) if _is_of_arrival(said, home, destination) else None
+    event = _awaited(said, home, to, destination)
     for step in sorted(_steps(other, names), key=lambda step: step.day, reverse=True):
-        happened = _has_joined(step, goal) if goal else _has_left(step, home)
+        happened = _has_joined(step, to or destination.club) if event.is_arrival else _has_left(step, home)
         if happened is not None and step.day >= destination.last.published:
-            is_wanted = said.negated if said.kind is ClaimKind.STAY else not said.negated
-            state = "is met" if happened is is_wanted else "has failed"
-            return Decided(happened is is_wanted, f"its condition {state}: {other.person.name} {step.words}")
+            is_met = event.is_met(happened)
+            state = "is met" if is_met else "has failed"
+            return Decided(is_met, f"its condition {state}: {other.person.name} {step.words}")
     return None
 
 
@@ -67,11 +68,12 @@ def _key(person: PersonRef, case: Case, destination: Destination) -> str:
     return keys.pop() if len(keys) == 1 else ""
 
 
-def _is_of_arrival(said: Condition, home: ClubRef | None, destination: Destination) -> bool:
-    """As in the chains: where a club's own player goes is all one to it."""
-    is_own = home is not None and same_club(home, destination.club)
-    is_away = said.to is None or (is_own and not same_club(said.to, destination.club))
-    return said.kind is ClaimKind.MOVE and (said.negated or not is_away)
+def _awaited(said: Condition, home: ClubRef | None, to: ClubRef | None, destination: Destination) -> Awaited:
+    def key(club: ClubRef | None) -> str | None:
+        return None if club is None else destination.key if same_club(club, destination.club) else club_key(club)
+
+    sellers = {club_key(report.from_) for report in destination.reports if report.from_}
+    return awaited(said, home=key(home), to=key(to), club=destination.key, sellers=sellers)
 
 
 def _has_joined(step: _Step, club: ClubRef) -> bool | None:
@@ -90,11 +92,12 @@ def _steps(case: Case, names: Names) -> Iterator[_Step]:
         words = f"joined {move.to.name}, by {move.said_by}"
         yield _Step(case.world.outcomes.known_at(move), ClaimKind.MOVE, move.to, words)
         return
-    bids = [r for r in case.reports if r.kind is not ClaimKind.STAY and rung(r.stage) >= rung(Stage.BID)]
+    away = [(r.stage, r.published_at) for r in case.reports if r.kind is not ClaimKind.STAY]
     for (kind, _, window), story in Listener(names).stories(case.reports).items():
-        if window != case.window or story.stage not in (SETTLED if kind is ClaimKind.STAY else (Stage.DONE,)):
+        if window != case.window:
             continue
         told = next((report for report in story.reports if report.stage is story.stage), story.reports[-1])
-        is_reopened = kind is ClaimKind.STAY and any(bid.published_at > told.published_at for bid in bids)
-        if not is_reopened and (club := with_id(told.entry.claim.goal, names)):
+        is_stay = kind is ClaimKind.STAY
+        holds = stay_holds(story.stage, told.published_at, away) if is_stay else story.stage is Stage.DONE
+        if holds and (club := with_id(told.entry.claim.goal, names)):
             yield _Step(told.published, kind, club, f"is reported to {_DONE[kind]} {club.name}")

@@ -11,13 +11,12 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 
-from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Stage, rung
+from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
 from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
+from mercato.rumours.conditions import Awaited, awaited, stay_holds
 from mercato.rumours.names import Names
-
-_OPPOSITE = {EventState.HAPPENED: EventState.BROKEN, EventState.BROKEN: EventState.HAPPENED}
 
 
 class _Graph:
@@ -71,26 +70,23 @@ class _Graph:
         if said.person_name is None or said.kind is None:
             return self.add(ChainEvent(f"words {fold(said.text)}", said.text, EventState.OPEN)), None, None
         club = said.club or self.club_of(person)
-        # Where a club's own player goes is all one to it; of anybody else the destination is the point.
-        whereto = said.to is not None and (club != rumour.club or said.to in (rumour.club, *rumour.from_keys))
-        if said.kind is ClaimKind.MOVE and (said.negated or whereto):
+        event = awaited(said, home=club, to=said.to, club=rumour.club, sellers=rumour.from_keys)
+        if event.is_arrival:
             to, to_name = (said.to, said.to_name) if said.to else (rumour.club, rumour.club_name)
-            return self.arrival(person, said, to, to_name), None, None
-        if (said.kind in (ClaimKind.EXIT, ClaimKind.MOVE)) is not said.negated:
+            return self.arrival(person, said, event, to, to_name), None, None
+        if event.is_wanted:
             return self.leave(person, said.person_name, club, said.club_name), club, said.club_name
         state, why, known = self.departure(person, club)
-        stays = ChainEvent(
-            f"stay {person}", f"{said.person_name} stays", _OPPOSITE.get(state, EventState.OPEN), why, known
-        )
+        stays = ChainEvent(f"stay {person}", f"{said.person_name} stays", _as_awaited(state, event), why, known)
         return self.add(stays), None, None
 
-    def arrival(self, person: str, said: ConditionLink, club: str, club_name: str | None) -> str:
+    def arrival(self, person: str, said: ConditionLink, event: Awaited, club: str, club_name: str | None) -> str:
         """That somebody joins a club, or that he doesn't: what a sale or a second choice hangs on."""
         moves = [r for r in self.of_person.get(person, ()) if r.kind is ClaimKind.MOVE]
         known = next((r for r in moves if r.club == club), None)
         untold = (EventState.BROKEN, "went elsewhere") if any(r.came_true for r in moves) else (EventState.OPEN, "")
         state, why = self.state_of(known) if known else untold
-        verb, state = ("does not join", _OPPOSITE.get(state, state)) if said.negated else ("joins", state)
+        verb, state = "joins" if event.is_wanted else "does not join", _as_awaited(state, event)
         words = f"{said.person_name} {verb} {club_name}"
         return self.add(ChainEvent(f"{verb} {person} {club}", words, state, why, known.id if known else None))
 
@@ -126,7 +122,7 @@ class _Graph:
         if done:
             return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
         stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
-        if stays and not any(rung(r.stage) >= rung(Stage.BID) and r.turned_at > stays.turned_at for r in away):
+        if stays and stay_holds(stays.stage, stays.turned_at, ((r.stage, r.turned_at) for r in away)):
             return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
@@ -251,6 +247,13 @@ def chains(rumours: Iterable[Rumour], day: date, names: Names) -> list[Chain]:
                 graph.condition(rumour, said)
         found += _components(graph)
     return found
+
+
+def _as_awaited(state: EventState, event: Awaited) -> EventState:
+    """The state of a condition, by that of the arrival or departure that it is on."""
+    if state not in (EventState.HAPPENED, EventState.BROKEN):
+        return EventState.OPEN
+    return EventState.HAPPENED if event.is_met(state is EventState.HAPPENED) else EventState.BROKEN
 
 
 def _in_order(graph: _Graph) -> dict[str, ChainEvent]:

@@ -70,3 +70,9 @@ def test_a_condition_stays_open(condition, news):
 def test_a_listed_move_counts_once_it_is_known(day, lines):
     move = replace(moved(BO.name, "Corby", from_="Bexley", day=day), person=BO)
     assert told(LEAVES, [], moves=[move])[1] == lines
+
+
+@pytest.mark.parametrize(("to", "state"), [("Fleet", FAILED), ("Dover", MET)])
+def test_as_in_the_chains_it_matters_in_an_exchange_alone_where_the_clubs_own_player_goes(to, state):
+    goes = replace(LEAVES, kind=ClaimKind.MOVE, to=club(to))
+    assert told(goes, [SOLD])[1] == [state + "is reported to have joined Corby"]
