@@ -9,7 +9,7 @@ from mercato.model import Block, BlockKind, Moment, Precision
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 
-_MAX_LINE = 120
+MAX_LINE = 120
 _PARTS = re.compile(r" [|·•] ")
 _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
@@ -25,9 +25,9 @@ def is_top_line(line: str, first: bool = False) -> bool:
 
     The `first` line of a text may be a headline with a capital on each word: a byline there has one name of two words.
     """
-    if len(line) > _MAX_LINE:
+    if len(line) > MAX_LINE:
         return False
-    if _moment_of(line):
+    if moment_of(line):
         return True
     byline = cues().byline.match(line)
     if byline is None or (first and byline[1].count(" ") > 1):
@@ -38,7 +38,7 @@ def is_top_line(line: str, first: bool = False) -> bool:
 
 def moment_in(text: str, blocks: tuple[Block, ...]) -> Moment | None:
     """The publication date that a text gives itself in a date line; the earliest, as others tell of changes."""
-    moments = filter(None, map(_moment_of, _top_lines(text, blocks)))
+    moments = filter(None, map(moment_of, _top_lines(text, blocks)))
     return min(moments, key=lambda moment: moment.latest, default=None)
 
 
@@ -51,7 +51,7 @@ def _top_lines(text: str, blocks: tuple[Block, ...]) -> Iterator[str]:
     return (text[block.start : block.end] for block in blocks if block.kind is BlockKind.DATELINE)
 
 
-def _moment_of(line: str) -> Moment | None:
+def moment_of(line: str) -> Moment | None:
     """The day or finer moment that a line begins with, but for a byline and a word such as "Published"."""
     if not _DIGIT.search(line):
         return None

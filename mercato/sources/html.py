@@ -282,7 +282,7 @@ def _published(head: PageHead, date_line: Moment | None, declared: Declared) -> 
     is_in_address = head.touched is not None and f"{head.touched.at:/%Y/%m/%d/}" in address
     touched = head.touched if date_line or not listed or is_in_address else None
     known = filter(None, (date_line or parse_moment(listed or ""), touched))
-    return head.published or min(known, key=lambda moment: moment.latest, default=None)
+    return head.published or min(known, key=lambda moment: moment.latest, default=head.at_headline)
 
 
 def _canonical(named: str | None, asked: str | None, key: str) -> str | None:

@@ -12,6 +12,7 @@ from mercato.model import Moment
 from mercato.sources.dates import believed, parse_moment
 from mercato.sources.entries import entry_address
 from mercato.sources.normalise import normalise
+from mercato.sources.page_days import day_at_headline, marked_day
 
 # Meta names and properties that hold the moment of first publication, surest first.
 _DATE_METAS = (
@@ -20,7 +21,6 @@ _DATE_METAS = (
 )  # fmt: skip
 # Types of schema.org that a page's own text has (NewsArticle, LiveBlogPosting), and those of the page around it.
 _OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
-_NO_DAY = "1995-01-02"  # early enough to be no article's, late enough for the library to believe it
 _Node = dict[str, Any]
 
 
@@ -28,7 +28,8 @@ _Node = dict[str, Any]
 class PageHead:
     """The declarations of one page; each is None where the page makes none.
 
-    `touched` is a day on which the page was there: that of its address, or of its last change.
+    Without `published`, `touched` is a day on which the page was there (that of its address, or of its last change),
+    and `at_headline` what an unmarked line there says.
     """
 
     title: str | None = None
@@ -38,38 +39,29 @@ class PageHead:
     description: str | None = None
     published: Moment | None = None
     touched: Moment | None = None
+    at_headline: Moment | None = None
 
 
 def read_head(tree: Any, address: str | None) -> PageHead:
-    """What the parsed page declares; the date comes from its markup alone, never from its running text."""
+    """What the parsed page declares; no date comes from its running text."""
     from trafilatura.metadata import extract_metadata
 
     _resolve_own_address(tree, address)
-    _end_search_for_date(tree)
     found = extract_metadata(tree, address, {"original_date": True, "extensive_search": False})
     nodes = _linked_data(tree)
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
     outlet = _site_name(_clean(found.sitename), found.hostname)
+    published = _published(tree, own)
     return PageHead(
         title=_without_site(_clean(found.title), outlet),
         author=_authors(own, nodes) or _clean(found.author),
         address=_clean(found.url),
         outlet=outlet,
         description=_clean(found.description),
-        published=_published(tree, own),
-        touched=parse_moment(found.date) if found.date and found.date != _NO_DAY else None,
+        published=published,
+        touched=None if published else marked_day(tree, found.url),
+        at_headline=None if published else day_at_headline(tree),
     )
-
-
-def _end_search_for_date(tree: Any) -> None:
-    """Give the page a picture of `_NO_DAY` in place of its own.
-
-    Where the markup has no date, the library takes the day in the picture's path, and after that any day in the text.
-    Neither is the page's, and no option turns them off.
-    """
-    for picture in tree.findall(".//meta[@property='og:image']"):
-        picture.clear(keep_tail=True)
-    tree.append(tree.makeelement("meta", {"property": "og:image", "content": f"/{_NO_DAY}/"}))
 
 
 def _resolve_own_address(tree: Any, address: str | None) -> None:

@@ -1,0 +1,94 @@
+"""The day of a page that declares no date of publication: by other marks, or by a line at its headline."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
+
+from mercato.model import Moment
+from mercato.model.folding import fold
+from mercato.sources.bylines import MAX_LINE, moment_of
+from mercato.sources.dates import believed, parse_moment
+
+# What templates call the element of a date or a byline, and the meta elements that tell of something else.
+_MARK = re.compile(
+    "dat(?:e|um)|time|meta|publi|post(?:ed|_detail)|submitted|created|lastmod|(?:by|sub)line|auth?or|info|footer"
+    "|(?:block|field)-content|clock|calendar|fecha|parution",
+    re.IGNORECASE,
+)
+_TELLING = re.compile("image|description|title|keywords", re.IGNORECASE)
+_BOXES = ("div", "p", "span", "li", "ul", "h2", "h3", "h4")
+_OWN_TAGS = ("title", "h1", "time", "abbr", "small", "footer")
+_STAMP = r"\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.+Z-]{0,20}"
+_STAMPED = re.compile(_STAMP)
+_IN_SCRIPT = re.compile(rf""""datePublished": ?"[^"]{{10,40}}"|["']{_STAMP}""")
+_PIECES = 40  # of an element's text: more than a line has, and a box around the page is not read whole
+_BELOW = 3  # elements under a headline: standfirst, byline, date
+_SIGNED = re.compile(r"([^\W\d_][^\d,|·•:]{3,40}) ?[,|·•] (.+)")
+
+
+def marked_day(tree: Any, address: str | None) -> Moment | None:
+    """The day that the address or the markup gives away.
+
+    Where the library finds none it goes on to pictures and running text, whatever its options: so it gets neither.
+    """
+    from trafilatura.metadata import find_date
+
+    page = tree.makeelement("html")
+    for tag, attributes, text in _marked(tree):
+        try:
+            page.append(tree.makeelement(tag, attributes))
+            page[-1].text = text
+        except ValueError:  # parsers take names and characters that no element can be made of
+            continue
+    return parse_moment(find_date(page, url=address, original_date=True, extensive_search=False) or "")
+
+
+def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:
+    """Tag, attributes and text of what may hold the page's own day."""
+    for element in tree.iter("*"):
+        tag, attributes = element.tag, {name: value for name, value in element.items() if name.isalpha()}
+        called = " ".join(attributes.get(name, "") for name in ("id", "class", "itemprop", "name", "property"))
+        if tag == "meta" and not _TELLING.search(called):
+            yield tag, dict(element.attrib), ""
+        elif tag == "script":
+            yield tag, {"type": attributes.get("type", "")}, " ".join(_IN_SCRIPT.findall(element.text or ""))
+        elif tag in _OWN_TAGS:
+            yield tag, dict(element.attrib) if tag == "abbr" else attributes, _line(element)[:MAX_LINE]
+        elif tag in _BOXES and _MARK.search(called) and len(line := _line(element)) <= 2 * MAX_LINE:
+            yield tag, {"class": "date", "title": attributes.get("title", "")}, line
+        yield from (("data", {"value": value}, "") for value in element.values() if _STAMPED.match(value))
+
+
+def day_at_headline(tree: Any) -> Moment | None:
+    """The moment in a line of its own just under the headline, which the main text often comes without."""
+    for headline in islice(tree.iter("h1"), 2):  # the first may be the site's name
+        words = _line(headline)
+        if words.count(" ") < 2 or headline.find(".//a[@href='/']") is not None:
+            continue  # under a site's name stands today's date, under a person's a birthday
+        box = headline if headline.getnext() is not None else headline.getparent()
+        for element in islice(box.itersiblings("*"), _BELOW):
+            if element.tag in ("p", "div", "span", "address") and (moment := _in_line(element, words)):
+                return believed(moment)
+    return None
+
+
+def _in_line(element: Any, headline: str) -> Moment | None:
+    """A date, alone or behind a byline or a bare name; a name of the headline is not the writer's."""
+    line = _line(element, " ")
+    if len(line) > MAX_LINE:
+        return None
+    if (link := element.find(".//a")) is not None and (name := _line(link)) and line.startswith(name):
+        signed = _SIGNED.fullmatch(f"{name}, {line.removeprefix(name).lstrip(' ,|·•')}")
+    else:
+        signed = _SIGNED.fullmatch(line)
+    writer = signed[1].split() if signed else []
+    is_name = len(writer) > 1 and all(word[0].isupper() and fold(word) not in fold(headline).split() for word in writer)
+    return moment_of(line) or (moment_of(signed[2]) if signed and is_name else None)
+
+
+def _line(element: Any, between: str = "") -> str:
+    pieces = (piece[:1_000] for piece in islice(element.itertext(), _PIECES))
+    return " ".join(between.join(pieces).split())
