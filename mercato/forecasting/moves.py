@@ -290,7 +290,7 @@ def _check_when(where: str, season: str, window: str | None, day: date | None) -
 
 @cache
 def _calendar() -> Calendar:
-    """Windows are shipped only: a user's register adds none."""
+    """The shipped windows: a list is read alike whatever the user's register holds."""
     return load_shipped().calendar
 
 

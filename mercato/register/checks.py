@@ -11,7 +11,7 @@ from typing import TypeVar
 from mercato.register import tables
 from mercato.register.index import fold_name
 from mercato.register.matching import club_names
-from mercato.register.records import Club, Journalist, Name, Outlet, Person
+from mercato.register.records import Club, Journalist, Name, Outlet, Person, Window
 from mercato.register.register import Register, SharedName, national_nicknames
 
 _DAY = re.compile(r"(\d{4})(?:-(\d{2})(?:-(\d{2}))?)?")
@@ -216,21 +216,26 @@ def _nations(register: Register) -> Iterator[Problem]:
 CONFEDERATIONS = frozenset({"UEFA", "CONMEBOL", "CONCACAF", "CAF", "AFC", "OFC", "FIFA"})
 
 
+def window_faults(window: Window, register: Register) -> Iterator[str]:
+    """What can't be right in a window."""
+    if window.country not in register.countries:
+        yield "country is not in countries.csv"
+    if window.season[:4] not in (str(window.closes.year - 1), str(window.closes.year)):
+        yield f"closes {window.closes}, outside its season"
+    if window.opens is not None and window.closes <= window.opens:
+        yield f"closes {window.closes}, before it opens"
+    if window.opens is not None and (window.closes - window.opens).days > 200:
+        yield f"is open for {(window.closes - window.opens).days} days"
+    for source in window.sources:
+        if not re.fullmatch(r"https?://\S+", source):
+            yield f"source {source!r} is no address"
+
+
 def _windows(register: Register) -> Iterator[Problem]:
     seen = set()
     for window in register.windows:
         name = f"{window.country} {window.season} {window.kind}"
-        if window.country not in register.countries:
-            yield Problem("windows", name, "country is not in countries.csv")
-        if window.season[:4] not in (str(window.closes.year - 1), str(window.closes.year)):
-            yield Problem("windows", name, f"closes {window.closes}, outside its season")
-        if window.opens is not None and window.closes <= window.opens:
-            yield Problem("windows", name, f"closes {window.closes}, before it opens")
-        if window.opens is not None and (window.closes - window.opens).days > 200:
-            yield Problem("windows", name, f"is open for {(window.closes - window.opens).days} days")
-        for source in window.sources:
-            if not re.fullmatch(r"https?://\S+", source):
-                yield Problem("windows", name, f"source {source!r} is no address")
+        yield from (Problem("windows", name, what) for what in window_faults(window, register))
         if name in seen:
             yield Problem("windows", name, "stands there twice")
         seen.add(name)

@@ -1,4 +1,4 @@
-"""Lists of people and clubs from elsewhere into the user's own register, with an account of what became of each row."""
+"""Lists of people, clubs and windows into the user's own register, with an account of what became of each row."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from mercato.register.matching import (
     name_key,
     person_conflicts,
 )
-from mercato.register.records import Club, Person
+from mercato.register.records import Club, Person, Window
 from mercato.register.register import load_shipped
-from mercato.register.sheets import ClubRows, PeopleRows, Rows, Sheet, kind_of
+from mercato.register.sheets import ClubRows, PeopleRows, Rows, Sheet, WindowRows, kind_of
 from mercato.register.store import RegisterStore, Row, Source
 from mercato.register.tables import shipped_digest
 
@@ -69,7 +69,7 @@ class ImportReport:
 
 
 def import_file(path: Path, store: RegisterStore, licence: str = "", step: Step | None = None) -> ImportReport:
-    """Import a list of people or of clubs, whichever its columns say it is.
+    """Import a list of people, clubs or windows, whichever its columns say it is.
 
     `licence` is a note that is kept with the rows; `step` is called now and then with the rows done since. Raises
     SourceUnusable where the file can't be read at all; then, and after any other error, the store is as it was.
@@ -115,7 +115,43 @@ def _import_clubs(path: Path, content: bytes, store: RegisterStore, licence: str
     return work.run(Sheet(path, content, ClubRows.columns), store, step)
 
 
-_PARTS: dict[str, Callable[..., ImportReport]] = {"people": _import_people, "clubs": _import_clubs}
+def _import_windows(path: Path, content: bytes, store: RegisterStore, licence: str, _: Step | None) -> ImportReport:
+    shipped = load_shipped()
+    sheet, rows = Sheet(path, content, WindowRows.columns), WindowRows(shipped)
+    found: dict[str, Row[Window]] = {}
+    faults = []
+    for line, row in sheet:
+        window = row if isinstance(row, Fault) else rows.record(line, row)
+        if isinstance(window, Fault):
+            faults.append(window)
+        elif window.id in found:
+            faults.append(Fault(line, f"{window.id} stands there twice"))
+        else:
+            found[window.id] = Row(window, "")
+    count = len(found) + len(faults)
+    _refuse_unreadable(path, faults, count)
+    changes = store.replace(replace(_source(path, content, "windows", store, licence), rows=count), found.values())
+    merged = len(changes.written & {window.id for window in shipped.windows})
+    return ImportReport(
+        file=str(path), kind="windows", rows=count, merged=merged, added=len(changes.written) - merged,
+        unchanged=changes.unchanged, removed=changes.removed, unreadable=tuple(faults), conflicts=(),
+        unknown_columns=sheet.unknown_columns, encoding=sheet.encoding,
+    )  # fmt: skip
+
+
+def _refuse_unreadable(path: Path, faults: list[Fault], count: int) -> None:
+    if faults and len(faults) == count:
+        raise SourceUnusable(
+            f"{path}: {count:,} of {count:,} rows can't be read; line {faults[0].line}: {faults[0].reason}. "
+            "The register is as it was; mend the file and import it again."
+        )
+
+
+_PARTS: dict[str, Callable[..., ImportReport]] = {
+    "people": _import_people,
+    "clubs": _import_clubs,
+    "windows": _import_windows,
+}
 
 
 def _source(path: Path, content: bytes, kind: Any, store: RegisterStore, licence: str) -> Source:
@@ -161,12 +197,7 @@ class _Import(Generic[R]):
         with collecting_paused():
             found = [self._placed(record, line) for line, record in self._read(sheet, step)]
         count = len(found) + len(self.faults)
-        if self.faults and not found:
-            first = self.faults[0]
-            raise SourceUnusable(
-                f"{sheet.path}: {count:,} of {count:,} rows can't be read; line {first.line}: {first.reason}. "
-                "The register is as it was; mend the file and import it again."
-            )
+        _refuse_unreadable(sheet.path, self.faults, count)
         changes = store.replace(replace(self.source, rows=count), found)
         merged = sum(1 for row in found if row.target and row.record.id in changes.written)
         return ImportReport(

@@ -47,7 +47,7 @@ def load_register(user: bool = True, path: Path | None = None) -> Register:
 
 
 def with_store(shipped: Register, store: RegisterStore) -> Register:
-    """A register of the shipped records and those of the store; shipped facts win, verdicts count."""
+    """A register of the shipped records and those of the store; shipped facts win but for windows, verdicts count."""
     apart, joined = store.apart(), store.joined()
     club_rows, people_rows = store.clubs(), store.people()
     if any(source.basis != shipped_digest() for source in store.sources()):
@@ -61,7 +61,9 @@ def with_store(shipped: Register, store: RegisterStore) -> Register:
     people.take(_at_known_clubs(people_rows, clubs.moved))
     people.join(joined)
     _rank_names(clubs.records, shipped)
-    return replace(shipped, clubs=clubs.records, people=people.records)
+    own = {window.id: window for window in store.windows()}
+    windows = (*(window for window in shipped.windows if window.id not in own), *own.values())
+    return replace(shipped, clubs=clubs.records, people=people.records, windows=windows)
 
 
 class _Merger(Generic[R]):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
@@ -171,6 +171,17 @@ class Window:
     opens: date | None
     closes: date
     sources: tuple[str, ...] = ()
+    shipped: bool = field(default=True, repr=False)  # rumours are joined anew where a window prints otherwise
+
+    @property
+    def name(self) -> str:
+        """The year in which it closes, and its kind: "2026-winter"."""
+        return f"{self.closes.year}-{self.kind.value}"
+
+    @property
+    def id(self) -> str:
+        """Country and name: a calendar has one window for each."""
+        return f"{self.country} {self.name}"
 
 
 @dataclass(frozen=True, slots=True)

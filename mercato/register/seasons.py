@@ -93,7 +93,7 @@ class Calendar:
         for window in sorted(windows, key=lambda window: window.country != REFERENCE):
             if "/" not in window.season:
                 self.by_calendar_year.add(window.country)
-            name = f"{window.closes.year}-{window.kind.value}"
+            name = window.name
             opens = window.opens or min(self.window(name).opens, window.closes)
             self._known.setdefault(name, {})[window.country] = SeasonWindow(name, opens, window.closes)
         # Documents of one day ask again and again.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Protocol, TypeVar
@@ -12,11 +13,11 @@ from typing import Protocol, TypeVar
 from mercato.errors import DataFileError
 from mercato.model import years
 from mercato.register import tables
-from mercato.register.checks import valid_day
+from mercato.register.checks import valid_day, window_faults
 from mercato.register.delimited import Delimited, Fault, refuse_workbook
 from mercato.register.index import fold_name
 from mercato.register.matching import name_key
-from mercato.register.records import Club, Person
+from mercato.register.records import Club, Person, Window, WindowKind
 from mercato.register.register import Register
 
 R_co = TypeVar("R_co", Person, Club, covariant=True)
@@ -37,7 +38,9 @@ _CLUB_COLUMNS = frozenset(
         "nicknames", "codes",
     }
 )  # fmt: skip
-_DAY_COLUMNS = frozenset({"born", "club_as_of"})
+_DAY_COLUMNS = frozenset({"born", "club_as_of", "opens", "closes"})
+_WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
+_LAST_WINTER_MONTH = 5  # North America's first window has closed as late as in May
 
 
 class Rows(Protocol[R_co]):
@@ -50,18 +53,21 @@ class Rows(Protocol[R_co]):
 
 
 def kind_of(path: Path, content: bytes) -> str:
-    """Whether a file lists people or clubs, told by the columns that only one of the two has.
+    """Whether a file lists people, clubs or windows, told by the columns that only one of them has.
 
     Raises DataFileError where that can't be told.
     """
     refuse_workbook(path, content)
     header = {_column(name) for name in Delimited(content).header} - {""}
+    if header >= _WINDOW_COLUMNS:
+        return "windows"
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(
             f"{path}: the first line does not tell whether these are people or clubs. It has "
             f"{', '.join(sorted(header)[:12]) or 'no columns'}; it must have `name`, and for people such as "
-            "date_of_birth, nationality, position, for clubs such as country, league, aliases."
+            "date_of_birth, nationality, position, for clubs such as country, league, aliases. "
+            "A list of windows has country, season, kind, opens, closes."
         )
     return "people" if len(people) > len(clubs) else "clubs"
 
@@ -80,7 +86,7 @@ class Sheet:
         self.encoding = self._file.encoding
         self._header = [_column(name) for name in self._file.header]
         self.unknown_columns = tuple(sorted({name for name in self._header if name not in columns | _IDLE}))
-        if "name" not in self._header:
+        if "name" in columns and "name" not in self._header:
             raise DataFileError(f"{path}: the first line has no column `name`; it has {', '.join(self._header[:12])}.")
         if twice := sorted(name for name in columns if self._header.count(name) > 1):
             raise DataFileError(f"{path}: the first line has two columns for `{twice[0]}`. Rename or remove one.")
@@ -128,6 +134,42 @@ class _Words:
         if word is None:
             self.unknown[f"{column or table} {cell!r}"] += 1
         return word or ""
+
+
+class WindowRows:
+    """Rows of a list of transfer windows."""
+
+    columns = _WINDOW_COLUMNS
+
+    def __init__(self, shipped: Register) -> None:
+        self._shipped = shipped
+        self._words = _Words(shipped)
+
+    def record(self, line: int, row: tables.Row) -> Window | Fault:
+        """The window of a row, or what is wrong with the row."""
+        country = self._words.ours("country", row["country"])
+        if not country:
+            return Fault(line, f"{row['country']!r} is no country; give its name or FIFA's code")
+        for column in ("opens", "closes") if row["opens"] else ("closes",):
+            if not (valid_day(row[column]) and row[column].count("-") == 2):
+                return Fault(line, f"{column} {row[column]!r} is no day; write it as YYYY-MM-DD")
+        try:
+            window = tables.window_from({**row, "country": country, "kind": row["kind"].lower()})
+        except (tables.RowError, ValueError) as fault:
+            return Fault(line, str(fault))
+        wrong = next(window_faults(window, self._shipped), "") or self._misnamed(window)
+        return Fault(line, wrong) if wrong else replace(window, shipped=False)
+
+    def _misnamed(self, window: Window) -> str:
+        """A bare year as England's season would make its contracts end in December."""
+        is_winter, year = window.kind is WindowKind.WINTER, window.closes.year
+        if is_winter is not (window.closes.month <= _LAST_WINTER_MONTH):
+            return f"closes {window.closes}, which no {window.kind} window does; kinds go by the northern calendar"
+        seasons = [f"{year - is_winter}/{(year - is_winter + 1) % 100:02}"]
+        is_new = all(known.country != window.country for known in self._shipped.windows)
+        if is_new or window.country in self._shipped.calendar.by_calendar_year:
+            seasons.append(str(year))
+        return "" if window.season in seasons else f"closes {window.closes}, so its season is {' or '.join(seasons)}"
 
 
 class PeopleRows:

@@ -18,17 +18,17 @@ import apsw
 import msgspec
 
 from mercato.errors import DataFileError, MercatoError, NotFound
-from mercato.register.records import Club, Person
+from mercato.register.records import Club, Person, Window
 
-Kind = Literal["people", "clubs"]
-R = TypeVar("R", Person, Club)
+Kind = Literal["people", "clubs", "windows"]
+R = TypeVar("R", Person, Club, Window)
 
 APPLICATION_ID = 0x6D637267  # "mcrg"
 SCHEMA_VERSION = 1
 _BUSY_MS = 10_000  # an import of 500,000 people holds the file for a few seconds
 _CHUNK = 20_000  # records decoded at once: bounds the memory that the joined text takes
 
-_TABLE = """CREATE TABLE {kind}(
+_TABLE = """CREATE TABLE IF NOT EXISTS {kind}(
     source INTEGER NOT NULL REFERENCES sources(number) ON DELETE CASCADE,
     id TEXT NOT NULL,
     target TEXT NOT NULL, -- the known record that it was found to be, empty where it is new
@@ -136,6 +136,11 @@ class RegisterStore:
         """The clubs of all imported files, or of all but one of them."""
         return self._records("clubs", but, _CLUBS)
 
+    def windows(self) -> list[Window]:
+        """The windows of all imported files. Their table comes with the first, so older files need no upgrade."""
+        has_any = any(source.kind == "windows" for source in self.sources())
+        return [row.record for row in self._records("windows", None, _WINDOWS)] if has_any else []
+
     def source_for(self, path: Path, digest: str, kind: Kind) -> int | None:
         """The number of the source that this file is: the same content, else the same place."""
         rows = self._rows(
@@ -144,11 +149,12 @@ class RegisterStore:
         )
         return rows[0][0] if rows else None
 
-    def replace(self, source: Source, rows: Iterable[Row[Person]] | Iterable[Row[Club]]) -> Changes:
+    def replace(self, source: Source, rows: Iterable[Row[R]]) -> Changes:
         """Put the rows of a source in the place of its earlier ones; all of it or, if anything fails, nothing."""
         kind = source.kind
         new = {row.record.id: (row.target, _packed(row.record)) for row in rows}
         with self._explained(), self._db:
+            self._db.execute(_TABLE.format(kind=kind))
             stored = self._rows(f"SELECT id, target, data FROM {kind} WHERE source = ?", (source.number,))
             old = {id_: (target, data) for id_, target, data in stored}
             written = {id_ for id_, row in new.items() if old.get(id_) != row}
@@ -260,6 +266,7 @@ class RegisterStore:
 
 _PEOPLE = msgspec.json.Decoder(list[Person])
 _CLUBS = msgspec.json.Decoder(list[Club])
+_WINDOWS = msgspec.json.Decoder(list[Window])
 _AGAIN = "Delete the file and import your lists again."
 _NOTHING = "Nothing of this import was kept."
 
@@ -286,9 +293,9 @@ def _as_ours(error: Exception, path: Path) -> MercatoError:
     return DataFileError(f"{path}: the database refused ({error}). Check the disk; if it is sound: {_AGAIN}")
 
 
-def _packed(record: Person | Club) -> bytes:
-    """The record as JSON without its empty fields; what is imported is never a shipped one."""
-    filled = {field: value for field, value in msgspec.to_builtins(record).items() if value}
+def _packed(record: Person | Club | Window) -> bytes:
+    """The record as JSON without the empty fields that have a default; what is imported is never a shipped one."""
+    filled = {field: value for field, value in msgspec.to_builtins(record).items() if value or field == "opens"}
     return msgspec.json.encode({**filled, "shipped": False})
 
 
