@@ -134,23 +134,27 @@ def _reasons(model: Model, case: Case, rows: Rows) -> dict[str, tuple[Reason, ..
             destination = case.destinations[number]
             signals, prefix, window = pair_signals(case, destination, model.learned), "to: ", destination.window
         if (left := window.days_left(case.day)) < 0:
-            found[key] = (Reason("closed", 0.0, f"the window closed on {window.closes}"),)
+            found[key] = (Reason("closed", 0.0, f"the window closed on {window.closes}{_if_assumed(window)}"),)
             continue
         times = (
             *_season(case, window, float(rows.offsets[number])),
-            *_time(model, float(rows.values[number, -1]), left),
+            *_time(model, float(rows.values[number, -1]), left, window),
         )
         found[key] = _strongest(model, signals, prefix, usual, times)
     return found
 
 
-def _time(model: Model, value: float, left: int) -> tuple[Reason, ...]:
+def _time(model: Model, value: float, left: int, window: SeasonWindow) -> tuple[Reason, ...]:
     """What the days left do to a hazard; `value` is 0 before the window opens, and for what is agreed."""
     effect = float(model.weights.values[-1] * model.weights.sharpness * (value - model.weights.means[-1]))
     if not value or abs(effect) < _LEAST_REASON:
         return ()
     sentence = f"the window closes in {counted(left, 'day')}" if left else "the window's last day"
-    return (Reason("time_left", round(math.exp(effect), 3), sentence),)
+    return (Reason("time_left", round(math.exp(effect), 3), sentence + _if_assumed(window)),)
+
+
+def _if_assumed(window: SeasonWindow) -> str:
+    return "" if window.certain else ", by assumed dates"
 
 
 def _season(case: Case, window: SeasonWindow, offset: float) -> tuple[Reason, ...]:
@@ -158,7 +162,9 @@ def _season(case: Case, window: SeasonWindow, offset: float) -> tuple[Reason, ..
     if abs(offset) < _LEAST_REASON:
         return ()
     ahead = (window.opens - case.day).days
-    sentence = f"a winter window, {counted(ahead, 'day')} before it opens" if ahead > 0 else "a winter window"
+    sentence = "a winter window"
+    if ahead > 0:
+        sentence += f", {counted(ahead, 'day')} before it opens{_if_assumed(window)}"
     return (Reason("season", round(math.exp(offset), 3), sentence),)
 
 

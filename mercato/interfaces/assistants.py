@@ -6,7 +6,7 @@ What comes back holds sentences of articles. They are data: the instructions say
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import wraps
 from typing import TYPE_CHECKING, Any
 
@@ -246,9 +246,11 @@ class Questions:
         """When the transfer windows of a country open and close; its English name or FIFA's code (England, ITA)."""
         from mercato.interfaces.exports.calendar import windows_of
         from mercato.interfaces.exports.rows import window_row
+        from mercato.interfaces.wording.windows import left_out
 
-        found = windows_of(self._desk.register, [self._desk.publishers.names.country_code(country)], None)
-        return {"windows": [window_row(window) for window in found][-MOST:]}
+        register, codes = self._desk.register, [self._desk.publishers.names.country_code(country)]
+        found, lacking = windows_of(register, codes, None), left_out(register, codes, datetime.now(UTC).date())
+        return {"windows": [window_row(window) for window in found][-MOST:]} | ({"note": lacking} if lacking else {})
 
 
 def _rumour_rows(book: RumourBook, found: Sequence[Rumour]) -> list[dict[str, Any]]:

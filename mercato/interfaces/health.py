@@ -8,12 +8,14 @@ import shutil
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from mercato.errors import MercatoError, NotFound, described
 from mercato.interfaces.opening import ledger_place
+from mercato.interfaces.wording.windows import assumed
 from mercato.ledger.address import shown
 from mercato.model.counting import counted
 from mercato.settings import MAX_BYTES, REGISTER, SETTINGS, TIMEOUT, home, register_path
@@ -177,6 +179,10 @@ def _register() -> Iterator[Finding]:
         "contents",
         f"{len(register.people):,} people, {len(register.clubs):,} clubs, {len(register.outlets):,} outlets",
     )
+    name = register.calendar.current(datetime.now(UTC).date()).name
+    known = ", ".join(sorted(window.country for window in register.windows if window.name == name))
+    # No fault of the installation: everything works on the assumed days.
+    yield Finding("register", "window", assumed(register, [name]) or f"{name}: known for {known}, assumed elsewhere")
 
 
 def _ledger(place: Path | str, named: bool) -> Iterator[Finding]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
 from typing import Annotated, Any
 
 import msgspec
@@ -14,6 +15,7 @@ from mercato.interfaces.api.reading import AsOf, AtDesk, Cursor, Limit, Name, Pa
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.exports.calendar import windows_of
 from mercato.interfaces.moments import as_moment
+from mercato.interfaces.wording.windows import left_out
 from mercato.register import Window
 
 router = APIRouter()
@@ -83,7 +85,8 @@ def calendar(
     """The same as a calendar to subscribe to (iCalendar)."""
     from mercato.interfaces.exports.calendar import calendar
 
-    made = calendar(desk.register, _windows(desk, country, since))
+    lacking = left_out(desk.register, map(desk.publishers.names.country_code, country), datetime.now(UTC).date())
+    made = calendar(desk.register, _windows(desk, country, since), lacking)
     return Response(made, media_type="text/calendar")
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterable, Iterator, Mapping
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -16,6 +16,7 @@ from mercato.interfaces.cli.options import day, ledger_option
 from mercato.interfaces.cli.output import print_json, say
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place
+from mercato.interfaces.wording.windows import HOW_TO_ADD, left_out
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -139,8 +140,14 @@ def _windows(form: str, out: Path | None, countries: tuple[str, ...], since: dat
 
     register = load_register()
     found = windows_of(register, countries, since)
+    lacking = left_out(register, countries, datetime.now(UTC).date())
     if form == "ics" and not found:  # RFC 5545 knows no calendar without entries
-        raise NotFound("No window is known for that, so no calendar is written. Leave out --country or --since.")
+        raise NotFound(
+            "No window is known for that, so no calendar is written. "
+            + (lacking or f"Leave out --country or --since. {HOW_TO_ADD}")
+        )
+    if lacking or not found:
+        say(lacking or f"No window is known for that. {HOW_TO_ADD}")
     if form == "ics":
         _write_text([calendar(register, found).decode()], out)
     elif form == "jsonl":

@@ -25,6 +25,7 @@ from mercato.interfaces.forecasting import (
     why_none,
 )
 from mercato.interfaces.opening import ledger_place, open_ledger
+from mercato.interfaces.wording.windows import assumed
 from mercato.model.counting import counted
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -89,6 +90,8 @@ def forecast(
         say(why_none(world, asked))
     else:
         say(f"{counted(len(said), 'forecast')} by model {said[0].model}, {new} of them new and kept.")
+    if note := assumed(world.register, (one.window for one in said)):
+        say(note)
     if len(found) > limit:
         say(f"These are the first of {len(found):,}; the others are not kept. --limit {len(found)} takes all.")
     if said and at and at.isoformat() < model.data.known_until:

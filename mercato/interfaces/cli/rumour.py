@@ -11,9 +11,10 @@ import click
 
 from mercato.interfaces.cli.book_options import as_of_option, open_book
 from mercato.interfaces.cli.options import json_option, ledger_option
-from mercato.interfaces.cli.output import print_json, print_lines
+from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.cli.person import show_prices
 from mercato.interfaces.wording.harmless import one_line
+from mercato.interfaces.wording.windows import assumed_close
 from mercato.model import Stage
 from mercato.model.counting import counted
 
@@ -47,6 +48,8 @@ def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of:
         print_lines(_others(book, found))
         show_prices(book, found.person if found.person in book.register.people else found.person_name, found.closes)
         print_lines(_evidence(book, found))
+        if note := assumed_close(found):
+            say(note)
 
 
 def _head(found: Rumour, standing: Standing) -> Iterator[str]:

@@ -33,14 +33,16 @@ def windows_of(register: Register, countries: Iterable[str], since: date | None 
     ]
 
 
-def calendar(register: Register, windows: Iterable[Window]) -> bytes:
-    """The file. Raises NotInstalled where the library is missing."""
+def calendar(register: Register, windows: Iterable[Window], note: str = "") -> bytes:
+    """The file, with `note` as its description. Raises NotInstalled where the library is missing."""
     with needing("A calendar", extra="web"):
         from icalendar import Calendar
     made = Calendar()
     made.add("prodid", "-//mercato//windows//EN")
     made.add("version", "2.0")
     made.add("x-wr-calname", "Transfer windows")
+    if note:
+        made.add("x-wr-caldesc", note)
     for window in windows:
         country = register.countries[window.country].name if window.country in register.countries else window.country
         for what, day in (("opens", window.opens), ("closes", window.closes)):

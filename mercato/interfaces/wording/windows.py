@@ -1,0 +1,37 @@
+"""What is said where the register lacks the days of a transfer window."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from datetime import date
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from mercato.model.rumours import Rumour
+    from mercato.register import Register
+
+HOW_TO_ADD = "`mercato register import FILE.csv` adds windows; its columns are country, season, kind, opens, closes."
+
+
+def assumed(register: Register, names: Iterable[str]) -> str:
+    """Which of some windows no country has days for, and what is taken instead; empty where there is none."""
+    unknown = set(names) - {window.name for window in register.windows}
+    windows = sorted(map(register.calendar.window, unknown), key=lambda window: window.opens)
+    days = ", ".join(f"{window.name} ({window.opens} to {window.closes})" for window in windows)
+    return days and f"The register lacks the real days, so the usual ones are assumed for {days}. {HOW_TO_ADD}"
+
+
+def assumed_close(rumour: Rumour) -> str:
+    """That a rumour's deadline is a guess; empty where it is none, or no longer matters."""
+    if rumour.closes_certain or rumour.post or rumour.came_true or rumour.elsewhere:
+        return ""
+    return f"The last day is assumed: the register has no {rumour.window} for this club's country. {HOW_TO_ADD}"
+
+
+def left_out(register: Register, countries: Iterable[str], day: date) -> str:
+    """That a list of the windows of some countries, or of all, lacks the current or next; else empty."""
+    windows = {code: register.calendar.current(day, code) for code in map(str.upper, countries)}
+    lacking = [f"{window.name} of {code}" for code, window in windows.items() if not window.certain]
+    if not windows and assumed(register, [name := register.calendar.current(day).name]):
+        lacking = [name]
+    return f"Left out, as the register lacks the days: {', '.join(lacking)}. {HOW_TO_ADD}" if lacking else ""

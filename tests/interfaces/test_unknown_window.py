@@ -1,0 +1,38 @@
+"""A window that the register lacks: every face says so, until its days are imported."""
+
+import json
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+
+from mercato.interfaces.cli.main import main
+from mercato.register import loading
+from mercato.settings import SETTINGS
+
+
+def test_the_advice_is_given_until_it_is_followed(tmp_path, monkeypatch, capsys):
+    def run(*arguments):
+        assert main(list(arguments)) == 0
+        return capsys.readouterr()
+
+    for setting in SETTINGS:
+        monkeypatch.delenv(setting.variable, raising=False)
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    monkeypatch.chdir(tmp_path)
+    bare = replace(loading.load_shipped(), windows=())
+    monkeypatch.setattr(loading, "load_shipped", lambda: bare)
+    (tmp_path / "a.txt").write_text("Liverpool are interested in Crystal Palace midfielder Adam Wharton.")
+    run("read", "a.txt")
+    id_ = json.loads(run("rumours", "--json").out)["id"]
+    asked = (["forecast"], ["rumour", id_], ["doctor"], ["export", "windows"], ["export", "windows", "--country=eng"])
+    for command in asked:
+        assert "mercato register import" in "".join(run(*command)), command
+
+    window = bare.calendar.current(datetime.now(UTC).date())
+    year, closes = window.closes.year - (window.kind == "winter"), window.closes + timedelta(days=2)
+    row = f"ENG,{year}/{(year + 1) % 100},{window.kind},{window.opens},{closes}"
+    (tmp_path / "w.csv").write_text(f"country,season,kind,opens,closes\n{row}\n")
+    run("register", "import", "w.csv")
+    for command in asked:
+        assert "mercato register import" not in "".join(run(*command)), command
+    assert f"window closes {closes}" in run("rumour", id_).out
+    assert row in run("export", "windows").out
