@@ -40,7 +40,7 @@ _CLUB_COLUMNS = frozenset(
 )  # fmt: skip
 _DAY_COLUMNS = frozenset({"born", "club_as_of", "opens", "closes"})
 _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
-_LAST_WINTER_MONTH = 5  # North America's first window has closed as late as in May
+_LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
 
 
 class Rows(Protocol[R_co]):

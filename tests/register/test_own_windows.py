@@ -38,3 +38,8 @@ def test_windows_are_added_take_the_place_of_shipped_ones_and_go_again(store, pl
 def test_a_slip_is_refused(store, write, row: str, why: str) -> None:
     with pytest.raises(SourceUnusable, match=why):
         import_file(write("w.csv", HEAD, row), store)
+
+
+def test_every_shipped_window_would_be_taken(store, write) -> None:
+    rows = (f"{w.country},{w.season},{w.kind},{w.opens or ''},{w.closes}" for w in load_register(user=False).windows)
+    assert import_file(write("w.csv", HEAD, *rows), store).unreadable == ()
