@@ -126,7 +126,9 @@ _CENT = 0.01
 _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
 
-def read_moves(path: Path, covers: Iterable[str] = (), note: Callable[[str], None] | None = None) -> list[Move]:
+def read_moves(
+    path: Path, covers: Iterable[str] = (), note: Callable[[str], None] | None = None, calendar: Calendar | None = None
+) -> list[Move]:
     """The moves of a CSV file. `covers` names the leagues whose moves the list holds completely.
 
     Where the list has a column `seen` (in, out or both: whose side reported the move), it tells the coverage by itself.
@@ -136,7 +138,7 @@ def read_moves(path: Path, covers: Iterable[str] = (), note: Callable[[str], Non
     leagues, today = frozenset(covers), datetime.now(UTC).date()
     moves = [_move(path, line, cells, leagues) for line, cells in _rows(path, note)]
     covering = {move.last_window for move in moves if move.buyer_covered or move.seller_covered}
-    running = sorted(name for name in covering if _calendar().window(name).closes >= today)
+    running = sorted(name for name in covering if (calendar or _calendar()).window(name).closes >= today)
     if note and running:
         note(f"{path} can't hold all moves of {', '.join(running)} yet. Import it anew when that is over.")
     if note and any(move.window is None for move in moves):
@@ -290,7 +292,7 @@ def _check_when(where: str, season: str, window: str | None, day: date | None) -
 
 @cache
 def _calendar() -> Calendar:
-    """The shipped windows: a list is read alike whatever the user's register holds."""
+    """The shipped windows, without the user's own."""
     return load_shipped().calendar
 
 

@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -156,3 +157,9 @@ def test_a_move_from_a_youth_side_to_a_club_that_begins_alike_is_a_move(tmp_path
 def test_a_file_whose_name_is_no_unicode_is_still_named(tmp_path):
     path = written(tmp_path, "player,to,season\nAnn,Bexley,2021/22\n").rename(tmp_path / "a\udcff.csv")
     assert [move.said_by for move in read_moves(path)] == ["a?.csv"]
+
+
+def test_a_window_is_over_by_the_calendar_that_is_given(tmp_path):
+    running = SimpleNamespace(window=lambda _: SimpleNamespace(closes=date.max))
+    (move,) = read_moves(written(tmp_path, "player,to,season,window,seen\nBo,Corby,2021,summer,in\n"), calendar=running)
+    assert not move.buyer_covered

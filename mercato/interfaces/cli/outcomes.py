@@ -55,11 +55,13 @@ def import_(ledger_file: Path | str | None, as_json: bool, files: tuple[Path, ..
     Only with --covers (or a column `seen`) does a missing row mean that nobody moved.
     """
     from mercato.forecasting.moves import check_covers, read_moves
+    from mercato.register import load_register
 
     check_covers(files, covers)
+    calendar = load_register().calendar
     with open_store(ledger_place(ledger_file)) as store:
         for path in files:
-            given, new = store.add_moves(read_moves(path, covers, say))
+            given, new = store.add_moves(read_moves(path, covers, say, calendar))
             if as_json:
                 print_json({"file": str(path), "moves": given, "new": new})
             else:
