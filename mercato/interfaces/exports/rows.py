@@ -10,6 +10,7 @@ from mercato.errors import Misused
 from mercato.interfaces.claims import claims_asked
 from mercato.ledger import ClaimFilter
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.names import PLAIN
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -101,8 +102,6 @@ class Ids:
 
 def ids_of(register: Register, key: str | None) -> Ids:
     """The ids of a register's key; nothing for somebody who is known by a name alone."""
-    from mercato.rumours.names import PLAIN
-
     if not key or key.startswith(PLAIN):
         return Ids()
     record = register.people.get(key) or register.clubs.get(key)
@@ -224,7 +223,7 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
 
 def quoted_words(claim: Claim) -> str | None:
     """The words that tell how far it has come, as they stand in the text."""
-    return claim.wording.text if claim.wording else None
+    return wording.text if (wording := claim.wording) else None
 
 
 def window_row(window: Window) -> Row:

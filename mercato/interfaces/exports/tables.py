@@ -22,13 +22,13 @@ _ROWS = 20_000
 def csv_lines(columns: Sequence[str], rows: Iterable[Mapping[str, Any]]) -> Iterator[str]:
     """A header and a line for each row."""
     yield csv_line(columns)
-    yield from (csv_line(row[name] for name in columns) for row in rows)
+    yield from (csv_line([row[name] for name in columns]) for row in rows)
 
 
 def csv_line(cells: Iterable[object]) -> str:
     """A line of CSV in which nothing is a formula; None is an empty cell."""
     line = io.StringIO()
-    csv.writer(line).writerow(harmless(cell) for cell in cells)
+    csv.writer(line).writerow(map(harmless, cells))
     return line.getvalue()
 
 
