@@ -149,7 +149,7 @@ class RegisterStore:
         )
         return rows[0][0] if rows else None
 
-    def replace(self, source: Source, rows: Iterable[Row[R]]) -> Changes:
+    def replace(self, source: Source, rows: Iterable[Row[Any]]) -> Changes:
         """Put the rows of a source in the place of its earlier ones; all of it or, if anything fails, nothing."""
         kind = source.kind
         new = {row.record.id: (row.target, _packed(row.record)) for row in rows}

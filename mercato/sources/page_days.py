@@ -12,6 +12,7 @@ from mercato.model.folding import fold
 from mercato.sources.bylines import MAX_LINE, moment_of
 from mercato.sources.dates import believed, parse_moment
 
+DATE_OPTIONS = {"original_date": True, "extensive_search": False}
 # What templates call the element of a date or a byline, and the meta elements that tell of something else.
 _MARK = re.compile(
     "dat(?:e|um)|time|meta|publi|post(?:ed|_detail)|submitted|created|lastmod|(?:by|sub)line|auth?or|info|footer"
@@ -34,7 +35,7 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
 
     Where the library finds none it goes on to pictures and running text, whatever its options: so it gets neither.
     """
-    from trafilatura.metadata import find_date
+    from trafilatura.metadata import extract_metadata
 
     page = tree.makeelement("html")
     for tag, attributes, text in _marked(tree):
@@ -43,7 +44,7 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
             page[-1].text = text
         except ValueError:  # parsers take names and characters that no element can be made of
             continue
-    return parse_moment(find_date(page, url=address, original_date=True, extensive_search=False) or "")
+    return parse_moment(extract_metadata(page, address, dict(DATE_OPTIONS)).date or "")
 
 
 def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:

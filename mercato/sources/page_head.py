@@ -12,7 +12,7 @@ from mercato.model import Moment
 from mercato.sources.dates import believed, parse_moment
 from mercato.sources.entries import entry_address
 from mercato.sources.normalise import normalise
-from mercato.sources.page_days import day_at_headline, marked_day
+from mercato.sources.page_days import DATE_OPTIONS, day_at_headline, marked_day
 
 # Meta names and properties that hold the moment of first publication, surest first.
 _DATE_METAS = (
@@ -47,7 +47,7 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     from trafilatura.metadata import extract_metadata
 
     _resolve_own_address(tree, address)
-    found = extract_metadata(tree, address, {"original_date": True, "extensive_search": False})
+    found = extract_metadata(tree, address, dict(DATE_OPTIONS))
     nodes = _linked_data(tree)
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
     outlet = _site_name(_clean(found.sitename), found.hostname)

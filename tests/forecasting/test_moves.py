@@ -1,6 +1,6 @@
 """Lists of completed moves: columns by header, errors that say what to do, what counts as changing club."""
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from pathlib import Path
 from types import SimpleNamespace
 
