@@ -15,7 +15,6 @@ from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
 from mercato.interfaces.web.visit import MOST_ROWS, Asked, Part, Visit
 from mercato.interfaces.wording.rumours import fee_words, lead_words, said_fee, said_terms
-from mercato.interfaces.wording.windows import assumed_close
 from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
@@ -58,7 +57,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
             evidence=_evidence(book, shown), documents=_documents_of_claims(found),
             link=link, earlier=found.reports[max(0, start - show.MOST_REPORTS) : start],
             later=found.reports[start + show.MOST_REPORTS :], rivals=book.rivals(found),
-            in_exchange=book.in_exchange(found), assumed=assumed_close(found),
+            in_exchange=book.in_exchange(found),
             chains=[drawing.dominoes(c, visit.carried) for c in _its_chains(book, found)],
         )  # fmt: skip
 
