@@ -97,6 +97,12 @@ class Register:
         return {outlet.name.casefold(): outlet for outlet in reversed(list(self.outlets.values()))}
 
     @cached_property
+    def outlet_ids(self) -> dict[str, str]:
+        """The ids of outlets by each of their names, folded; of several called alike the last."""
+        names = ((outlet.id, [outlet.name, *(n.text for n in outlet.names)]) for outlet in self.outlets.values())
+        return {fold(name): id_ for id_, spelt in names for name in spelt}
+
+    @cached_property
     def journalist_names(self) -> dict[str, Journalist]:
         """Journalists by each name, lower case."""
         found: dict[str, Journalist] = {}

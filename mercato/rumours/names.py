@@ -159,16 +159,10 @@ class Names:
                 return there.id
         if name:
             is_placed = "(" in name or "." in name  # "TNT Sports (Mexico)" is not the register's
-            known = self._outlets.get(fold(name)) or (None if is_placed else self._titles.get(title_words(name)))
+            titled = None if is_placed else self._titles.get(title_words(name))
+            known = self.register.outlet_ids.get(fold(name), titled)
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
-
-    @cached_property
-    def _outlets(self) -> dict[str, str]:
-        names = (
-            (outlet.id, [outlet.name, *(n.text for n in outlet.names)]) for outlet in self.register.outlets.values()
-        )
-        return {fold(name): id_ for id_, spelt in names for name in spelt}
 
     @cached_property
     def _titles(self) -> dict[tuple[str, ...], str]:
