@@ -14,6 +14,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -35,7 +36,7 @@ class Detector:
 
     def __init__(self, register: Register) -> None:
         self._register = register
-        self._reader = RuleReader(register)
+        self._read = cache(RuleReader(register).read)  # a text is in many pairs
 
     def judge(self, pair: Pair) -> Likeness:
         """What the product says of a pair: by the texts, and by what the reader finds in them where it can read."""
@@ -44,7 +45,7 @@ class Detector:
 
     def _prints(self, item: Item):  # type: ignore[no-untyped-def]
         document = item.document
-        claims = self._reader.read(document)
+        claims = self._read(document)
         return print_of(document.text, document.blocks, document.language, self._register), claim_marks(claims)
 
 

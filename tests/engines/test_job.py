@@ -34,6 +34,8 @@ from mercato.model import ReaderVersion
 from tests.cli.support import mercato
 from tests.engines.archives import CLAIM, PLAIN, jsonl, mixed_warc, page, put, word_tools
 
+pytestmark = pytest.mark.long
+
 
 def shards(folder: Path, number: int = 4) -> list[str]:
     return [put(folder, f"part-{n}.warc.gz", mixed_warc(6 + n)) for n in range(number)]

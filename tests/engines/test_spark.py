@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 pytestmark = [
+    pytest.mark.long,
     pytest.mark.skipif(
         importlib.util.find_spec("pyspark") is None, reason="no pyspark here; pip install 'mercato[spark]' to run these"
     ),

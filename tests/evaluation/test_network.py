@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,7 @@ from mercato.evaluation.network.model import Model, Settings, batch_of
 from mercato.evaluation.network.muon import Muon
 from mercato.evaluation.network.word_vectors import load_encoder, word_vectors
 from mercato.evaluation.runner import gold_folder_sets, sample_set
+from mercato.evaluation.training import is_kept_aside
 from mercato.extraction import RuleReader
 from mercato.extraction.learned import network
 from mercato.extraction.learned.features import named
@@ -29,6 +31,8 @@ from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.layers import scores
 from mercato.extraction.learned.layout import Inputs
 from tests.extraction.reading import candidates, document, reader
+
+pytestmark = pytest.mark.long
 
 TEXT = "Leeds want Perin.\n\nHe is at Juventus until 2027, who ask for £5m, the Mail reports."
 
@@ -163,7 +167,9 @@ def test_fine_tuning_leaves_the_vectors_of_rare_features_alone() -> None:
 
 def test_several_networks_are_trained_and_take_the_place_of_a_folders_own(tmp_path: Path) -> None:
     (tmp_path / "weights.npz").write_bytes(b"of an earlier run")
-    sets = [sample_set(), *gold_folder_sets(Path(__file__).parents[2] / "corpus" / "parts", None)]
+    (parts,) = gold_folder_sets(Path(__file__).parents[2] / "corpus" / "parts", None)
+    # The case tables are learned from anyway; chances need texts that are kept aside.
+    sets = [replace(parts, gold={id_: claims for id_, claims in parts.gold.items() if is_kept_aside(id_)})]
     rules = RuleReader(reader().register, judge=False)
     result = train_network(sets, rules, Recipe(epochs=1, networks=2, compact=True), print)
     result.write(tmp_path)

@@ -118,7 +118,8 @@ def test_kills_of_the_server_itself(tmp_path: Path) -> None:
 @pytest.mark.slow
 def test_many_kills_of_a_server_and_its_clients(tmp_path: Path, asked_for: int) -> None:
     with running() as own:
-        go_through(Trial(own.new_address(), tmp_path, 4), asked_for)
+        for part in range(0, asked_for, 100):
+            go_through(Trial(own.new_address(), tmp_path, 4 + part), min(100, asked_for - part))
         _kill_server(Trial(own.new_address(), tmp_path, 5), own, asked_for // 10)
 
 

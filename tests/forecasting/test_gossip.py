@@ -13,7 +13,6 @@ import numpy as np
 import pytest
 from scipy.stats import spearmanr
 
-from mercato.extraction.reader import RuleReader
 from mercato.forecasting.backtest import OURS, Plan, backtest
 from mercato.forecasting.cases import CaseMaker
 from mercato.forecasting.metrics import auc, calibration_error, skill
@@ -23,7 +22,7 @@ from mercato.forecasting.reports import KnownBy
 from mercato.forecasting.worlds import build_world
 from mercato.ledger.records import DocumentHead, StoredClaim
 from mercato.register import load_shipped
-from mercato.sources import Declared, open_source
+from tests.gossip import read_column
 from tests.shared_data import SHARED, needs_shared
 
 pytestmark = [needs_shared, pytest.mark.long]
@@ -34,15 +33,14 @@ NOW = datetime(2026, 1, 1, tzinfo=UTC)
 
 
 @pytest.fixture(scope="module")
-def gossip():
-    register = load_shipped()
-    reader, claims, keys = RuleReader(register), [], {}
-    for document in open_source(str(SHARED / "data" / "gossip_2021_02_to_09.jsonl"), Declared(language="en")):
+def gossip(tmp_path_factory):
+    register, claims, keys = load_shipped(), [], {}
+    for document, found in read_column(tmp_path_factory):
         head = DocumentHead(
             document.id, document.key, 1, document.address, document.outlet, None, None, document.published, "en", NOW
         )
         keys[document.id] = document.key
-        claims += [StoredClaim(claim, head, NOW, NOW) for claim in reader.read(document)]
+        claims += [StoredClaim(claim, head, NOW, NOW) for claim in found]
     moves = read_moves(SHARED / "data" / "transfers_2020_2023.csv")
     return build_world(claims, moves, register, KnownBy.PUBLISHED), keys
 

@@ -33,6 +33,8 @@ from mercato.sources.worker import ParserWorker
 from tests.engines.archives import CLAIM, jsonl, member, page, put, word_tools
 from tests.hostile.readers import LISTS, SITE
 
+pytestmark = pytest.mark.long
+
 SECONDS = 6.0
 MEMORY = 1 << 29
 LIMITS = Limits(page_bytes=3_000_000, seconds=SECONDS, memory=MEMORY)

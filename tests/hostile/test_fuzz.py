@@ -26,6 +26,8 @@ from mercato.sources.html import document_from_html
 from tests.engines.archives import CLAIM, member, page, record
 from tests.hostile.readers import LISTS
 
+pytestmark = pytest.mark.long
+
 SECONDS = float(os.environ.get("MERCATO_FUZZ", "0"))
 ROUND = 500 if SECONDS else 60  # examples
 LIMITS = Limits(page_bytes=100_000)

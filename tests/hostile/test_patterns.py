@@ -11,6 +11,7 @@ import sys
 import time
 import tracemalloc
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -18,6 +19,8 @@ from typing import Any
 import pytest
 
 import mercato
+
+pytestmark = pytest.mark.long
 
 SIZES = (4_096, 16_384, 65_536)
 FLOOR = 0.03
@@ -182,6 +185,7 @@ def _give_up(*_: object) -> None:
     raise TimeoutError
 
 
+@cache  # languages and their tables share many a pattern
 def is_slow(pattern: re.Pattern[Any], how: frozenset[str] = ALL) -> str | None:
     """The string whose time grows faster than its length, if there is one; what explodes is stopped early."""
     for made in attacks(pattern):

@@ -17,16 +17,16 @@ import pytest
 from fastapi import FastAPI
 
 from mercato.extraction import RuleReader
+from mercato.extraction.assembly import READER_VERSION
 from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
 from mercato.register import load_register
-from mercato.sources import Declared, open_source
+from tests.gossip import Column
 from tests.rumours import saga
 from tests.shared_data import SHARED
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser") or shutil.which("google-chrome")
 needs_chromium = pytest.mark.skipif(CHROMIUM is None, reason="no Chromium here: apt-get install chromium")
-GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 MOVES = SHARED / "data" / "transfers_2020_2023.csv"
 
 
@@ -120,12 +120,11 @@ def make_saga(path: Path) -> None:
             ledger.append(document, reader.read(document), reader=reader.version, seen_at=document.published.latest)
 
 
-def make_gossip(path: Path) -> None:
+def make_gossip(path: Path, column: Column) -> None:
     """The gossip column of 2021, each item seen on its day; with outcomes, two forecasts, records and scores."""
-    reader = RuleReader(load_register(user=False))
     with Ledger.open(path) as ledger, ledger.writing():
-        for document in open_source(str(GOSSIP), Declared(language="en")):
-            ledger.append(document, reader.read(document), reader=reader.version, seen_at=document.published.latest)
+        for document, claims in column:
+            ledger.append(document, claims, reader=READER_VERSION, seen_at=document.published.latest)
     place = ["--ledger", str(path)]
     assert main(["outcomes", "import", str(MOVES), *place]) == 0
     for day in ("2021-06-25", "2021-08-20"):

@@ -35,7 +35,8 @@ from mercato.model import (
 )
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
-from tests.interfaces.browsing import CHROMIUM, GOSSIP, Site, make_gossip, make_saga, serving, site_of
+from tests.gossip import GOSSIP, read_column
+from tests.interfaces.browsing import CHROMIUM, Site, make_gossip, make_saga, serving, site_of
 from tests.once import made_once
 
 TOKEN = "a-token-for-tests-0123456789"
@@ -129,7 +130,7 @@ def gossip_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     if not GOSSIP.exists():
         pytest.skip(f"no gossip column at {GOSSIP}; set MERCATO_SHARED to the folder that holds data/")
     pytest.importorskip("numpy", reason="the extra `forecast` is not installed")
-    path = made_once(tmp_path_factory, "gossip", make_gossip)
+    path = made_once(tmp_path_factory, "gossip", lambda path: make_gossip(path, read_column(tmp_path_factory)))
     made = make_app(path)
     with serving(made) as url:
         yield site_of(url, "2021-06-15")

@@ -9,7 +9,7 @@ import pytest
 
 from tests.interfaces.browsing import Site, Watched, needs_chromium
 
-pytestmark = needs_chromium
+pytestmark = [needs_chromium, pytest.mark.long]
 GRAVE = ("serious", "critical")
 
 

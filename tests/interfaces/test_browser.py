@@ -16,7 +16,7 @@ from tests.extraction.reading import reader
 from tests.interfaces.browsing import Site, Watched, needs_chromium, serving
 from tests.interfaces.conftest import make_app
 
-pytestmark = needs_chromium
+pytestmark = [needs_chromium, pytest.mark.long]
 
 
 @pytest.mark.parametrize(("width", "scheme"), [(360, "light"), (768, "dark"), (1440, "light")])

@@ -21,6 +21,8 @@ from mercato.interfaces.api import judging, reading, said, writing
 from mercato.interfaces.api.app import PREFIX
 from tests.interfaces.conftest import TOKEN, make_app
 
+pytestmark = pytest.mark.long
+
 BEARER = {"Authorization": f"Bearer {TOKEN}"}
 EXAMPLES = int(os.environ.get("MERCATO_FUZZ_API", "30"))
 """Requests for each address; `scripts/test-long` asks more."""

@@ -47,10 +47,11 @@ def _free_port() -> int:
 
 @dataclass
 class Cluster:
-    """A server that can be stopped, killed and started again. It keeps its durable settings: fsync is on."""
+    """A server that can be stopped, killed and started again. A `durable` one syncs its files."""
 
     programs: Path
     folder: Path
+    durable: bool = True
     port: int = field(default_factory=_free_port)
     _server: subprocess.Popen[bytes] | None = None
 
@@ -72,6 +73,7 @@ class Cluster:
     def _launch(self) -> subprocess.Popen[bytes]:
         """Start it as a child of ours, so that a killed one does not stay as a dead entry in the process table."""
         options = {"port": self.port, "listen_addresses": "127.0.0.1", "unix_socket_directories": ""}
+        options |= {} if self.durable else {"fsync": "off"}
         settings = [word for name, value in options.items() for word in ("-c", f"{name}={value}")]
         with (self.folder / "log").open("ab") as log:
             self._server = subprocess.Popen(
@@ -134,7 +136,7 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def running() -> Iterator[Cluster]:
+def running(*, durable: bool = True) -> Iterator[Cluster]:
     """A server for as long as it is needed; the test is skipped where PostgreSQL or psycopg is not installed."""
     programs = binaries()
     if programs is None:
@@ -144,7 +146,7 @@ def running() -> Iterator[Cluster]:
     user = _user()
     if user is not None:
         shutil.chown(folder, user)
-    cluster = Cluster(programs, folder)
+    cluster = Cluster(programs, folder, durable)
     try:
         cluster.make()
         cluster.start()

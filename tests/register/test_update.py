@@ -391,6 +391,7 @@ print(done.people.rows, used.ru_utime + used.ru_stime, peak / 1e3)
 COUNT = int(os.environ.get("MERCATO_REGISTER_ROWS", "20000"))
 
 
+@pytest.mark.scaled
 def test_it_takes_little_time_and_memory(tmp_path: Path, register: Path) -> None:
     """With MERCATO_REGISTER_ROWS=430000: under two minutes and 1 GB; the short form keeps to the same pace."""
     made = random.Random(3)

@@ -23,7 +23,7 @@ def register() -> Register:
 
 @pytest.fixture(scope="session")
 def cluster() -> Iterator[Cluster]:
-    with running() as started:
+    with running(durable=False) as started:  # hundreds of schemas, and nothing here is about the disk
         yield started
 
 

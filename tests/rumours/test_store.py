@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import random
 from dataclasses import replace
@@ -13,7 +12,6 @@ from threading import Lock
 import pytest
 
 from mercato.errors import LedgerError, Misused
-from mercato.extraction import RuleReader
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, ClubRef, ReaderVersion, Stage
 from mercato.register import Register
@@ -23,13 +21,12 @@ from mercato.rumours.filters import RumourFilter
 from mercato.rumours.rates import load_rates
 from mercato.rumours.store import Due, RumourStore
 from mercato.rumours.verdicts import VerdictKind, record, verdicts, withdraw
-from mercato.sources import document_from_text
+from tests.gossip import read_column
 from tests.rumours.made import at, book, move, say, tables
 from tests.rumours.saga import fill, reports
-from tests.shared_data import SHARED, needs_shared
+from tests.shared_data import needs_shared
 
 ITEMS = int(os.environ.get("MERCATO_COLUMN", "250"))
-GOSSIP = SHARED / "data" / "gossip_2021_02_to_09.jsonl"
 
 
 def test_one_by_one_equals_at_once_whatever_the_order(ledger: Ledger, register: Register) -> None:
@@ -46,24 +43,22 @@ def test_one_by_one_equals_at_once_whatever_the_order(ledger: Ledger, register: 
 
 
 @needs_shared
-def test_the_gossip_column_day_by_day_equals_a_rebuild(ledger: Ledger, register: Register) -> None:
+@pytest.mark.scaled
+def test_the_gossip_column_day_by_day_equals_a_rebuild(
+    ledger: Ledger, register: Register, tmp_path_factory: pytest.TempPathFactory
+) -> None:
     """Row for row; and the view of a day in the middle equals the store as it stood then.
 
     On the first MERCATO_COLUMN items; scripts/test-long takes all 4,088.
     """
-    reader = RuleReader(register)
     store = RumourStore(ledger, register)
-    rows = [json.loads(line) for line in GOSSIP.read_text("utf-8").splitlines()[:ITEMS]]
-    half = rows[len(rows) // 2]["date"]
+    rows = read_column(tmp_path_factory, ITEMS)
+    half = rows[len(rows) // 2][0].published.day
     middle: dict[str, object] = {}
     with ledger.writing():
-        for day, group in groupby(rows, key=lambda row: row["date"]):
-            for row in group:
-                document = document_from_text(
-                    row["text"], key=row["id"], date=day, address=row["url"], outlet=row["source"], language="en"
-                )
-                assert document.published is not None
-                ledger.append(document, reader.read(document), seen_at=document.published.latest)
+        for day, group in groupby(rows, key=lambda row: row[0].published.day):
+            for document, claims in group:
+                ledger.append(document, claims, seen_at=document.published.latest)
             store.update()
             if day == half:
                 middle = {r.id: r for r in book(ledger, register).rumours()}

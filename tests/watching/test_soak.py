@@ -25,6 +25,8 @@ from mercato.model import Claim, Document
 from mercato.sources.watchlist import WatchList, write_list
 from tests.watching.town import Site, Town
 
+pytestmark = pytest.mark.long
+
 SECONDS = float(os.environ.get("MERCATO_SOAK_SECONDS", "20"))
 SITES = int(os.environ.get("MERCATO_SOAK_SITES", "200"))
 FAST = Policy(
