@@ -42,6 +42,7 @@ def mine(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.mark.long
 def test_what_is_fitted_reads_as_its_annotations_say(mine: Path, capsys: pytest.CaptureFixture[str]) -> None:
     def condition() -> str | None:
         (claim,) = RuleReader(reader().register, judge=load_judge(mine)).read(document(TOLD, "2025-07-10"))
@@ -78,6 +79,7 @@ def test_a_file_that_is_no_model_is_named(mine: Path) -> None:
         load_judge(mine)
 
 
+@pytest.mark.long
 def test_the_shipped_model_adds_to_the_networks_on_texts_kept_aside() -> None:
     """It knows its traits by their names: rename one without fitting anew, and it is lost."""
     examples = list(examples_of(texts_of(KEPT_ASIDE), reader(), lambda: None))
@@ -102,6 +104,7 @@ def test_a_supposition_is_set_in_only_where_it_can_be_told_from_a_condition(tmp_
     assert text.document.text.replace(f" {sentence}", "") == TOLD != text.document.text
 
 
+@pytest.mark.long
 def test_an_if_about_a_match_misleads_the_shipped_model_far_less_than_the_networks() -> None:
     plain = (text for text in texts_of(KEPT_ASIDE) if not any(one["condition"] for one in text.gold))
     varied = filter(None, (with_supposition(text, kept_aside=True) for text in plain))

@@ -1,4 +1,4 @@
-"""Joining is one behaviour: tests that take `ledger` run on SQLite, and on PostgreSQL too."""
+"""Joining is one behaviour: tests that take `ledger` run on SQLite, and among the long ones on PostgreSQL too."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def cluster() -> Iterator[Cluster]:
         yield started
 
 
-@pytest.fixture(params=["sqlite", "postgresql"])
+@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.long)])
 def ledger(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Ledger]:
     if request.param == "sqlite":
         place: Path | str = tmp_path / "ledger.sqlite"
