@@ -11,6 +11,9 @@ from mercato.register import tables
 from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name, spellings
 from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, OutletKind, Person, Window
 from mercato.register.seasons import Calendar
+from mercato.register.titles import unspaced
+
+_SHORTEST_RESPACED = 8  # letters; every country has its "TV 2" and its "Canal 9"
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +104,20 @@ class Register:
         """The ids of outlets by each of their names, folded; of several called alike the last."""
         names = ((outlet.id, [outlet.name, *(n.text for n in outlet.names)]) for outlet in self.outlets.values())
         return {fold(name): id_ for id_, spelt in names for name in spelt}
+
+    def outlet_respaced(self, name: str) -> Outlet | None:
+        """The one outlet that has this name but for spaces and hyphens: "SkySports", "Maxi Foot"."""
+        found = self._unspaced_outlets.get(unspaced(name), set())
+        return self.outlets[min(found)] if len(found) == 1 and fold(name) not in self.outlet_ids else None
+
+    @cached_property
+    def _unspaced_outlets(self) -> dict[str, set[str]]:
+        found: dict[str, set[str]] = {}
+        for outlet in self.outlets.values():
+            for letters in map(unspaced, (outlet.name, *(name.text for name in outlet.names))):
+                if len(letters) >= _SHORTEST_RESPACED:
+                    found.setdefault(letters, set()).add(outlet.id)
+        return found
 
     @cached_property
     def journalist_names(self) -> dict[str, Journalist]:

@@ -29,3 +29,8 @@ def title_words(name: str) -> tuple[str, ...]:
 def bare_title(name: str) -> str:
     """What "Il Giornale di Vicenza" and "giornaledivicenza.it" have in common."""
     return "".join(title_words(name))
+
+
+def unspaced(name: str) -> str:
+    """A folded name without its spaces and hyphens."""
+    return fold(name).replace(" ", "").replace("-", "")

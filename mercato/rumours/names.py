@@ -157,6 +157,8 @@ class Names:
         for place in (address, name if name and "." in name else None):
             if there := self.register.outlet_at(*_site(place)):
                 return there.id
+        if name and (respaced := self.register.outlet_respaced(name)):
+            return respaced.id
         if name:
             is_placed = "(" in name or "." in name  # "TNT Sports (Mexico)" is not the register's
             titled = None if is_placed else self._titles.get(title_words(name))

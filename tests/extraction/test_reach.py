@@ -66,7 +66,7 @@ def test_who_confirms_or_retells_still_credits(language: str, text: str) -> None
         ("de", "Sky Sport Deutschland", "Nach Sky Informationen verhandelt Mainz mit Tom Harkin.", ()),
         ("de", "Sky Sport", "Laut Sky Italia verhandelt Mainz mit Tom Harkin.", ("Sky Sport Italia",)),
         ("en", "Sport Witness", "Mainz are in talks with Tom Harkin, according to Sport.", ("Diario Sport",)),
-        ("pt", "Gazeta Esportiva", "Segundo o GE, o Mainz negocia com Tom Harkin.", ("ge/Globo Esporte",)),
+        ("pt", "Gazeta Esportiva", "Segundo o GE, o Mainz negocia com Tom Harkin.", ("ge",)),
         ("en", "Arsenal Station", "Mainz are in talks with Tom Harkin, according to AS.", ("AS",)),
     ],
 )

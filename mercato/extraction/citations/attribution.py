@@ -243,6 +243,8 @@ class AttributionReader:
             return None
         if name != written and (outlet := self.register.outlet_names.get(name.casefold())):
             return Link(LinkKind.OUTLET, outlet.name, outlet.id, span)  # an unknown handle spells out a known outlet
+        if outlet := self.register.outlet_respaced(name):
+            return Link(LinkKind.OUTLET, _as_cited(outlet, name), outlet.id, span)
         person = item.kind is ItemKind.PERSON or is_persons_name(name)
         return Link(LinkKind.JOURNALIST if person else LinkKind.OUTLET, name, None, span)
 

@@ -51,7 +51,8 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
     plain = items
     for (site,) in sites:
         plain = [item for item in plain if not site.start <= item.start < site.end]
-    for run in (*sites, *(_without_title(run, language) for run in runs(text, plain, language))):
+    named = (_without_opener(text, run, items, language) for run in runs(text, plain, language))
+    for run in (*sites, *(_without_title(run, language) for run in named)):
         if _is_epithet(text, run, items, language):
             continue
         start, end = run[0].start, run[-1].end
@@ -78,6 +79,14 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             or any(_is_unknown(item, language) for item in run)
         ):
             yield run
+
+
+def _without_opener(text: str, run: list[Item], items: list[Item], language: Language) -> list[Item]:
+    """ "As Soccernet reported": a sentence's first word is a plain one, though an outlet has such initials."""
+    first = run[0]
+    is_plain = first is items[0] and first.kind is ItemKind.WORD and first.key in language.word_keys.vocabulary
+    is_like_initials = len(first.key) <= _INITIALS and text[first.start : first.end].istitle()
+    return run[1:] if len(run) > 1 and is_plain and is_like_initials else run
 
 
 def _without_title(run: list[Item], language: Language) -> list[Item]:
