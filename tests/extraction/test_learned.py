@@ -271,3 +271,21 @@ def test_documents_read_together_get_the_claims_that_they_get_alone() -> None:
     for ours, theirs in zip(together, alone, strict=True):
         assert [replace(c, confidence=None) for c in ours] == [replace(c, confidence=None) for c in theirs]
         assert [c.confidence for c in ours] == pytest.approx([c.confidence for c in theirs], abs=2e-4)
+
+
+@pytest.mark.parametrize(
+    ("language", "news", "filler", "counts"),
+    [
+        ("en", "Leeds may want Tom Harkin.", "", True),
+        ("en", "Leeds may want Tom Harkin.", " The weather was bad.", False),
+        ("nl", "Ajax wil Tom Harkin.", " Het weer was erg slecht.", True),
+    ],
+)
+def test_the_rules_vote_again_but_for_articles_like_those_learned_from(
+    language: str, news: str, filler: str, counts: bool, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    text = document(news + filler * 40, language=language)
+    before = [claim.confidence for claim in reader().read(text)]
+    monkeypatch.setattr("mercato.extraction.learned.decisions._VOICE", 3.0)
+    assert before
+    assert ([claim.confidence for claim in reader().read(text)] != before) is counts

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from mercato.rumours.names import Names
 from tests.extraction.reading import reader, steps
 
 DAY = "2025-07-10"
@@ -21,6 +22,11 @@ DAY = "2025-07-10"
         ("de", "Derselben Zeitung zufolge will Mainz Lars Brenner verpflichten.", []),
         ("de", "Französischen Medien zufolge bietet PSG 30 Millionen für Lars Brenner.", []),
         ("de", "Mainz will Lars Brenner verpflichten. Das meldet am Abend „Le Parisien“.", ["Le Parisien"]),
+        ("de", "Laut Lokalpresse ist Mainz an Lars Brenner interessiert.", []),
+        ("en", "As Soccernet reported, Leeds want Hull winger Tom Harkin.", ["Soccernet"]),
+        ("es", "Distintas fuentes aseguran que el Betis quiere a Tom Harkin, del Lens.", []),
+        ("es", "Según La Prensa, el Betis quiere a Tom Harkin, del Lens.", ["La Prensa"]),
+        ("it", "Secondo quanto riportano Oltremanica, il Leeds vuole Tom Harkin del Genoa.", []),
     ],
 )
 def test_who_is_the_source(language: str, text: str, sources: list[str]) -> None:
@@ -56,3 +62,20 @@ def test_a_seller_that_is_called_like_a_man_is_no_second_signing() -> None:
 def test_a_teaser_that_breaks_off_inside_a_name(end: str, people: set[str]) -> None:
     claims = steps(f"Leeds want Tom Harkin\n\nLeeds have made a bid for Hull striker {end}", DAY)
     assert {claim.person.name for claim in claims} == people
+
+
+@pytest.mark.parametrize(("written", "outlet"), [("SkySports", "sky-sports"), ("Maxi Foot", "maxifoot")])
+def test_an_outlet_is_one_however_it_is_spaced(written: str, outlet: str) -> None:
+    (claim,) = steps(f"Selon {written}, Leeds veut Tom Harkin de Lens.", DAY, "fr")
+    assert [link.id for link in claim.attribution.chain] == [outlet]
+    assert Names(reader().register).outlet_key(written, None) == outlet
+
+
+@pytest.mark.parametrize("written", ["Canal11", "Sky Sports (Mexico)", "Mar Ca"])
+def test_a_short_name_or_one_with_a_place_is_not_respaced(written: str) -> None:
+    assert reader().register.outlet_respaced(written) is None
+
+
+def test_a_clinic_is_no_club() -> None:
+    claims = steps("Tom Harkin è a Villa Stuart per le visite mediche: firmerà con la Roma.", DAY, "it")
+    assert [claim.to.name for claim in claims] == ["Roma"]

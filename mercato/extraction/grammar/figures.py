@@ -85,9 +85,11 @@ class FigureReader:
     def _length_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
         units = "|".join(f"(?P<{unit}>{one_of(words)})" for unit, words in data["length_suffixes"].items())
         half = one_of(data["half"])
-        return re.compile(
-            rf"\b(?P<n>\d{{1,2}}|{self.sums.in_words})(?P<half>{half})?(?:{units})\b(?P<later>(?:{half})\b)?", re.I
-        )
+        has, more, left = (data.get("years_to_run", {}).get(name, ()) for name in ("before", "between", "behind"))
+        led = "|".join(rf"(?<=\b{re.escape(word)} )" for word in has) or "(?!)"
+        count = rf"\b(?P<led>{led})?(?P<n>\d{{1,2}}|{self.sums.in_words})(?P<half>{half})?"
+        count += rf"(?(led)(?: (?:{one_of(more)})(?= \w+ (?:{one_of(left)})\b))?)"
+        return re.compile(rf"{count}(?:{units})\b(?P<later>(?:{half})\b)?", re.I)
 
     def _date_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
         months = one_of(self.months)

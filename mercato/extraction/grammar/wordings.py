@@ -83,6 +83,7 @@ MEANINGS = {
     "newcomers": Meaning("parts", Trait.NO_STAY),
     "no_sources": Meaning("parts"),
     "no_stays": Meaning("parts", Trait.NO_STAY),
+    "offering": Meaning("parts", Trait.AFFIRMS),
     "own_clubs": Meaning("parts"),
     "lenders": Meaning("parts"),
     "players": Meaning("parts"),

@@ -11,6 +11,7 @@ from itertools import groupby
 import numpy as np
 
 from mercato.extraction.assembly import READER_VERSION
+from mercato.extraction.citations.attribution import POST_LENGTH
 from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.add_ons import with_add_ons
@@ -29,7 +30,7 @@ from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.purchases import DEAL_OF, purchases_of
 from mercato.extraction.learned.qualifiers import Qualifiers
 from mercato.extraction.learned.stage_words import StageWords
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.learned.wordings import wordings_of
 from mercato.extraction.mentions.names import ClubName, club_ref
@@ -58,8 +59,7 @@ _AT_HOME = -1.5
 _BELONGS = -1.0
 _BESIDES = -1.0  # of add-ons or a total
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
-# What the rules say counts once more: in a language that training has seen little of, they know better.
-_VOICE = 0.7
+_VOICE = 0.7  # what the rules say counts once more
 _FACTS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
 _LEAVING = (ClaimKind.MOVE, ClaimKind.EXIT)
 _TERMS = (Money, str, Link)  # what a mention may give a claim: a sum, a date, a source
@@ -89,7 +89,8 @@ class Decisions:
         self.candidates = found
         self.scores = scores
         self.record = record
-        self._claimed = [s + _VOICE * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
+        self._voice = _voice_in(found.trace)
+        self._claimed = [s + self._voice * _sure(c) for s, c in zip(scores.claimed.tolist(), found.all, strict=True)]
         wordings = wordings_of(found.trace)
         self._vetoes = Vetoes(found, wordings)
         self._other_expiries = expiries_of_others(found.trace, wordings)
@@ -211,11 +212,11 @@ class Decisions:
         homes: dict[int, float] = {}
         for at, candidate in his.items():
             being, club, least = candidate.being, candidate.club, max(_AT_HOME, self._claimed[at])
-            if club is None or self._home[at] + _VOICE < least:
+            if club is None or self._home[at] + self._voice < least:
                 continue
             if club.is_national and self._role(at, candidate) is Role.PLAYER:
                 continue
-            score = self._home[at] + _VOICE * being.is_at(club)
+            score = self._home[at] + self._voice * being.is_at(club)
             if score >= least and (being.is_at(club) or not self._vetoes.is_anothers(being, club)):
                 homes[at] = score
         return max(homes, key=homes.__getitem__, default=None)
@@ -320,7 +321,7 @@ class Decisions:
     def _stage(self, at: int, candidate: Candidate, ties: range) -> Stage:
         logits: dict[Stage, float] = dict(zip(STAGES, self.scores.stages[at].tolist(), strict=True))
         if candidate.proposed and candidate.proposed.stage:
-            logits[candidate.proposed.stage] += _VOICE * _sure(candidate)
+            logits[candidate.proposed.stage] += self._voice * _sure(candidate)
         heeded = bisect_left(self.candidates.trace.ends, self._heeded(ties))
         vetoed, ruled_out = self._vetoes.stages(candidate, heeded), self._parts.stages_ruled_out(at)
 
@@ -336,7 +337,7 @@ class Decisions:
         logits[None] -= _NO_DEAL
         logits |= dict.fromkeys(self._vetoes.deals(candidate.being), -math.inf)
         if candidate.proposed and candidate.proposed.deal:
-            logits[candidate.proposed.deal] += _VOICE * _sure(candidate)
+            logits[candidate.proposed.deal] += self._voice * _sure(candidate)
         deal = self._vetoes.without_idioms(max(logits, key=logits.__getitem__))
         return None if deal is Deal.PERMANENT and self._is_sale_by_no_fee(at) else deal
 
@@ -379,6 +380,12 @@ def _unknown_clubs(claims: Iterable[Claim]) -> dict[str, float]:
         for club in (club for club in (claim.to, claim.from_, claim.club) if club and not club.id):
             surest[club.name] = max(surest.get(club.name, 0), claim.confidence or 0)
     return surest
+
+
+def _voice_in(trace: Trace) -> float:
+    """What the rules count on claim, home, stage and deal. In an article they mislead networks that have read many."""
+    is_learned = len(trace.text) > POST_LENGTH and "learned_articles" in trace.language.words["switches"]
+    return 0.0 if is_learned else _VOICE
 
 
 def _sure(candidate: Candidate) -> float:

@@ -31,13 +31,19 @@ def is_no_source(source: Mention, candidates: Candidates) -> bool:
         return True
     if link.kind is not LinkKind.OUTLET:
         return False
-    cues = trace.cues[source.sentence]
-    if any(cue.act in _NAMELESS and source.start <= cue.start < source.end <= cue.end for cue in cues):
-        return True  # "Portugiesischen Medienberichten zufolge"
-    if _only_describes(source, trace) or _is_plain_nouns(source, trace):
+    if _is_nameless(source, trace) or _only_describes(source, trace) or _is_plain_nouns(source, trace):
         return True
     is_plain = not _is_title(link.name)
     return is_plain and (_names_somebody(source, trace) or _is_place(source, trace) or is_seat(source, candidates))
+
+
+def _is_nameless(source: Mention, trace: Trace) -> bool:
+    """ "Portugiesischen Medienberichten zufolge", "laut Lokalpresse"; but "laut Freie Presse" names a paper."""
+    cues = [cue for cue in trace.cues[source.sentence] if cue.act in _NAMELESS]
+    if any(source.start <= cue.start < source.end <= cue.end for cue in cues):
+        return True
+    is_word = trace.text[source.start : source.end].isalpha()
+    return is_word and any(cue.act is Act.PRESS and cue.end == source.end for cue in cues)
 
 
 def _holds_a_post(source: Mention, trace: Trace) -> bool:

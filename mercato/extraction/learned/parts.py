@@ -51,6 +51,7 @@ class Parts:
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
+            "offering": self._offering,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -110,6 +111,17 @@ class Parts:
         if owner is not None and borrower is not None and owner != borrower:
             self._claimed[owner], self._home[owner], self._home[borrower] = _SURE, -math.inf, math.inf
             self._ruled_out[owner] = (*LADDER[:-1], *ENDS)
+
+    def _offering(self, wording: Wording) -> None:
+        """A club that seeks another for a player is his own; the network hears "seeks" and takes it for a suitor."""
+        club, being = wording.first(ClubName), wording.last(Being)
+        if being is None or club is None or (being.club is not None and not being.is_at(club)):
+            return
+        own, leaving = self._find(being, _MOVE, club), self._find(being, _EXIT)
+        # Where more is told of him, it may buy him and lend him on.
+        if own is not None and leaving is not None and own in self._likely(being, _MOVE) and self._is_named_once(being):
+            self._hand_over(own, leaving)
+            self._home[own], self._ruled_out[leaving] = math.inf, _BEYOND_INTEREST
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""

@@ -121,3 +121,5 @@ before_outlets: ["laut"]
 bare_clubs: true
 # A strange name beside these is no club.
 agency_words: ["agentur", "beraten von", "vertreten von"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

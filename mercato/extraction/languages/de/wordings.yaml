@@ -177,6 +177,8 @@ qualifiers:
     - "ist nicht mehr|länger spieler|trainer|cheftrainer [von]|[bei] <club>"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
+  offering:
+    - "<club> sucht|suchen noch|weiter? einen|nach_einem? neuen? verein|klub|club|leihklub|leihclub|leihverein|arbeitgeber für <person>"
   abroad:
     - "wechselt .. nach|in die? <country>|<competition>"
     - "vor einem? wechsel nach|in die? <country>|<competition>"

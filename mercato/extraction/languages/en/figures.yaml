@@ -154,3 +154,8 @@ times:
   past: ["last month", "last summer", "last year", "last season", "last january", "in the past", "years ago"]
 # Months that are a first name before a word with a capital.
 months_as_names: ["Jan"]
+# "two more years" is a length only between words that make it the rest of a contract: else it is mostly a renewal's.
+years_to_run:
+  before: ["has", "have", "with", "has only", "has just"]
+  between: ["more"]
+  behind: ["left", "remaining", "to run", "on his", "on her"]

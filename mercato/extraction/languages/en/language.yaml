@@ -106,3 +106,5 @@ pluperfect: ["had"]
 bare_clubs: true
 # A strange name beside these is no club.
 agency_words: ["agency", "represented by", "looked after by", "client of"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

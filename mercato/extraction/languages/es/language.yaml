@@ -89,3 +89,5 @@ before_outlets: ["según", "informa", "informó", "publica", "publicó", "supo",
 local_outlets: true
 # A strange name beside these is no club.
 agency_words: ["agencia", "representado por", "representada por"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

@@ -197,6 +197,8 @@ qualifiers:
     - "muy|demasiado poco para <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
+  offering:
+    - "<club> le|ya? busca|buscará una|un nueva|nuevo? cesión|préstamo para <person>"
   buyers:
     - "con <club> para [vender]"
     - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"

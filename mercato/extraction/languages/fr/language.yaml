@@ -91,3 +91,5 @@ club_tags: {"ANG": ["ENG", "WAL"], "ALL": ["GER"], "ITA": ["ITA"], "ESP": ["ESP"
 bare_clubs: true
 # A strange name beside these is no club.
 agency_words: ["agence", "représenté par", "conseillé par"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

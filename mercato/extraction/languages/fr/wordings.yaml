@@ -179,6 +179,8 @@ qualifiers:
     - "trop peu pour <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
+  offering:
+    - "<club> cherche|cherchera un nouveau? prêt pour <person>"
   buyers:
     - "avec <club> pour lui? vendre|céder|prêter"
     - "avec <club> pour lui laisser <person>|son"

@@ -87,3 +87,5 @@ money_asides: ["budget", "debiti", "ingaggio", "stipendio"]
 opening_prepositions: ["per"]
 # A strange name beside these is no club.
 agency_words: ["agenzia", "assistito da", "assistito dalla", "rappresentato da", "rappresentato dalla"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

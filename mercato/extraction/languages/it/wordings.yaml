@@ -166,6 +166,8 @@ qualifiers:
     - "insufficiente|insufficienti per|[da] <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
+  offering:
+    - "<club> cerca|cercherà un nuovo? prestito per <person>"
   buyers:
     - "interrompe|interrotto il prestito di <person> [da] <club>"
     - "[con] <club> per cedere|vendere|cedergli|cederle|prestare|prestargli|prestarle"

@@ -91,3 +91,5 @@ opening_prepositions: ["como", "sem"]
 before_outlets: ["segundo", "conforme", "noticia", "noticiou", "escreve", "avança", "sabe", "apurou", "espanhol", "catalão"]
 # A strange name beside these is no club.
 agency_words: ["agência", "representado por", "representado pela", "agenciado por", "agenciado pela"]
+# The networks have learned from hundreds of its articles.
+learned_articles: true

@@ -186,6 +186,9 @@ qualifiers:
     - "muito pouco para <club> ."
 # What the last club, person or outlet of a wording is to the deal.
 parts:
+  offering:
+    - "<club> procura|busca um? novo? clube|time|destino|empréstimo para <person>"
+    - "<club> procura|busca interessados em|por|para <person>"
   buyers:
     - "com <club> para vender|emprestar|ceder|repassar"
     - "com <club> para a saída|venda de|do|da"
