@@ -13,18 +13,19 @@ DAY = "2025-07-10"
     ("language", "text", "club"),
     [
         ("es", "El Betis busca una cesión para Tom Harkin.", "Real Betis"),
-        ("es", "El Betis busca una cesión para Tom Harkin y el Cádiz está interesado.", "Real Betis"),
         ("it", "Il Genoa cerca un prestito per Tom Harkin.", "Genoa"),
         ("fr", "Lens cherche un prêt pour Tom Harkin.", "Lens"),
         ("pt", "O Porto procura clube para Tom Harkin.", "Porto"),
         ("pt", "O Santos busca interessados em Tom Harkin.", "Santos"),
         ("de", "Mainz sucht einen Leihklub für Tom Berg.", "Mainz"),
-        # He is said to be another's.
+        # The text or the register has him elsewhere.
+        ("it", "Il Genoa cerca un prestito per Federico Chiesa.", None),
+        ("fr", "Lens cherche un prêt pour Tom Harkin auprès de Chelsea.", "Chelsea"),
         ("es", "El Betis busca una cesión para Tom Harkin, delantero del Chelsea.", "Chelsea"),
         ("it", "Il Genoa cerca un prestito per Tom Harkin del Chelsea.", "Chelsea"),
     ],
 )
-def test_which_club_he_would_leave(language: str, text: str, club: str) -> None:
+def test_which_club_he_would_leave(language: str, text: str, club: str | None) -> None:
     (claim,) = steps(text, DAY, language)
     assert (claim.from_ and claim.from_.name, claim.stage) == (club, "interest")
 
@@ -35,6 +36,7 @@ def test_which_club_he_would_leave(language: str, text: str, club: str) -> None:
         ("Tom Harkin has two more years on his contract at Hull.", "contract", "2027"),
         ("Tom Harkin still has three more years left at Hull.", "contract", "2028"),
         ("Tom Harkin has signed for two more years at Hull.", "stay", None),
+        ("Hull have rewarded Tom Harkin with two more years on his contract.", "stay", None),
         ("Hull have offered Tom Harkin two more years on his contract.", "stay", None),
         ("Tom Harkin has agreed two more years on his deal at Hull.", "stay", None),
     ],

@@ -115,11 +115,11 @@ class Parts:
     def _offering(self, wording: Wording) -> None:
         """A club that seeks another for a player is his own; the network hears "seeks" and takes it for a suitor."""
         club, being = wording.first(ClubName), wording.last(Being)
-        if being is None or club is None or (being.club is not None and not being.is_at(club)):
-            return
         own, leaving = self._find(being, _MOVE, club), self._find(being, _EXIT)
-        # Where more is told of him, it may buy him and lend him on.
-        if own is not None and leaving is not None and own in self._likely(being, _MOVE) and self._is_named_once(being):
+        if being is None or club is None or own is None or leaving is None or not self._is_named_once(being):
+            return  # where more is told of him, it may buy him and lend him on
+        is_elsewhere = being.person and being.person.spells and not self._trace.resolver.has_served(being, club)
+        if own in self._likely(being, _MOVE) and self._likeliest_home(being) in (None, own) and not is_elsewhere:
             self._hand_over(own, leaving)
             self._home[own], self._ruled_out[leaving] = math.inf, _BEYOND_INTEREST
 

@@ -156,6 +156,6 @@ times:
 months_as_names: ["Jan"]
 # "two more years" is a length only between words that make it the rest of a contract: else it is mostly a renewal's.
 years_to_run:
-  before: ["has", "have", "with", "has only", "has just"]
+  before: ["has", "have", "has only", "has just"]
   between: ["more"]
   behind: ["left", "remaining", "to run", "on his", "on her"]
