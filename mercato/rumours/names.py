@@ -161,8 +161,8 @@ class Names:
             return respaced.id
         if name:
             is_placed = "(" in name or "." in name  # "TNT Sports (Mexico)" is not the register's
-            titled = None if is_placed else self._titles.get(title_words(name))
-            known = self.register.outlet_ids.get(fold(name), titled)
+            known = self.register.outlet_ids.get(fold(name))
+            known = known or (None if is_placed else self._titles.get(title_words(name)))
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
 

@@ -9,8 +9,9 @@ from mercato.register import Register
 from mercato.rumours.echoes import compare
 from mercato.rumours.prints import print_of
 from mercato.sources import document_from_text
+from tests.gossip import GOSSIP
 from tests.rumours.echo_pairs import pairs, samples
-from tests.shared_data import SHARED, needs_shared
+from tests.shared_data import needs_shared
 
 
 def test_a_text_is_a_copy_of_itself_and_the_comparison_is_symmetric(register: Register) -> None:
@@ -44,7 +45,7 @@ def test_short_texts_are_never_copies(register: Register, text: str) -> None:
 @pytest.mark.long
 def test_precision_and_recall_on_the_held_out_half(register: Register) -> None:
     """At least 0.95 of what it calls a copy is one, and it finds at least 0.85 of them; so too with half hard pairs."""
-    made = pairs(register, SHARED / "data" / "gossip_2021_02_to_09.jsonl")
+    made = pairs(register, GOSSIP)
     assert len(made) >= 300
     detector = Detector(register)
     judged = [(pair, detector.judge(pair)) for pair in made if pair.held_out]

@@ -118,8 +118,8 @@ class Parts:
         own, leaving = self._find(being, _MOVE, club), self._find(being, _EXIT)
         if being is None or club is None or own is None or leaving is None or not self._is_named_once(being):
             return  # where more is told of him, it may buy him and lend him on
-        is_elsewhere = being.person and being.person.spells and not self._trace.resolver.has_served(being, club)
-        if own in self._likely(being, _MOVE) and self._likeliest_home(being) in (None, own) and not is_elsewhere:
+        is_its = self._likeliest_home(being) in (None, own) and not self._is_new_to(being, club)
+        if is_its and own in self._likely(being, _MOVE):
             self._hand_over(own, leaving)
             self._home[own], self._ruled_out[leaving] = math.inf, _BEYOND_INTEREST
 
@@ -175,10 +175,10 @@ class Parts:
     def _signature(self, wording: Wording) -> None:
         """A contract that is not called new is a newcomer's, where the register has his career and him elsewhere."""
         being, club = self._subject(wording), wording.last(ClubName)
-        if being is None or club is None or being.person is None or not being.person.spells:
+        if being is None or club is None:
             return
         is_home = self._likeliest_home(being) == self._find(being, _MOVE, club)
-        if is_home and not self._trace.resolver.has_served(being, club):
+        if is_home and self._is_new_to(being, club):
             self._newcomer(wording)
 
     def _no_stay(self, wording: Wording) -> None:
@@ -267,6 +267,10 @@ class Parts:
         events = (event for sentence in self._trace.sentences for event in sentence.events)
         his = (e for e in events if e.frame in STAYING and (not e.people or being in dict(e.people)))
         return not all(_meets(*event.span, self._explaining) for event in his)
+
+    def _is_new_to(self, being: Being, club: ClubName) -> bool:
+        """Whether the register has his career, and no time at this club in it."""
+        return bool(being.person and being.person.spells) and not self._trace.resolver.has_served(being, club)
 
     def _has_step(self, being: Being) -> bool:
         return any(self._likely(being, kind) for kind in (_MOVE, _EXIT, _STAY))
