@@ -52,7 +52,7 @@ DAMAGES: dict[str, Damage] = {
     "names in capitals": lambda text, names: names.sub(lambda name: name[0].upper(), text),
     "a menu above, tags below": lambda text, _: f"{MENU}\n\n{text}\n\nTags: Arsenal, Harry Kane",
     "all on one line (not mended)": lambda text, _: " ".join(text.split()),
-    "no space around names (not mended)": lambda text, names: names.sub(r"\1", text),
+    "no space around names": lambda text, names: names.sub(r"\1", text),
 }
 
 

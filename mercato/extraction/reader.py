@@ -22,6 +22,7 @@ from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
 from mercato.extraction.learned.trace import Reading, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.capitals import as_written, plainly
+from mercato.extraction.mentions.glued import Unglued, unglued
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.naming import Namer
 from mercato.extraction.mentions.ornaments import without_ornaments
@@ -84,9 +85,18 @@ class RuleReader:
         Lists and tables are read apart, by their layout.
         The networks score them in one pass, which may change a confidence in its last digit.
         """
-        apart = [self._apart(document) for document in documents]
+        spaced = [self._unglued(document) for document in documents]
+        apart = [self._apart(one.document) for one in spaced]
         read = self._read_all([one.prose for one in apart])
-        return [list(in_known_money(one.with_listed(claims))) for one, claims in zip(apart, read, strict=True)]
+        return [
+            [text.as_written(claim) for claim in in_known_money(one.with_listed(claims))]
+            for text, one, claims in zip(spaced, apart, read, strict=True)
+        ]
+
+    def _unglued(self, document: Document) -> Unglued:
+        if not self.reads(document.language):
+            return Unglued(document, document.text)
+        return unglued(document, self._for(document.language or "en")[1].parts)
 
     def _apart(self, document: Document) -> Apart:
         if not self.reads(document.language):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence, Set
+from collections.abc import Callable, Sequence, Set
 from dataclasses import fields, is_dataclass, replace
 from functools import lru_cache
 from typing import Any, TypeVar, cast
@@ -89,13 +89,18 @@ def _words(code: str) -> re.Pattern[str]:
 
 def as_written(record: _Record, text: str) -> _Record:
     """A record, or a tuple of them, with the words of all its spans taken from `text`."""
+    return with_spans(record, lambda span: Span(span.start, span.end, text[span.start : span.end]))
+
+
+def with_spans(record: _Record, changed: Callable[[Span], Span]) -> _Record:
+    """A record, or a tuple of them, with each of its spans `changed`."""
     made: Any = record
     if isinstance(record, Span):
-        made = Span(record.start, record.end, text[record.start : record.end])
+        made = changed(record)
     elif isinstance(record, tuple):
-        made = tuple(as_written(part, text) for part in record)
+        made = tuple(with_spans(part, changed) for part in record)
     elif is_dataclass(made) and not isinstance(made, type):
-        made = replace(made, **{field.name: as_written(getattr(made, field.name), text) for field in fields(made)})
+        made = replace(made, **{field.name: with_spans(getattr(made, field.name), changed) for field in fields(made)})
     if isinstance(record, Condition) and record.span and "  " in record.span.text:
         made = replace(made, text=" ".join(made.span.text.split()))  # with what was left unread
     return cast("_Record", made)

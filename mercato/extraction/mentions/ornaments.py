@@ -19,6 +19,7 @@ _BIRTHS = range(1955, 2013)  # a later year behind a name is that of a move or o
 _ONE_WORD = re.compile(r"(?:[ -]\w{1,20})? ")
 _BRACKETED = re.compile(r"\(([^()]{1,300})\)")
 _LINK = re.compile(LINK)
+_FLAG = re.compile("(?:[\U0001f1e6-\U0001f1ff]{2}|\U0001f3f4)(?=[,.]| [a-zß-ÿ(])")
 _BRACKET = 8  # items of "(San Juan de Aznalfarache, 1998)"
 _DESCRIPTION = 5  # items of "Chelsea and England attacking midfielder"
 _DESCRIBING = NATIONS | {ItemKind.CLUB, ItemKind.AGE}
@@ -32,6 +33,7 @@ def without_ornaments(text: str, rows: Sequence[Sentence], language: Language) -
         for span in (
             *_awards(text, row),
             *_pointers(text, row),
+            *_flags(text, row),
             *_wages(row.items, language),
             *_births(row.items, language),
         )
@@ -58,6 +60,13 @@ def _pointers(text: str, row: Sentence) -> Iterator[Offsets]:
         found = item.key == "(" and name.kind is ItemKind.PERSON and _BRACKETED.match(text, item.start, row.end)
         if found and (name_words()["pointers"].issuperset(found[1].lower().split(", ")) or _LINK.fullmatch(found[1])):
             yield found.span()
+
+
+def _flags(text: str, row: Sentence) -> Iterator[Offsets]:
+    """The flag behind a name inside a sentence, which would part the name from its verb."""
+    for flag in _FLAG.finditer(text, row.start, row.end):
+        if any(item.kind is ItemKind.PERSON and 0 <= flag.start() - item.end <= 1 for item in row.items):
+            yield flag.span()
 
 
 def _wages(items: list[Item], language: Language) -> Iterator[Offsets]:
