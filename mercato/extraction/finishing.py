@@ -10,7 +10,9 @@ from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.returns import with_returns
+from mercato.extraction.terms.calendar_seasons import CalendarSeasons
 from mercato.extraction.terms.dating import Dating
+from mercato.extraction.terms.yearless import with_possible_ends
 from mercato.model import Claim, ClaimKind, Document, EvidenceRole, Money, Wage
 
 _Sum = TypeVar("_Sum", Money, Wage)
@@ -18,23 +20,20 @@ NO_CURRENCY = "XXX"  # ISO 4217
 
 
 def finished(
-    claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], by_calendar_year: bool
+    claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], seasons: CalendarSeasons
 ) -> list[Claim]:
-    """The claims `with_returns` and `with_windows`, and with their voices and unnamed sources."""
-    claims = with_returns(claims, document, language, read)
+    """The claims `with_returns`, `with_possible_ends` and `with_windows`, and with their voices and unnamed sources."""
+    claims = list(with_possible_ends(with_returns(claims, document, language, read), document, language, seasons))
     speakers = Speakers(document, language, [(one.row, one.nodes) for one in read])
-    return speakers.credited(with_windows(claims, document, language, read, by_calendar_year))
+    return speakers.credited(with_windows(claims, document, language, read, seasons))
 
 
 def with_windows(
-    claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], by_calendar_year: bool
+    claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], seasons: CalendarSeasons
 ) -> list[Claim]:
-    """The claims with their times, by the sentences as the rules have `read` them.
-
-    `by_calendar_year` says that the seasons of the text's clubs end in December.
-    """
-    rows, events = [(one.row, one.marks) for one in read], (event for one in read for event in one.events)
-    return Dating(document, language, rows, events, by_calendar_year).dated(claims)
+    """The claims with their times, by the sentences as the rules have `read` them."""
+    rows, events = [(one.row, one.marks) for one in read], [event for one in read for event in one.events]
+    return Dating(document, language, rows, events, seasons).dated(claims)
 
 
 def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:

@@ -116,7 +116,7 @@ class RuleReader:
         rules, read = ruled.rules, ruled.read
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
         claims = unmixed(rules.conditions.finished(sure), rules.document, rules.language, read)
-        claims = finished(claims, rules.document, rules.language, read, rules.terms.by_calendar_year)
+        claims = finished(claims, rules.document, rules.language, read, rules.terms.seasons)
         return claims if rules.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:

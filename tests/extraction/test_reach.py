@@ -6,7 +6,7 @@ import pytest
 
 from mercato.model import Claim, ClaimKind, Stage
 from mercato.sources import document_from_text
-from tests.extraction.reading import reader
+from tests.extraction.reading import reader, steps
 
 
 def claims(text: str, language: str = "en", outlet: str | None = None) -> list[Claim]:
@@ -129,3 +129,11 @@ def test_a_clubs_own_site_need_not_name_the_club() -> None:
 def test_not_every_signing_on_it_is_the_clubs(outlet: str, text: str) -> None:
     goals = (claim.to or claim.club for claim in claims(text, outlet=outlet))
     assert {"Arsenal", "Roma"}.isdisjoint(club.name for club in goals if club)
+
+
+def test_a_paper_that_is_called_by_its_town_is_the_one_cited_before() -> None:
+    text = (
+        "Laut Marca will Real Madrid Florian Wirtz verpflichten. "
+        "Wie das Madrider Blatt berichtet, ist auch Barcelona an Jonathan Tah interessiert."
+    )
+    assert [[link.name for link in claim.attribution.chain] for claim in steps(text, language="de")] == [["Marca"]] * 2

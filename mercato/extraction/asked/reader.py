@@ -149,7 +149,7 @@ class ModelReader:
             answer = AnswerReader(names, figures, self.version, self.tally.dropped)
             found += answer.read(rows)
         claims = with_returns(with_clubs(merged(found)), document, trace.language, trace.sentences)
-        return with_windows(claims, document, trace.language, trace.sentences, trace.by_calendar_year)
+        return with_windows(claims, document, trace.language, trace.sentences, trace.seasons)
 
     def _answers(self, document: Document, part: Offsets, sentences: Sequence[Offsets]) -> Iterator[_Answer]:
         """Those about a part; where it is too much for the model, those about each half of it."""

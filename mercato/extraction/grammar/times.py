@@ -12,6 +12,7 @@ from datetime import date
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 
 SEASON_ENDS = 6  # June
+SEPTEMBER = 9
 WINDOW_MONTHS = {1: "winter", 6: "summer", 7: "summer", 8: "summer"}
 _BETWEEN_WINDOWS = (2, 3, 4, 5, 9, 10, 11)
 _NEXT_WINDOW = 6  # months; a shorter wait names no other window than the one ahead
@@ -52,6 +53,13 @@ class Time:
     """Whether it names a window only for who goes for nothing, as contracts end in the summer: "next year"."""
     if_over: bool = False
     """Whether it dates nothing that still goes on, as it is mostly told as background: "on deadline day"."""
+    means: str = ""
+    """Of a phrase that names a window, which of MEANINGS it has."""
+
+    @property
+    def is_year(self) -> bool:
+        """Whether it is told by its year alone."""
+        return self.until is None and len(self.date or "") == len("YYYY")
 
     @property
     def value(self) -> str | None:
@@ -67,7 +75,7 @@ def meant(means: str, day: date | None, start: int, end: int, length: Figure | N
     window = window_meant(means, day)
     if window is not None:
         two_sided, if_over = means in ("summer_coming", "winter_coming"), means in ("window_last", "deadline")
-        return Time(start, end, window, past=past, two_sided=two_sided, if_over=if_over)
+        return Time(start, end, window, past=past, two_sided=two_sided, if_over=if_over, means=means)
     match means:
         case "season_last" | "season_this":
             # In June the season that has just ended is the last one already.
@@ -124,6 +132,14 @@ def window_meant(means: str, day: date) -> str | None:
             return f"{this + 1 + (day.month > SEASON_ENDS)}-summer"
         case _:
             return None
+
+
+def window_before(time: Time, day: date) -> str | None:
+    """The window of a `two_sided` time that is known to lie behind; None where it may be the open one, or none."""
+    if time.window is None:
+        return None
+    year, _, season = time.window.partition("-")
+    return None if not time.date and WINDOW_MONTHS.get(day.month) == season else f"{int(year) - 1}-{season}"
 
 
 def _month(day: date, step: int) -> str:

@@ -33,6 +33,9 @@ def is_no_source(source: Mention, candidates: Candidates) -> bool:
         return False
     if _is_nameless(source, trace) or _only_describes(source, trace) or _is_plain_nouns(source, trace):
         return True
+    town, _, noun = link.name.lower().partition(" ")
+    if town in trace.language.towns and noun in trace.language.words["outlet_nouns"]:
+        return True  # "das Madrider Blatt"
     if link.name.lower() in name_words()["outlet_kinds"] or _is_run_in_heading(source, trace):
         return True
     is_plain = not is_title(link.name)

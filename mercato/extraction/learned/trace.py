@@ -87,7 +87,7 @@ class Trace:
         self.spans: list[Offsets] = []  # the characters that each token replaces
         self.mentions: list[Mention] = []
         self.ends: list[int] = []
-        self.by_calendar_year = rules.terms.by_calendar_year
+        self.seasons = rules.terms.seasons
         self._dates = rules.terms
         self._word = of_words(rules.language.code)
         self._idioms = load_idioms(rules.language.code)

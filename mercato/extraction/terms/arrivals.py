@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
@@ -17,13 +18,14 @@ from mercato.model import AT_HAND, Claim, EvidenceRole, Stage
 
 _ELSEWHERE = (ItemKind.CLUB, ItemKind.COUNTRY, ItemKind.COMPETITION, ItemKind.PERSON)
 _OTHER_SENSES = ("no_arrival", "pre_contract")
+_COMING, _PAST = ("join", "acquire"), ("past", "pp")
 _REFLEXIVE = len("se ")
 
 
 class Arrivals:
-    """The steps of one document by which somebody is sure to come, and has not come yet."""
+    """The steps of one document by which somebody is sure to come, or has come."""
 
-    def __init__(self, text: str, language: Language, events: Iterable[Event], times: StepTimes) -> None:
+    def __init__(self, text: str, language: Language, events: Sequence[Event], times: StepTimes) -> None:
         self._text, self._times = text, times
         self._other_sense = any_of(frozenset().union(*(language.words.get(name, ()) for name in _OTHER_SENSES)))
         self._parting = re.compile(", |" + any_of(language.words["conjunctions"] | language.words["breaks"]).pattern)
@@ -31,6 +33,8 @@ class Arrivals:
         self._drops_subjects = "dropped_subjects" in language.words["switches"]
         self._of: dict[str, list[Event]] = defaultdict(list)
         self._of_nobody: dict[int, Event] = {}  # by where the sentence before begins
+        self._auxiliaries = tuple(f" {word} " for word in language.words.get("perfect", ()))
+        self._taken = sorted(event.span for event in filter(self._is_taken, events))
         for event in filter(_is_to_come, events):
             if len(event.people) == 1 and event.frame == "join":
                 self._of[event.people[0][0].name].append(event)
@@ -52,6 +56,19 @@ class Arrivals:
             if not was_planned and not self._other_sense.search(self._text, start, end):
                 times = (time for time in told.times if start <= time.start < end)
                 yield told._replace(times=[time for time in times if self._is_of(event, time, claim)])
+
+    def has_come(self, time: Time) -> bool:
+        """Whether a time is that of a step in a past tense: "joined Leeds in August", "im August gewechselt"."""
+        row, at = self._times.row(time.start), bisect_left(self._taken, (time.start, time.start))
+        beside = (span for span in self._taken[max(at - 1, 0) : at + 1] if row.start <= span[0] < row.end)
+        gaps = ((min(end, time.end), max(start, time.start)) for start, end in beside)
+        is_bound = any(self._times.is_plain(*gap) and not self._parting.search(self._text, *gap) for gap in gaps)
+        return is_bound and self._times.is_point(time) and not self._other_sense.search(self._text, row.start, row.end)
+
+    def _is_taken(self, event: Event) -> bool:
+        """A participle may be written as the present is: "a rejoint"."""
+        is_past = event.entry.form in _PAST or self._text.endswith(self._auxiliaries, 0, event.span[0])
+        return is_past and event.frame in _COMING and event.stage is Stage.DONE
 
     def _clause(self, event: Event) -> Offsets:
         row, (first, last) = self._times.row(event.span[0]), event.span
@@ -83,4 +100,4 @@ class Arrivals:
 
 def _is_to_come(event: Event) -> bool:
     is_sure = event.stage in (*AT_HAND, Stage.DONE) and not (event.negated or event.conditional)
-    return event.frame in ("join", "acquire") and is_sure and event.entry.form not in ("past", "pp")
+    return event.frame in _COMING and is_sure and event.entry.form not in _PAST

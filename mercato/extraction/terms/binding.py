@@ -13,6 +13,7 @@ from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.terms.amounts import Amount, distance
+from mercato.extraction.terms.calendar_seasons import calendar_seasons
 from mercato.extraction.terms.deals import told_deals
 from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.term_dates import TermDates
@@ -36,9 +37,8 @@ class TermReader(TermDates):
         self.resolver = resolver
         self.day = day
         self.text = text
-        clubs = [resolver.register.clubs.get(key) for key in resolver.named]
-        countries = {club.country for club in clubs if club is not None}
-        self.by_calendar_year = bool(countries) and countries <= resolver.register.calendar.by_calendar_year
+        self.seasons = calendar_seasons(resolver.register, resolver.named)
+        self.language = language
         self.until_words = language.words.get("until_words", frozenset())
         self.hindsight = language.words.get("hindsight", frozenset())
         self.other_times = OtherTimes(self.day, language)

@@ -8,6 +8,7 @@ and of the learned step alike.
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -16,14 +17,15 @@ from typing import NamedTuple
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch
-from mercato.extraction.grammar.times import Time, window_meant
+from mercato.extraction.grammar.times import SEASON_ENDS, SEPTEMBER, Time, window_before, window_meant
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.arrivals import Arrivals
-from mercato.extraction.terms.step_times import AFTERMATH, SEPTEMBER, StepTimes, TimedStretch, is_year
+from mercato.extraction.terms.calendar_seasons import CalendarSeasons
+from mercato.extraction.terms.step_times import AFTERMATH, StepTimes, TimedStretch
 from mercato.model import (
     AT_HAND,
     LOANS,
@@ -70,12 +72,12 @@ class Dating:
         document: Document,
         language: Language,
         read: Sequence[tuple[Sentence, list[Mark]]],
-        events: Iterable[Event],
-        by_calendar_year: bool = False,
+        events: Sequence[Event],
+        seasons: CalendarSeasons,
     ) -> None:
         self._document = document
-        self._by_calendar_year = by_calendar_year
-        self._times = StepTimes(document, language, read, by_calendar_year)
+        self._seasons = seasons
+        self._times = StepTimes(document, language, read, seasons)
         self._arrivals = Arrivals(document.text, language, events, self._times)
         self._at_expiry = any_of(language.words.get("at_expiry", frozenset()))
         self._persisting = any_of(language.words.get("persisting", frozenset()))
@@ -108,20 +110,29 @@ class Dating:
             if when is None and _is_open(claim):
                 name = claim.person.name
                 when = ends[name] if claim.deal is Deal.FREE and name in ends else ahead.get(name)
-            if when is None and claim.kind in _LEAVING and claim.person.name not in contracted:
-                when = self._next_expiry(claim, day)
+            if when is None and claim.kind in _LEAVING:
+                if claim.person.name not in contracted:
+                    when = self._next_expiry(claim, day)
+                elif claim.stage in SETTLED and self._free_by(self._pre_contract, claim):
+                    when = ends.get(claim.person.name)
             dated.append(claim if claim.when else _with(claim, when))
         return dated
 
     def _next_expiry(self, claim: Claim, day: date) -> Timing | None:
-        """ "when his contract ends", said in the autumn or the winter with no year, is the summer ahead."""
-        is_free = claim.deal in (None, Deal.FREE) and claim.stage not in _FAILED
-        if not is_free or day.month not in _BEHIND["summer"] or self._by_calendar_year:
+        """The summer ahead for a pre-contract, and from the autumn to January for "when his contract ends"."""
+        if day.month in _SUMMER or self._seasons.of_all:
+            return None
+        is_waiting = claim.stage is not Stage.DONE and day.month in _BEHIND["summer"]  # who has come is there
+        words = self._free_by(self._at_expiry if is_waiting else self._pre_contract, claim)
+        return self._timing(*words, f"{day.year + (day.month > SEASON_ENDS)}-summer") if words else None
+
+    def _free_by(self, ahead: re.Pattern[str], claim: Claim) -> tuple[int, int] | None:
+        """Where such words stand in the clause of a step that costs no fee and has not failed."""
+        if claim.deal not in (None, Deal.FREE) or claim.stage in _FAILED:
             return None
         clauses = (self._clause(e.span) for e in claim.evidence if e.role in _STEP_ROLES)
-        ahead = self._pre_contract if claim.stage is Stage.DONE else self._at_expiry  # who has come is there
         words = next(filter(None, (ahead.search(self._document.text, *clause) for clause in clauses)), None)
-        return self._timing(*words.span(), f"{day.year + (day.month > 1)}-summer") if words else None
+        return words.span() if words else None
 
     def _clause(self, words: Span) -> tuple[int, int]:
         """The characters around some words, as far as the next comma on either side."""
@@ -214,21 +225,34 @@ class Dating:
         for time in told.times:
             if (time.if_free and claim.deal is not Deal.FREE) or (time.if_over and goes_on):
                 continue
-            if window := _past_window(time, told.stretch, claim, day):
+            before = window_before(time, day) if self._has_come(time, told, claim) else None
+            if window := before or _past_window(time, told.stretch, claim, day):
                 return _Dated(self._timing(time.start, time.end, window), behind=True)
             if time.past or (time.two_sided and not _is_ahead(time, told.stretch, day)):
                 continue
-            if window := _coming_window(time, day) or _turn_of_year(time, claim):
+            abroad = self._seasons.window(time, claim, day, self._times.is_aim(time))
+            if window := abroad or _coming_window(time, day) or _turn_of_year(time, claim):
                 if self._dates_a_pre_contract(time, told.stretch, claim, day):
                     window = window.replace("winter", "summer")  # signed in a contract's last six months, for its end
                 return _Dated(self._timing(time.start, time.end, window), behind=False)
-            if time.date and time.until is None and not is_year(time):
+            if time.date and time.until is None and not time.is_year:
                 return _Dated(replace(self._timing(time.start, time.end, None), date=time.date), behind=False)
+        return self._in_aftermath(told, claim, day)
+
+    def _in_aftermath(self, told: TimedStretch, claim: Claim, day: date) -> _Dated | None:
+        """In the weeks after a deadline, what is told in the past tense is of that window."""
         season = AFTERMATH.get(day.month)
         if season and told.in_body and claim.kind in _LEAVING and claim.role is Role.PLAYER:
+            for time in (time for time in told.times if time.two_sided and told.stretch.is_past):
+                if claim.stage not in SETTLED and (window := window_before(time, day)):  # an earlier one is named
+                    return _Dated(self._timing(time.start, time.end, window), behind=True)
             words = self._looking_back(told.stretch, claim, day)
             return _Dated(self._timing(*words, f"{day.year}-{season}"), behind=True) if words else None
         return None
+
+    def _has_come(self, time: Time, told: TimedStretch, claim: Claim) -> bool:
+        """Whether "in August" is the last one, however long ago, as the step was taken then."""
+        return time.two_sided and claim.stage is Stage.DONE and told.in_body and self._arrivals.has_come(time)
 
     def _dates_a_pre_contract(self, time: Time, stretch: Stretch, claim: Claim, day: date) -> bool:
         """Whether a time is that of signing one. What is settled before January may be for a move in January."""
@@ -280,7 +304,7 @@ def _is_open(claim: Claim) -> bool:
 
 def _past_window(time: Time, stretch: Stretch, claim: Claim, day: date) -> str | None:
     """The closed window that a time stands for in this stretch, if any."""
-    if is_year(time):  # most of a year's business is its summer's
+    if time.is_year:  # most of a year's business is its summer's
         return f"{time.date}-summer" if time.past and stretch.is_past else None
     if time.window is None:
         last_month = time.past and time.date == f"{day.year}-{day.month - 1:02d}" and day.month in AFTERMATH
@@ -308,7 +332,7 @@ def _coming_window(time: Time, day: date) -> str | None:
     """The window that a time ahead stands for: "in 2027" and, from October on, "this summer" are a later year's."""
     if time.window == f"{day.year}-summer" and day.month > SEPTEMBER:
         return f"{day.year + 1}-summer"
-    if is_year(time) and str(time.date) > str(day.year):
+    if time.is_year and str(time.date) > str(day.year):
         return f"{time.date}-summer"
     year, _, month = (time.date or "").partition("-")
     if time.until and not month and f"{year}-07" > f"{day:%Y-%m}":  # "for 2027-28"

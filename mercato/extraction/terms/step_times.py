@@ -14,16 +14,17 @@ from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.thesaurus import load_thesaurus
-from mercato.extraction.grammar.times import Time
+from mercato.extraction.grammar.times import SEPTEMBER, Time
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark
+from mercato.extraction.terms.calendar_seasons import CalendarSeasons
 from mercato.extraction.terms.scene import times_of
+from mercato.extraction.terms.yearless import has_expired, is_next
 from mercato.model import BlockKind, Claim, Deal, Document
 
-SEPTEMBER = 9
 AFTERMATH = {2: "winter", SEPTEMBER: "summer"}
 """The months that begin with the big leagues' deadlines, and the windows that these end."""
 
@@ -39,6 +40,7 @@ _YEAR = re.compile(r" (?:\w+ )?\d{4}")
 _CAREER = frozenset({"injury", "play", "win_lose", "personal", "renew"})
 _COMING = frozenset({"arrive", "sign"})
 _MARKET = _COMING | {"leave", "sell", "free", "expire", "want", "target", "offer", "contact", "negotiate", "agree"}
+_FAR = (Deal.FREE, "summer_this")  # "sell this summer, or lose him for nothing next summer"
 _BOUGHT_LATER = (Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION)
 
 
@@ -58,13 +60,13 @@ class StepTimes:
         document: Document,
         language: Language,
         read: Sequence[tuple[Sentence, list[Mark]]],
-        by_calendar_year: bool,
+        seasons: CalendarSeasons,
     ) -> None:
         def words(name: str) -> frozenset[str]:
             return frozenset(language.words.get(name, ()))
 
         self._document = document
-        self._by_calendar_year = by_calendar_year
+        self._language = language
         self._read = read
         self._starts = [row.start for row, _ in read]
         self._tenses = tenses_of(language.code)
@@ -80,6 +82,8 @@ class StepTimes:
         self._linking = language.articles.union(language.preposition_roles)
         self._of_a_move = self._linking | words("of_a_move")
         self._places = frozenset(word for word, role in language.preposition_roles.items() if role == "place")
+        self._before_years = self._places | self._meant_for if seasons.clubs else self._places  # "reforço para 2026"
+        self._at_a_time, self._birthdays = words("at_a_time"), any_of(words("birthdays"))
         self._told: dict[int, list[TimedStretch]] = {}
 
     def row(self, place: int) -> Sentence:
@@ -128,6 +132,12 @@ class StepTimes:
         aims = self._aiming.finditer(text, max(time.start - _LEAD, 0), time.end)
         return any(self._linking.issuperset(text[words.end() : time.start].split()) for words in aims)
 
+    def is_point(self, time: Time) -> bool:
+        """Whether it tells when, and not from or for when: "in August", "ad agosto", but not "a partire da luglio"."""
+        lead = self._document.text[max(time.start - _LEAD, 0) : time.start].lower().split()[-1:]
+        first = self._document.text[time.start : time.end].lower().split()[0]
+        return not self._at_a_time.isdisjoint((*lead, first))
+
     def is_plain(self, start: int, end: int) -> bool:
         """Whether some characters of a sentence hold nothing but names and the words that go with any move."""
         names = [item for item in self.row(start).items if item.kind in _NAMES]
@@ -172,15 +182,37 @@ class StepTimes:
         assert self._document.published is not None
         day = self._document.published.day
         times = times_of(row.items, marks, day, behind=False, last=self._last)
-        if self._by_calendar_year:
-            times = [_at_turn_of_year(time, marks, day) for time in times]
+        may_be_far = any(mark.entry.category == "contracts" or mark.entry.name in _FAR for mark in marks)
+        times = [self._as_next(time, day, may_be_far) for time in times]
         if not times and day.month not in AFTERMATH:
             return
         in_body = row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM)  # "wanted by Leeds" has lost its "is"
         for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
             inside = (time for time in times if stretch.start <= time.start < stretch.end)
             own = [self._aimed(time) for time in inside if self._may_be_a_steps(time, stretch, row, marks)]
+            own = [time for time in own if not self._is_of_no_step(time, stretch)]
             yield TimedStretch(stretch, own, in_body)
+
+    def _as_next(self, time: Time, day: date, may_be_far: bool) -> Time:
+        """ "next January" lies ahead, in January too.
+
+        A move "next summer" is then set against one now; a contract that ends so may well have 18 months left.
+        """
+        if not time.window or not is_next(self._document.text, time.start, time.end, self._language):
+            return time
+        if time.means == "summer_next" and day.month == 1 and not may_be_far:
+            return replace(time, window=f"{day.year}-summer")
+        if time.date == f"{day:%Y-%m}":
+            return replace(time, window=f"{day.year + 1}{time.window[4:]}", date=f"{day.year + 1}-{day:%m}")
+        return replace(time, two_sided=False)
+
+    def _is_of_no_step(self, time: Time, stretch: Stretch) -> bool:
+        """ "who turns 20 in July", "whose contract expired in June": neither lies ahead of a move."""
+        text = self._document.text
+        if stretch.opener in self._describing and self._birthdays.search(text, stretch.start, stretch.end):
+            is_all = not _WORD.search(text, time.end, stretch.end)  # not "... and can then move"
+            return is_all and _MARKET.isdisjoint(self._classes(stretch.start, stretch.end))
+        return not time.past and has_expired(text, time.start, time.end, self._language)
 
     def _aimed(self, time: Time) -> Time:
         """ "for the summer" lies ahead beside any tense."""
@@ -203,7 +235,7 @@ class StepTimes:
         behind_names = takewhile(lambda item: not isinstance(item.value, ClubName | PersonName), reversed(leading))
         if any(item.key in self._bounding and item.start < time.start for item in behind_names):
             return False
-        if is_year(time) and text[time.start].isdigit() and self._places.isdisjoint(before[-2:]):
+        if time.is_year and text[time.start].isdigit() and self._before_years.isdisjoint(before[-2:]):
             return False
         owners = (m for m in marks if stretch.start <= m.start <= time.end and time.start - m.end <= _OWNER_REACH)
         near = [m.entry for m in owners if m.entry.category != "contracts" or not self._is_for_a_step(m, time)]
@@ -225,11 +257,6 @@ class StepTimes:
         return self._prepositions.get(last) == "goal" and len(between) > 1 and between[0] not in self._linking
 
 
-def is_year(time: Time) -> bool:
-    """Whether a time is told by its year alone."""
-    return time.until is None and len(time.date or "") == len("YYYY")
-
-
 def _is_all_of(claim: Claim, row: Sentence, start: int) -> bool:
     """Whether a sentence names nobody but a claim's person, and from a character on no club but its two."""
     clubs = {club.name for club in (claim.to, claim.from_) if club}
@@ -241,12 +268,3 @@ def _is_all_of(claim: Claim, row: Sentence, start: int) -> bool:
 def _is_just_before(end: int, time: Time, text: str) -> bool:
     """Whether no more than a preposition and an article stand between a character and a time."""
     return len(text[end : time.start].split()) <= 2 and "," not in text[end : time.start]
-
-
-def _at_turn_of_year(time: Time, marks: list[Mark], day: date) -> Time:
-    """Where the season is the calendar year, it ends and the next begins in the winter's window."""
-    said = {m.entry.name for m in marks if m.entry.category == "when" and (m.start, m.end) == (time.start, time.end)}
-    if said.isdisjoint(("season_end", "season_next")):
-        return time
-    is_about_to_begin = "season_next" in said and day.month == 1
-    return replace(time, window=f"{day.year + (not is_about_to_begin)}-winter")

@@ -6,13 +6,16 @@ from datetime import date
 
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
-from mercato.extraction.grammar.language import TIME_LEFT
+from mercato.extraction.grammar.language import TIME_LEFT, Language
 from mercato.extraction.grammar.times import figure_in
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
+from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.amounts import year_month
+from mercato.extraction.terms.calendar_seasons import CalendarSeasons
 from mercato.extraction.terms.other_times import OtherTimes
 from mercato.extraction.terms.term_tools import LINK_REACH, figure_of
+from mercato.extraction.terms.yearless import is_next
 
 NEAR = 12
 _SIGNING = frozenset({"join", "acquire", "renew"})
@@ -22,8 +25,9 @@ class TermDates:
     """Reads the dates that belong to a contract or a step."""
 
     day: date | None
-    by_calendar_year: bool
-    """Whether the seasons of all clubs of the text end in December."""
+    text: str
+    seasons: CalendarSeasons
+    language: Language
     until_words: frozenset[str]
     hindsight: frozenset[str]
     other_times: OtherTimes
@@ -42,7 +46,7 @@ class TermDates:
             year = figure_of(behind, ItemKind.DATE)
             if year and year.date and year.date[:4].isdigit() and (linked or behind.start == node.end + 1):
                 return self.dated(year.date)[:4], (node.start, behind.end)
-        found = year_month(time.name, self.day, self.by_calendar_year)
+        found = year_month(time.name, self.day, self.seasons.of_all)
         return (found, (node.start, node.end)) if found is not None else None
 
     def end_after(self, items: list[Item], mark: Mark) -> tuple[str, Offsets] | None:
@@ -66,10 +70,13 @@ class TermDates:
         return year.isdigit() and self.day is not None and int(year) >= self.day.year
 
     def dated_among(self, figure: Figure, nodes: list[Node]) -> str:
-        """As `dated`, but a month may have its year from the words behind it: "June next year"."""
+        """As `dated`, but a month may have its year from words beside it: "June next year", "next June" in June."""
         written = figure.date or ""
+        if self.day is None or not written.startswith("XXXX"):
+            return self.dated(written)
         behind = (node for node in nodes if 0 <= node.start - figure.end <= LINK_REACH)
-        if self.day and written.startswith("XXXX") and any(node.has("time", "year_next") for node in behind):
+        is_a_year_off = written[5:] == f"{self.day:%m}" and is_next(self.text, figure.start, figure.end, self.language)
+        if is_a_year_off or any(node.has("time", "year_next") for node in behind):
             return f"{self.day.year + 1}{written[4:7]}"
         return self.dated(written)
 
@@ -124,9 +131,19 @@ class TermDates:
             ends = ends or (at > 1 and nodes[at - 1].has("articles") and nodes[at - 2].key in self.until_words)
             written = figure.date if figure is not None and not ends else None
             is_behind = (written and self._before_now(written)) or node.has("time", "past")
+            is_behind = is_behind or (written is not None and self._dates_a_renewal(written, nodes[:at], draft.event))
             if is_behind and not self.other_times.holds(nodes, draft.event.span, node.start, written):
                 return True
         return False
+
+    def _dates_a_renewal(self, written: str, before: list[Node], step: Event) -> bool:
+        """ "renewed in September", however long ago; but not in a month in which contracts end."""
+        if step.frame != "renew" or not written.startswith("XXXX") or written[5:7] in ("06", "12", f"{self.day:%m}"):
+            return False
+        between = [node for node in before if node.start >= step.span[1]]
+        is_point = any(node.key in self.language.words.get("at_a_time", ()) for node in between[-1:])
+        is_point = is_point and step.entry.form in ("past", "pp")
+        return is_point and all(n.kind is NodeKind.CLUB or n.has("prep") or n.has("articles") for n in between)
 
     def _before_now(self, written: str) -> bool:
         assert self.day is not None

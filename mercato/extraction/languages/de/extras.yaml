@@ -3,6 +3,7 @@ when:
   summer_this: ["in diesem sommer", "diesen sommer", "noch in diesem sommer"]
   summer_coming: ["im sommer", "zum sommer", "für den sommer", "in der sommerpause", "im sommertransferfenster", "zur neuen saison", "zur kommenden saison", "einen|einem sommerwechsel|sommertransfer|sommer-wechsel|sommer-transfer"]
   summer_ahead: ["im kommenden sommer", "im nächsten sommer", "nächsten sommer", "kommenden sommer"]
+  summer_next: ["im|zum sommer nächsten|kommenden jahres"]
   winter_next: ["anfang nächsten|nächstes|kommenden jahres|jahr"]
   window_last: ["vergangenen|letzten|abgelaufenen transferperiode|transferfenster"]
   winter_closed: ["vergangenen|letzten wintertransferfenster|wintertransferperiode"]
@@ -111,6 +112,13 @@ delayed: ["zieht sich hin", "zieht sich in die länge", "verzögert sich"]
 year_ranges: ["von bis", "zwischen und"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["vergangenen", "letzten"]
+next_of_its_name: ["nächsten", "kommenden"]
+# Before a month or a season: when something happened.
+at_a_time: ["im", "am"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["vertrag", "kontrakt", "arbeitspapier"]
+expired: ["auslief", "ausgelaufen", "abgelaufen", "endete"]
+unexpired: ["wäre", "bis", "wenn", "sobald", "nächsten", "kommenden"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte", "ausgeliehen", "verliehen"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.

@@ -81,6 +81,7 @@ times:
   summer_this: ["in diesem sommer", "diesen sommer", "am ende dieses sommers"]
   summer_coming: ["im sommer", "zum sommer", "bis zum sommer", "bis sommer"]
   summer_ahead: ["im kommenden sommer", "im nächsten sommer", "nächsten sommer"]
+  summer_next: ["im|zum|bis sommer nächsten|kommenden jahres"]
   january_coming: ["im winter", "im januar", "in der winterpause", "im kommenden winter"]
   season_next: ["in der kommenden saison", "in der neuen saison", "in der nächsten saison", "kommende saison"]
   year_next: ["nächstes jahr", "im nächsten jahr", "im kommenden jahr", "nächsten jahres", "kommenden jahres"]

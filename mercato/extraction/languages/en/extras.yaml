@@ -142,6 +142,15 @@ delayed: ["drags on", "dragging on", "has been delayed", "is delayed"]
 year_ranges: ["from to", "between and", "from until"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["last"]
+next_of_its_name: ["next"]
+# Before a month or a season: when something happened.
+at_a_time: ["in", "on"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contract", "deal"]
+expired: ["expired", "ran out", "ended", "came to an end", "lapsed"]
+unexpired: ["was leaving", "would", "could", "should", "until", "next", "if", "once", "had been", "has been", "have been"]
+# The time beside one of these is no move's: "who turns 20 in July".
+birthdays: ["turns", "will turn", "birthday"]
 # The auxiliaries of a tense that takes no past year: "has signed" is news, whatever year stands near.
 present_perfect: ["has", "have", "they've", "we've", "who've"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.

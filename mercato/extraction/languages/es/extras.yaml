@@ -10,7 +10,7 @@ when:
   year_next: ["el año que viene", "el próximo año"]
   deadline: ["el último día de|del mercado", "los últimos días de|del mercado"]
   summer_last: ["el verano pasado", "el pasado verano", "pasado|último mercado estival", "pasado|último mercado de verano"]
-  winter_coming: ["en enero", "este invierno", "en el mercado de invierno", "en el mercado invernal", "en invierno", "este enero", "para|al el? mercado de invierno", "para|al el? mercado invernal", "en la ventana invernal", "en la ventana de invierno"]
+  winter_coming: ["el próximo invierno", "próximo mercado de invierno", "próximo mercado invernal", "en enero", "este invierno", "en el mercado de invierno", "en el mercado invernal", "en invierno", "este enero", "para|al el? mercado de invierno", "para|al el? mercado invernal", "en la ventana invernal", "en la ventana de invierno"]
   winter_last: ["el invierno pasado", "el pasado enero", "el pasado invierno"]
   season_end: ["a final de temporada", "al final de la temporada", "al término de la temporada", "a final de curso", "cuando acabe la temporada", "al acabar la temporada", "al finalizar|concluir la temporada", "cuando termine|finalice la temporada", "al final de esta temporada"]
   season_next: ["la próxima temporada", "la temporada que viene", "el próximo curso", "para el? verano", "de cara al verano", "la próxima campaña", "el curso que viene", "para|al el? mercado estival", "desde la próxima temporada", "al próximo curso", "próximo mercado estival", "próximo mercado de verano"]
@@ -119,6 +119,15 @@ delayed: ["se retrasa", "se demora", "se alarga", "se dilata", "se enquista", "s
 year_ranges: ["entre y", "de a", "desde hasta"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["pasado"]
+next_of_its_name: ["próximo"]
+# Before a month or a season: when something happened.
+at_a_time: ["en"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contrato", "vínculo", "vinculación"]
+expired: ["expiró", "venció", "terminó", "acabó", "finalizó", "concluyó"]
+unexpired: ["hasta", "próximo"]
+# The time beside one of these is no move's: "who turns 20 in July".
+birthdays: ["cumplirá", "cumpleaños"]
 present_perfect: ["ha", "han"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "comprado", "compró", "pagó", "aterrizó", "cedido"]

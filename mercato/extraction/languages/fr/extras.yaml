@@ -118,6 +118,15 @@ delayed: ["traîne", "s'éternise", "prend du retard", "tarde à"]
 year_ranges: ["de à", "entre et"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["dernier"]
+next_of_its_name: ["prochain"]
+# Before a month or a season: when something happened.
+at_a_time: ["en"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contrat", "bail"]
+expired: ["a expiré", "a pris fin", "s'est terminé", "s'est achevé", "est arrivé à son terme", "est arrivé à échéance"]
+unexpired: ["jusqu'en", "jusqu'au", "jusqu'à", "prochain"]
+# The time beside one of these is no move's: "who turns 20 in July".
+birthdays: ["fêtera", "anniversaire"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué", "prêté"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.

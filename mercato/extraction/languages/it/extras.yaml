@@ -117,6 +117,15 @@ delayed: ["per le lunghe", "slitta", "si allungano i tempi", "i tempi si allunga
 year_ranges: ["dal al"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["scorso"]
+next_of_its_name: ["prossimo"]
+# Before a month or a season: when something happened.
+at_a_time: ["a", "ad", "in"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contratto", "accordo"]
+expired: ["è scaduto", "era scaduto", "contratto scaduto", "è terminato", "si è concluso"]
+unexpired: ["sarebbe", "sarà", "fino", "prossimo"]
+# The time beside one of these is no move's: "who turns 20 in July".
+birthdays: ["compirà", "compie", "compleanno"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivato", "arrivata", "acquistato", "acquistata", "preso", "prelevato", "pagato", "pagata", "costato", "costata", "comprato", "approdato", "sbarcato", "arrivò", "costò", "prestato"]
 no_outlets: ["rettifica", "correzione", "aggiornamento", "precisazione", "analisi", "riepilogo", "editoriale"]

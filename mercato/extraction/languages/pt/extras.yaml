@@ -117,6 +117,15 @@ delayed: ["arrasta-se", "se arrasta", "atrasa-se", "está atrasada"]
 year_ranges: ["entre e", "de a"]
 # Beside a month one of these makes it the one that has gone: "last January".
 last_of_its_name: ["passado", "último"]
+next_of_its_name: ["próximo"]
+# Before a month or a season: when something happened.
+at_a_time: ["em", "no"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contrato", "vínculo"]
+expired: ["expirou", "terminou", "acabou", "encerrou"]
+unexpired: ["até", "próximo"]
+# The time beside one of these is no move's: "who turns 20 in July".
+birthdays: ["completará", "aniversário"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
