@@ -12,12 +12,14 @@ from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.ledger.search import document_numbers
 from mercato.model.languages import is_foreign, language_codes
+from mercato.rumours.contracts import NEWEST_CONTRACTS, Held, contracts_of
 from mercato.rumours.entries import with_sides
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import parts
 
 if TYPE_CHECKING:
     from mercato.ledger import ClaimFilter, StoredClaim
+    from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook
     from mercato.rumours.names import Names
 
@@ -54,6 +56,11 @@ def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | 
         for name in names:
             found += _those(is_his, partial(_of_any_side, book, publishers=publishers), replace(asked, person=name))
     return _newest(found, asked.limit)
+
+
+def contracts_asked(book: RumourBook, person: str, theirs: Sequence[Rumour]) -> dict[str, Held]:
+    """The last contract of each whom a name may mean, by his key; `theirs` are the rumours that the name finds."""
+    return contracts_of(book, theirs, claims_asked(book, replace(NEWEST_CONTRACTS, person=person)))
 
 
 def _those(

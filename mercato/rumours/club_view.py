@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from itertools import islice
 
 from mercato.model import ENDS, ClaimKind
 from mercato.model.rumours import Rumour, RumourStatus
@@ -59,9 +58,9 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     ins: list[Rumour] = []
     outs: list[Rumour] = []
     stays: list[Rumour] = []
-    by_person: dict[str, list[Rumour]] = {}
+    seen: list[Rumour] = []
     for rumour in book.iterate(RumourFilter(club=name, window=window, not_before=earliest)):
-        by_person.setdefault(rumour.person, []).append(rumour)
+        seen.append(rumour)
         kept = _side(book, name, rumour, ins, outs, stays)
         if kept is not None and len(kept) <= MOST and (not open_only or _is_of_today(rumour, book.now)):
             kept.append(rumour)
@@ -71,7 +70,7 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     more = {"in": more_in, "out": more_out, "stay": len(stays) > MOST or (more_in and more_out)}
     del ins[MOST:], outs[MOST:], stays[MOST:]
     return ClubView(
-        tuple(ins), tuple(outs), tuple(stays), tuple(islice(contracts_at(book, name, by_person.values()), MOST)),
+        tuple(ins), tuple(outs), tuple(stays), tuple(contracts_at(book, name, seen, window, open_only)),
         tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]),
     )  # fmt: skip
 

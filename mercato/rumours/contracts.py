@@ -1,13 +1,15 @@
-"""Until when somebody is bound: by the rumours on him, or by what is said of his contract where there are none."""
+"""Until when somebody is bound: by the rumours on him, or by what is said of his contract outside them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from math import inf
 from typing import NamedTuple
 
-from mercato.ledger import ClaimFilter
-from mercato.model import ClaimKind
+from mercato.ledger import ClaimFilter, StoredClaim
+from mercato.model import AT_HAND, ClaimKind
 from mercato.model.rumours import Conflict, Rumour
 from mercato.register.seasons import order
 from mercato.rumours import conflicts
@@ -18,88 +20,147 @@ from mercato.rumours.filters import RumourFilter
 from mercato.rumours.joining import people_of
 from mercato.rumours.verdicts import judged, verdicts
 
-_NEWEST = 300  # claims on a club's contracts that are looked at
+NEWEST_CONTRACTS = ClaimFilter(kinds=(ClaimKind.CONTRACT,), limit=300)
+"""The claims on a club's or a person's contracts that are looked at."""
+_DEALS = 300  # a club's latest signings, sales and renewals that are looked at
+_PEOPLE = 300  # whose contracts a club shows
 
 
 @dataclass(frozen=True, slots=True)
 class ContractSituation:
-    """Until when somebody at the club is said to be bound; `others` are the values not taken."""
+    """Until when somebody is said to be bound, and whether that is past; `others` are the values not taken."""
 
     person: str
     until: str
     origins: tuple[str, ...]
     others: tuple[str, ...] = ()
+    run_out: bool = False
+
+    @property
+    def end(self) -> str:
+        """Its end in words."""
+        return f"{self.until} (run out)" if self.run_out else self.until
 
     @property
     def row(self) -> tuple[str, str, str, str]:
         """As a line of a table."""
-        return self.person, self.until, ", ".join(self.origins), ", ".join(self.others)
+        return self.person, self.end, ", ".join(self.origins), ", ".join(self.others)
 
 
 class Held(NamedTuple):
-    """A contract, the id of the rumour that tells it, and the key and the name of its club, where that is told."""
+    """A contract, its club where that is told, its window, and the id of the rumour or else the text that tells it."""
 
     situation: ContractSituation
-    rumour: str
     club: str
     club_name: str
+    window: str
+    rumour: str = ""
+    document: str = ""
 
 
-def contract_held(theirs: Iterable[Rumour]) -> Held | None:
-    """The contract that holds now by the rumours on one person: leaving ends what was known before it."""
-    telling = (r for r in theirs if _has_left(r) or _is_still_bound(r))
-    last = max(telling, key=lambda r: (order(r.window), _has_left(r), r.last_news.when.latest), default=None)
-    if last is None:
-        return None
-    if _has_left(last):
-        new = last.new_contract and ContractSituation(last.person_name, last.new_contract, last.new_contract_origins)
-        return Held(new, last.id, last.club, last.club_name) if new else None
-    clash = next((conflict for conflict in last.conflicts if conflict.what == conflicts.CONTRACT), None)
-    situation = ContractSituation(last.person_name, last.contract or "", last.contract_origins, _not_taken(clash))
-    if last.kind is not ClaimKind.MOVE:
-        return Held(situation, last.id, last.club, last.club_name)
-    return Held(situation, last.id, *next(zip(last.from_keys, last.from_names, strict=True), ("", "")))
+def contracts_of(book: RumourBook, rumours: Sequence[Rumour], claims: Sequence[StoredClaim]) -> dict[str, Held]:
+    """Each one's last contract by his key, of all rumours on some people and the newest claims on their contracts."""
+    return _held(book, rumours, _by_person(book, claims, rumours), None)
 
 
-def contracts_at(book: RumourBook, club: str, people: Iterable[list[Rumour]]) -> Iterator[ContractSituation]:
-    """A club's contracts: first by some rumours, person by person; then those that no such rumour tells of."""
-    told: set[str] = set()
-    for theirs in people:
-        if held := contract_held(theirs):
-            told.update((theirs[0].person, *(name for rumour in theirs for name in rumour.names)))
-            if book.is_club(club, held.club, held.club_name):
-                yield held.situation
-    for node, entries in _running_contracts(book, club).items():
-        if told.isdisjoint((node, *(e.claim.person.name for e in entries))) and not _has_lapsed(book, entries[-1]):
-            said = conflicts.contract_values(entries, origins_of(entries, {}, book.names))
-            taken, clash = conflicts.contract_conflict(said)
-            if taken is not None:
-                name = book.names.person_name(node, entries[-1].claim.person.name)
-                yield ContractSituation(name, taken.value, taken.origins, _not_taken(clash))
+def contracts_at(
+    book: RumourBook, club: str, at_hand: Iterable[Rumour], window: str | None, running_only: bool
+) -> list[ContractSituation]:
+    """A club's contracts, by some rumours, its latest deals and the newest claims.
+
+    With a `window` nothing of a later one counts, and its own contracts are shown though they have run out.
+    """
+
+    def is_shown(held: Held) -> bool:
+        is_over = running_only and held.situation.run_out and held.window != window
+        return not is_over and book.is_club(club, held.club, held.club_name)
+
+    rumours = [*at_hand, *book.iterate(RumourFilter(club=club, stages=tuple(AT_HAND), limit=_DEALS))]
+    told = _by_person(book, book.view.claims(book.with_club_meant(replace(NEWEST_CONTRACTS, club=club))), rumours)
+    people = [key for key, held in _held(book, rumours, told, window).items() if is_shown(held)][:_PEOPLE]
+    # A rumour that ends a contract need not name the club.
+    theirs = book.rumours(RumourFilter(people=frozenset(people))) if people else []
+    found = _held(book, theirs, {key: told[key] for key in people if key in told}, window)
+    return [held.situation for held in found.values() if is_shown(held)]
 
 
-def _running_contracts(book: RumourBook, club: str) -> dict[str, list[Entry]]:
-    """The claims on contracts with a club that have not run out, by person and in the order of time."""
-    asked = book.with_club_meant(ClaimFilter(club=club, kinds=(ClaimKind.CONTRACT,), limit=_NEWEST))
+def _by_person(book: RumourBook, claims: Sequence[StoredClaim], rumours: Sequence[Rumour]) -> dict[str, list[Entry]]:
+    """Claims on contracts in the order of time, by the key that some rumours have for their person, else by its own."""
     known = judged(verdicts(book.ledger.database, book.moment))
-    maker, today = EntryMaker(book.names, known), book.now.date().isoformat()
-    entries = [
-        maker.entry(number, stored.claim, stored.source)
-        for number, stored in enumerate(reversed(book.view.claims(asked)))
-        if (until := stored.claim.until) and until >= today[: len(until)]
-    ]
-    people = people_of(entries, known)
+    maker = EntryMaker(book.names, known)
+    entries = [maker.entry(n, one.claim, one.source) for n, one in enumerate(reversed(claims)) if one.claim.until]
+    people, keys = people_of(entries, known), {rumour.person for rumour in rumours}
+    called = {name: rumour.person for rumour in rumours for name in rumour.names}
     found: dict[str, list[Entry]] = {}
     for entry in entries:
-        found.setdefault(people[entry.block, entry.node], []).append(entry)
+        key = people[entry.block, entry.node]
+        is_known = key in keys or key in book.register.people
+        found.setdefault(key if is_known else called.get(entry.claim.person.name, key), []).append(entry)
     return found
 
 
-def _has_lapsed(book: RumourBook, contract: Entry) -> bool:
-    """Whether its person has left or renewed, in the window in which it was told or since."""
-    person = contract.claim.person
-    since = book.iterate(RumourFilter(person=person.id or person.name, not_before=contract.window))
-    return any(_has_gone(r, contract.club) or _has_ended(r, contract) for r in since)
+def _held(
+    book: RumourBook, rumours: Iterable[Rumour], told: Mapping[str, list[Entry]], window: str | None
+) -> dict[str, Held]:
+    """Each one's last contract up to a window: by his rumours, unless claims of a later window than these tell one."""
+    last = order(window) if window else inf
+    theirs: dict[str, list[Rumour]] = {}
+    for rumour in rumours:
+        if order(rumour.window) <= last:
+            theirs.setdefault(rumour.person, []).append(rumour)
+    found = {key: held for key, his in theirs.items() if (held := _by_rumours(book, his))}
+    for key, entries in told.items():
+        after = order(found[key].window) if key in found else -inf
+        later = [entry for entry in entries if after < order(entry.window) <= last]
+        if later and (held := _by_claims(book, key, later, theirs.get(key, []))):
+            found[key] = held
+    return found
+
+
+def _by_rumours(book: RumourBook, his: Sequence[Rumour]) -> Held | None:
+    """Leaving ends what was known before it."""
+    telling = (r for r in his if _has_left(r) or _is_still_bound(r))
+    last = max(telling, key=lambda r: (order(r.window), _has_left(r), r.last_news.when.latest), default=None)
+    if last is None:
+        return None
+    until, origins, clash, club = last.new_contract, last.new_contract_origins, None, (last.club, last.club_name)
+    if not _has_left(last):
+        until, origins = last.contract, last.contract_origins
+        clash = next((conflict for conflict in last.conflicts if conflict.what == conflicts.CONTRACT), None)
+        if last.kind is ClaimKind.MOVE:
+            name = next(iter(last.from_names), last.contract_club)
+            club = last.home or book.club_key(name), name
+    if not until or _has_lapsed(his, club[0], order(last.window) + 1, last.reports[0].when.latest):
+        return None
+    situation = ContractSituation(last.person_name, until, origins, _not_taken(clash), _has_run_out(book, until))
+    return Held(situation, *club, last.window, rumour=last.id)
+
+
+def _by_claims(book: RumourBook, person: str, entries: Sequence[Entry], his: Iterable[Rumour]) -> Held | None:
+    """By the claims of the last window and club; an end that is past is no rival to one that is not."""
+    entries = [entry for entry in entries if not _has_run_out(book, entry.claim.until or "")] or entries
+    last = entries[-1]
+    if _has_lapsed(his, last.club, order(last.window), last.when.latest):
+        return None
+    entries = [entry for entry in entries if (entry.window, entry.club) == (last.window, last.club)]
+    taken, clash = conflicts.contract_conflict(conflicts.contract_values(entries, origins_of(entries, {}, book.names)))
+    if taken is None:
+        return None
+    name = book.names.person_name(person, last.claim.person.name)
+    situation = ContractSituation(name, taken.value, taken.origins, _not_taken(clash), _has_run_out(book, taken.value))
+    club_name = book.names.club_name(last.club, last.claim.club.name if last.claim.club else "")
+    document = next(entry.source.id for entry in entries if entry.claim.id in taken.claims)
+    return Held(situation, last.club, club_name, last.window, document=document)
+
+
+def _has_run_out(book: RumourBook, until: str) -> bool:
+    """Whether a year, month or day is over at the book's moment."""
+    return until < book.now.date().isoformat()[: len(until)]
+
+
+def _has_lapsed(his: Iterable[Rumour], club: str, first: int, told: datetime) -> bool:
+    """Whether he has left a club or renewed there, in the window of the order `first` or since."""
+    return any(_has_gone(r, club) or _has_ended(r, club, told) for r in his if order(r.window) >= first)
 
 
 def _has_gone(rumour: Rumour, club: str) -> bool:
@@ -107,10 +168,10 @@ def _has_gone(rumour: Rumour, club: str) -> bool:
     return (_is_listed_elsewhere(rumour) and club in rumour.from_keys) or (_has_left(rumour) and rumour.club != club)
 
 
-def _has_ended(rumour: Rumour, contract: Entry) -> bool:
+def _has_ended(rumour: Rumour, club: str, told: datetime) -> bool:
     """Whether a release or a renewal at that club came after a contract was told."""
-    is_there = rumour.kind is not ClaimKind.MOVE and rumour.club == contract.club and not rumour.is_loan
-    return is_there and rumour.is_reported_done and rumour.turned_at > contract.when.latest
+    is_there = rumour.kind is not ClaimKind.MOVE and rumour.club == club and not rumour.is_loan
+    return is_there and rumour.is_reported_done and rumour.turned_at > told
 
 
 def _has_left(rumour: Rumour) -> bool:

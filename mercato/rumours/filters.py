@@ -28,7 +28,7 @@ class RumourFilter:
 
     `to`, `from_` and `club` (either) are ids or names of clubs, `person` an id or whole words of a name, `country` the
     code or name of the destination's country, `window` a label such as "2025-summer", `not_before` the earliest window.
-    `changed_since` keeps rumours with news that became known at that moment or later.
+    `changed_since` keeps rumours with news that became known at that moment or later. `people` are keys of persons.
     """
 
     person: str | None = None
@@ -44,6 +44,7 @@ class RumourFilter:
     changed_since: datetime | None = None
     limit: int | None = None
     not_before: str | None = None
+    people: frozenset[str] = frozenset()
 
 
 class Sieve:
@@ -71,14 +72,14 @@ class Sieve:
             if value is not None:
                 conditions.append(column)
                 parameters.append(value)
-        for column, values in (("r.kind", asked.kinds), ("r.stage", asked.stages)):
+        for column, values in (("r.kind", asked.kinds), ("r.stage", asked.stages), ("r.person", [*asked.people])):
             if values:
                 conditions.append(f"{column} IN ({marks(values)})")
-                parameters += [value.value for value in values]
+                parameters += map(str, values)
         if asked.person is not None and fold(asked.person).strip():
             conditions.append(f"(r.person = ? OR {HAS_WORDS})")
             parameters += [asked.person, words_pattern(asked.person)]
-        few = asked.changed_since is not None or asked.person is not None
+        few = asked.changed_since is not None or asked.person is not None or bool(asked.people)
         key = next(self._keys(asked), None)
         return store.iterate(" AND ".join(conditions), parameters, key=key, not_before=earliest, few=few)
 
@@ -111,6 +112,7 @@ class Sieve:
         # Each is worked out only where it is asked for: a club's page looks at hundreds of rumours.
         checks: Sequence[tuple[object, Callable[[], bool]]] = (
             (asked.person, lambda: rumour.person == asked.person or _has_words(words_of(rumour), asked.person or "")),
+            (asked.people, lambda: rumour.person in asked.people),
             (asked.to, lambda: self.is_one(asked.to, goal) and rumour.kind is ClaimKind.MOVE),
             (asked.from_, lambda: self.is_one(asked.from_, source)),
             (asked.club, lambda: self.is_one(asked.club, [*goal, *source])),

@@ -42,3 +42,9 @@ def test_of_a_club_without_rumours_nothing_is_said_to_be_over(own_client: TestCl
     assert "can still happen" not in html
     post(own_client, "documents", text=TEXT, published="2024-12-30")
     assert "can still happen" in own_client.get("/club/Roma").text
+
+
+def test_a_contract_of_no_rumour_leads_to_its_text_and_is_said_to_have_run_out(own_client: TestClient) -> None:
+    post(own_client, "documents", text="Declan Rice is under contract with Arsenal until 2025.", published="2024-12-01")
+    assert re.search(r'until <a href="/document/\w+">2025 \(run out\)', own_client.get("/person/Declan Rice").text)
+    assert "2025 (run out)" in own_client.get("/club/Arsenal?over=true").text

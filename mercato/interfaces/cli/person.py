@@ -38,17 +38,20 @@ def person(name: str, ledger_file: Path | str | None, as_json: bool, as_of: date
 
 def show(book: RumourBook, name: str, as_json: bool) -> None:
     """Print who is meant, and all rumours as a table; or the rumours as JSON lines."""
+    from mercato.interfaces.claims import contracts_asked
     from mercato.interfaces.cli.rumours import show as show_rumours
-    from mercato.rumours.contracts import contract_held
     from mercato.rumours.filters import RumourFilter
 
     found = book.rumours(RumourFilter(person=name))
     if not as_json:
+        contracts = contracts_asked(book, name, found)
         for key in dict.fromkeys(rumour.person for rumour in found):
             theirs = [rumour for rumour in found if rumour.person == key]
             names = sorted({name for rumour in theirs for name in rumour.names})
-            contract = f" · contract until {held.situation.until}" if (held := contract_held(theirs)) else ""
+            contract = f" · contract until {held.situation.end}" if (held := contracts.pop(key, None)) else ""
             print_lines([f"{theirs[0].person_name} ({key}) · named as: {', '.join(names)}{contract}"])
+        for key, held in contracts.items():
+            print_lines([f"{held.situation.person} ({key}) · contract until {held.situation.end}"])
     show_rumours(book, found, as_json)
     if not as_json:
         show_prices(book, name)

@@ -11,6 +11,7 @@ from starlette.responses import Response
 
 from mercato.errors import NotFound
 from mercato.interfaces.api.answers import club_is_named, document_of, newest_claims, person_rumours, something_said
+from mercato.interfaces.claims import contracts_asked
 from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
 from mercato.interfaces.web.visit import MOST_ROWS, Asked, Part, Visit
@@ -19,7 +20,6 @@ from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
-from mercato.rumours.contracts import contract_held
 
 _SOON = timedelta(days=365)
 _CHAINS = 6
@@ -152,7 +152,7 @@ def person(visit: Asked, name: Part) -> Response:
         many = any(len([r for r in found if r.person == key]) > MOST_ROWS for key in named)
         return visit.page(
             "person.html", asked=name, called=book.names.person_name(name, name), people=people[:MOST_ROWS],
-            claims=claims, many=many, most=MOST_ROWS,
+            claims=claims, many=many, most=MOST_ROWS, contracts=contracts_asked(book, name, found),
         )  # fmt: skip
 
 
@@ -169,7 +169,6 @@ def _one_person(
         "names": [name for name in names if name != found[0].person_name],
         "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
-        "contract": (held.situation.until, held.rumour) if (held := contract_held(found)) else None,
         "forecast": said,
         "pages": {r.club.removeprefix("n:"): r.id for r in found if said and r.window == said.window},
     }

@@ -1,0 +1,86 @@
+"""Which contract a club, a person and a rumour show, whatever window it was told in."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from mercato.interfaces.cli.person import show
+from mercato.ledger import Ledger
+from mercato.model import ClaimKind, Terms, Timing
+from mercato.register import Register
+from mercato.rumours.club_view import club_view
+from tests.rumours.made import book, move, say
+from tests.rumours.test_paths import ADA
+from tests.rumours.test_turns import bound, step
+
+FOR_SUMMER = step("interest", when=Timing("in the summer", "2024-summer"))
+
+
+def contract(until: str) -> dict[str, Any]:
+    return bound(ClaimKind.CONTRACT, "Roma", until)
+
+
+@pytest.mark.parametrize("moment", [None, "2025-01-01"])
+@pytest.mark.parametrize(
+    "signed",
+    [
+        bound(ClaimKind.STAY, "Roma", "2090", "done"),
+        move(ADA, "Roma", "Como", "done", terms=Terms(contract_until="2090")),
+    ],
+)
+@pytest.mark.parametrize(
+    ("later", "ends"),
+    [
+        (step("interest"), ["2090"]),
+        (contract("2092"), ["2092"]),
+        (move(ADA, "Arsenal", stage="done"), []),
+        (bound(ClaimKind.STAY, "Roma", None, "done"), []),
+    ],
+)
+def test_a_contract_of_a_past_year_runs_until_something_ends_it(
+    ledger: Ledger,
+    register: Register,
+    moment: str | None,
+    signed: dict[str, Any],
+    later: dict[str, Any],
+    ends: list[str],
+) -> None:
+    say(ledger, "2023-07-01", "Marca", signed)
+    say(ledger, "2024-07-01", "Bild", later)
+    held = book(ledger, register, moment)
+    assert [one.until for one in club_view(held, "Roma").contracts] == ends
+    assert [one.until for one in club_view(held, "Roma", "2023-summer").contracts] == ["2090"]
+
+
+@pytest.mark.parametrize(
+    ("moment", "asked", "ends"),
+    [
+        ("2024-12-31", {}, ["2024-12"]),
+        ("2025-01-01", {}, []),
+        (None, {"open_only": False}, ["2024-12 (run out)"]),
+        (None, {"window": "2025-winter"}, ["2024-12 (run out)"]),
+    ],
+)
+def test_a_club_shows_a_contract_that_has_run_out_only_with_the_past(
+    ledger: Ledger, register: Register, moment: str | None, asked: dict[str, Any], ends: list[str]
+) -> None:
+    say(ledger, "2024-11-20", "Marca", contract("2024-12"), step("talks"))
+    assert [one.row[1] for one in club_view(book(ledger, register, moment), "Roma", **asked).contracts] == ends
+
+
+@pytest.mark.parametrize("told", [[], [FOR_SUMMER]])
+@pytest.mark.parametrize(("moment", "end"), [("2024-02-01", "2025"), (None, "2025 (run out)")])
+def test_a_person_has_a_contract_that_is_in_no_rumour(
+    ledger: Ledger,
+    register: Register,
+    capsys: pytest.CaptureFixture[str],
+    told: list[Any],
+    moment: str | None,
+    end: str,
+) -> None:
+    say(ledger, "2024-01-05", "Marca", contract("2025"))
+    say(ledger, "2024-01-06", "Bild", *told)
+    show(book(ledger, register, moment), ADA, as_json=False)
+    assert capsys.readouterr().out.count(f"contract until {end}\n") == 1
