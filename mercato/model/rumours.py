@@ -192,6 +192,7 @@ class Rumour:
     `continued_by` is the id of the next window's rumour that continues it. Where no report has a move completed, and
     later ones have him at its club, that move and what it has ended are `inferred_from` the first such rumour.
     `loan_return`: a text tells it as a return from loan, and none as a purchase.
+    `contract_borrowed`: its `contract` is of an earlier window, by a text that tells of this one too.
     """
 
     id: str
@@ -240,6 +241,7 @@ class Rumour:
     announced: bool = False
     confidence: float | None = None
     loan_return: bool = False
+    contract_borrowed: bool = False
 
     @property
     def home(self) -> str:

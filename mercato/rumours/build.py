@@ -110,7 +110,8 @@ def build_file(
 ) -> list[Rumour]:
     """The rumours of a person in a window, in the order of their first reports."""
     lasts = [before.last for before in earlier.values()]
-    as_said = {entry.number: entry for entry in sorted(entries, key=lambda e: e.order)}
+    entries = sorted(entries, key=lambda e: e.order)
+    as_said = {entry.number: entry for entry in entries if not entry.is_borrowed}
     ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
     ordered = with_directions(ordered, lasts, names)
     groups = _by_pair(ordered, names)
@@ -119,6 +120,8 @@ def build_file(
     for pair, group in groups.items():
         rumour = _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
         found.append(with_aliases(rumour, (as_said[entry.number] for entry in group), names))
+    if facts.contract is None and (borrowed := conflicts.borrowed_contract(entries, lasts, facts.origins)):
+        found = [replace(_with_contract(rumour, borrowed, entries, names), contract_borrowed=True) for rumour in found]
     position = names.position(person) or _position_said(ordered)
     found = with_one_signing([replace(rumour, position=position) for rumour in found])
     return [with_rivals(rumour, found, lasts) for rumour in found]

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from mercato.model import ENDS, LOANS, SETTLED, Claim, ClaimKind, Money, MoneyKind, Stage, rung
 from mercato.model.reports import OriginNode, Report, ReportRole
-from mercato.model.rumours import Conflict, ConflictValue, SaidFee, TimelinePoint
+from mercato.model.rumours import Conflict, ConflictValue, Rumour, SaidFee, TimelinePoint
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 from mercato.rumours.rates import current_fees, is_conversion, middle_one, yearly_rates
@@ -82,6 +82,13 @@ def _after(signed: Entry, said: Iterable[Said], new_ends: set[str | None], origi
     # "Four years" in January may be three and a half.
     is_named = any(s.value[:4] >= str(int(signed.runs_to) - 1) for s in left)
     return left if is_named else [*left, _said(signed, signed.runs_to, origins, renewal=True)]
+
+
+def borrowed_contract(entries: Iterable[Entry], before: Iterable[Rumour], origins: Origins) -> ConflictValue | None:
+    """The end that a window's texts have told ahead of it, unless he has signed or left since by a rumour `before`."""
+    signed = [rumour.turned_at for rumour in before if rumour.is_reported_done and not rumour.is_loan]
+    standing = (e for e in entries if not e.is_borrowed or all(at < e.when.latest for at in signed))
+    return contract_conflict(contract_values(standing, origins))[0]
 
 
 def new_contract(entries: Sequence[Entry], origins: Origins) -> ConflictValue | None:

@@ -182,8 +182,9 @@ def _has_left(rumour: Rumour) -> bool:
 
 
 def _is_still_bound(rumour: Rumour) -> bool:
-    """Whether it tells of a contract that no move has overtaken."""
-    return bool(rumour.contract) and not (rumour.elsewhere or rumour.was_sooner or _is_listed_elsewhere(rumour))
+    """Whether it tells of a contract of its own window that no move has overtaken."""
+    is_own = bool(rumour.contract) and not rumour.contract_borrowed
+    return is_own and not (rumour.elsewhere or rumour.was_sooner or _is_listed_elsewhere(rumour))
 
 
 def _is_listed_elsewhere(rumour: Rumour) -> bool:

@@ -58,6 +58,11 @@ class Entry:
         """Whether it says where somebody goes or stays, not only a fact about them."""
         return self.claim.kind in STEP_KINDS and bool(self.club)
 
+    @property
+    def is_borrowed(self) -> bool:
+        """Whether it is a fact of an earlier window, whose text tells of this one too."""
+        return bool(self.moved_from) and not self.is_rumour
+
 
 def published(source: DocumentHead) -> TimeRange:
     """Between which instants a document was published; by the time it was seen, where that is all that is known."""

@@ -16,7 +16,7 @@ from mercato.rumours.finding import key_rows
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.joining import earlier_of
 from mercato.rumours.kept_prints import KeptPrints
-from mercato.rumours.placing import FileKey, Trail, placed_in, windows_of
+from mercato.rumours.placing import FileKey, Placed, Trail, filed, placed_in, windows_of
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import claims_numbered, marks, parts
 from mercato.rumours.tables import rumour_row
@@ -78,22 +78,23 @@ class Filing:
     def _placed(self, people: Sequence[str]) -> dict[str, tuple[dict[str, list[int]], set[str]]]:
         """Each one's claims by window, and the windows that a claim has just left or entered; that is noted."""
         sql = (
-            "SELECT p.person, e.claim, e.window_label, e.trail FROM rumour_person p JOIN rumour_entry e "
+            "SELECT p.person, e.claim, e.document_id, e.window_label, e.trail FROM rumour_person p JOIN rumour_entry e "
             f"ON e.block = p.block AND e.node = p.node WHERE p.person IN ({marks(people)})"
         )
-        rows: dict[str, list[tuple[int, str, Trail | None]]] = {person: [] for person in people}
-        for person, claim, window, trail in self._database.execute(sql, people):
-            rows[str(person)].append((int(str(claim)), str(window), _TRAIL.decode(str(trail))))
+        rows: dict[str, list[tuple[int, str, str, Trail | None]]] = {person: [] for person in people}
+        for person, claim, document, window, trail in self._database.execute(sql, people):
+            rows[str(person)].append((int(str(claim)), str(document), str(window), _TRAIL.decode(str(trail))))
         found: dict[str, tuple[dict[str, list[int]], set[str]]] = {}
         moved: list[tuple[str, int]] = []
         for person, his in rows.items():
-            placed = windows_of(trail for _, _, trail in his if trail)
-            windows, changed = found[person] = {}, set()
-            for number, kept, _ in his:
-                windows.setdefault(window := placed.get(number, kept), []).append(number)
+            placed = windows_of(trail for *_, trail in his if trail)
+            claims, changed = [], set()
+            for number, text, kept, trail in his:
+                claims.append(Placed(number, text, window := placed.get(number, kept), trail is None))
                 if window != kept:
                     moved.append((window, number))
                     changed |= {kept, window}
+            found[person] = filed(claims), changed
         self._database.execute_many("UPDATE rumour_entry SET window_label = ? WHERE claim = ?", moved)
         return found
 

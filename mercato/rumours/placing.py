@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from typing import NamedTuple
 
 import msgspec
 
@@ -59,6 +60,15 @@ class Trail(msgspec.Struct, array_like=True, frozen=True, gc=False):
     def is_transfer(self) -> bool:
         """Whether it is on a player's move for good. A loan now and a purchase in the summer are two deals."""
         return self.kind is ClaimKind.MOVE and not (self.is_staff or self.is_loan)
+
+
+class Placed(NamedTuple):
+    """A claim with the window that it was given."""
+
+    number: int
+    document: str
+    window: str
+    is_fact: bool
 
 
 def trail_of(entry: Entry, names: Names) -> Trail | None:
@@ -181,3 +191,16 @@ def _runs(story: Iterable[Trail]) -> Iterator[list[Trail]]:
         run.append(trail)
     if run:
         yield run
+
+
+def filed(claims: Sequence[Placed]) -> dict[str, list[int]]:
+    """The numbers of one person's claims by window. A fact also stands in the later windows that its text tells of."""
+    told_for: dict[str, set[str]] = {}
+    for claim in claims:
+        told_for.setdefault(claim.document, set()).add(claim.window)
+    found: dict[str, list[int]] = {}
+    for claim in claims:
+        for window in told_for[claim.document]:
+            if window == claim.window or (claim.is_fact and order(window) > order(claim.window)):
+                found.setdefault(window, []).append(claim.number)
+    return found

@@ -11,7 +11,7 @@ from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Terms, Timing
 from mercato.register import Register
 from mercato.rumours.club_view import club_view
-from tests.rumours.made import book, move, say
+from tests.rumours.made import book, move, say, tables
 from tests.rumours.test_paths import ADA
 from tests.rumours.test_turns import bound, step
 
@@ -84,3 +84,27 @@ def test_a_person_has_a_contract_that_is_in_no_rumour(
     say(ledger, "2024-01-06", "Bild", *told)
     show(book(ledger, register, moment), ADA, as_json=False)
     assert capsys.readouterr().out.count(f"contract until {end}\n") == 1
+
+
+@pytest.mark.parametrize(
+    ("day", "later", "of_rumour", "of_club"),
+    [
+        ("01-20", step("talks"), "2090", "2090"),
+        ("01-20", contract("2092"), "2090", "2092"),
+        ("01-20", bound(ClaimKind.STAY, "Roma", "2092", "done"), None, "2092"),
+        ("06-20", contract("2092"), "2092", "2092"),
+    ],
+)
+def test_a_rumour_for_a_later_window_has_the_contract_that_its_text_tells(
+    ledger: Ledger, register: Register, day: str, later: dict[str, Any], of_rumour: str | None, of_club: str
+) -> None:
+    held = book(ledger, register)
+    say(ledger, "2024-01-05", "Marca", contract("2090"), FOR_SUMMER)
+    assert [rumour.contract for rumour in held.rumours()] == ["2090"]
+    say(ledger, f"2024-{day}", "Bild", later)
+    assert [(r.contract, r.conflicts) for r in held.rumours() if r.window == "2024-summer"] == [(of_rumour, ())]
+    assert [one.until for one in club_view(held, "Roma").contracts] == [of_club]
+    assert held.rumours() == book(ledger, register, "2025-01-01").rumours()
+    day_by_day = tables(ledger)
+    held.rebuild()
+    assert tables(ledger) == day_by_day
