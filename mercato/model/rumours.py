@@ -91,6 +91,7 @@ class SaidTerms:
     length_years: float | None = None
     wage: Wage | None = None
     sell_on_percent: float | None = None
+    loan_until: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,7 +183,7 @@ class Rumour:
     new contract signed after its last report. It `was_sooner` where it has happened in the rumour that it `continues`:
     it had been told ahead for this window, or is told again late. `contract` ends with `contract_club`,
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.
-    `terms` have the length and wage of the new contract and the sell-on share, each as last said, the latest first.
+    `terms` have the new contract's length and wage, the sell-on share and a loan's end, as last said, the latest first.
     `doubtful`: that it is done rests on one unsure reading, or is outvoted; `announced`: a club has told it as done.
     `confidence` is the reader's in the surest of its claims: that a text says so, not that it will happen.
     `post` is "coach" or "director", empty for a player;

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import takewhile
+from typing import Any
 
 from mercato.model import AT_HAND, LOANS, PURCHASES, SETTLED, Claim, Deal, Stage
 from mercato.model.reports import Report, ReportRole
@@ -60,13 +61,21 @@ def purchase_price(entries: Sequence[Entry], reports: Iterable[Report]) -> SaidF
 
 
 def terms_of(entries: Sequence[Entry], reports: Iterable[Report]) -> tuple[SaidTerms, ...]:
-    """The length and wage of the new contract and the sell-on share, each as last said: offers rise."""
+    """The new contract's length and wage, the sell-on share and a loan's end, each as last said: offers rise."""
     found, untold = [], ["length_years", "wage", "sell_on_percent"]
+    if next(iter(deals_of(entries)), None) in LOANS and not is_told_as_return(entries):
+        untold.append("loan_until")
     for claim, origin, day in _latest_first(entries, reports):
-        if own := {name: value for name in untold if (value := getattr(claim.terms, name)) is not None}:
+        if own := {name: value for name in untold if (value := _term(claim, name)) is not None}:
             found.append(SaidTerms(origin, claim.id, day, **own))
             untold = [name for name in untold if name not in own]
     return tuple(found)
+
+
+def _term(claim: Claim, name: str) -> Any:
+    if name == "loan_until":
+        return claim.until if claim.deal in LOANS else None
+    return getattr(claim.terms, name)
 
 
 def _latest_first(entries: Sequence[Entry], reports: Iterable[Report]) -> Iterator[tuple[Claim, str, date]]:

@@ -7,8 +7,10 @@ from typing import Any
 import pytest
 
 from mercato.interfaces.cli.person import show
+from mercato.interfaces.exports.rows import rumour_row
+from mercato.interfaces.wording.rumours import said_terms
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, Terms, Timing
+from mercato.model import ClaimKind, Deal, Terms, Timing
 from mercato.register import Register
 from mercato.rumours.club_view import club_view
 from tests.rumours.made import book, move, say, tables
@@ -108,3 +110,15 @@ def test_a_rumour_for_a_later_window_has_the_contract_that_its_text_tells(
     day_by_day = tables(ledger)
     held.rebuild()
     assert tables(ledger) == day_by_day
+
+
+@pytest.mark.parametrize(("deal", "until"), [(None, "2025-06"), (Deal.FREE, None)])
+def test_a_loan_has_its_end_as_long_as_it_is_one(
+    ledger: Ledger, register: Register, deal: Deal | None, until: str | None
+) -> None:
+    say(ledger, "2024-07-01", "Marca", step("talks", deal=Deal.LOAN, until="2025-06"))
+    say(ledger, "2024-07-05", "Bild", step("done", deal=deal))
+    held = book(ledger, register)
+    (rumour,) = held.rumours()
+    assert rumour_row(held, rumour)["loan_until"] == until
+    assert list(map(said_terms, rumour.terms)) == [f"loan until {until} (Marca, 2024-07-01)"] * bool(until)

@@ -36,7 +36,7 @@ COLUMNS = {
         "id", "kind", *_with_ids("person", "club", "from"), "window", "closes", "saga", "stage", "status",
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
-        "inferred_from", "confidence", "loan_return",
+        "inferred_from", "confidence", "loan_return", "loan_until",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -149,6 +149,7 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "inferred_from": rumour.inferred_from,
         "confidence": rumour.confidence,
         "loan_return": rumour.loan_return,
+        "loan_until": next((said.loan_until for said in rumour.terms if said.loan_until), None),
     }
 
 

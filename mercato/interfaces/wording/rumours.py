@@ -175,8 +175,9 @@ def said_fee(fee: SaidFee) -> str:
 
 
 def said_terms(said: SaidTerms) -> str:
-    """What a report said of the new contract and of a later sale."""
+    """What a report said of a loan, of the new contract and of a later sale."""
     words = (
+        said.loan_until and f"loan until {said.loan_until}",
         said.length_years and counted(said.length_years, "year"),
         said.wage and f"wage {pay(said.wage)}",
         said.sell_on_percent and f"sell-on {said.sell_on_percent:g} %",
