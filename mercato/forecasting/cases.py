@@ -8,6 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
 from itertools import filterfalse, takewhile
 
+from mercato.forecasting.identity import registered
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
@@ -323,9 +324,9 @@ class CaseMaker:
 
     def _person(self, key: str, reports: Sequence[Report]) -> PersonRef:
         """The person of a key: as the register has them, else as the newest report under that very key does."""
-        known = self.world.register.people.get(key)
+        known = registered(key, self.world.register)
         if known is not None:
-            return PersonRef(known.name, key)
+            return PersonRef(known.name, known.id)
         return next((report for report in reversed(reports) if report.node == key), reports[-1]).person
 
     def _began(self, window: str) -> date:

@@ -11,8 +11,10 @@ from itertools import groupby
 from operator import itemgetter
 
 from mercato.forecasting.kept import filed
+from mercato.register import Person, Register
 from mercato.rumours.entries import Entry
 from mercato.rumours.joining import add_mention, first_seen
+from mercato.rumours.names import PLAIN
 from mercato.rumours.people import Mention, settle
 from mercato.rumours.verdicts import Judged
 
@@ -40,6 +42,11 @@ class People:
         return People({node: found[: bisect_right(found, day, key=_DAY)] for node, found in self.changes.items()})
 
 
+def registered(key: str, register: Register) -> Person | None:
+    """The register's person who is filed under a key; an id that is made of a name is filed without its prefix."""
+    return register.people.get(key) or register.people.get(PLAIN + key)
+
+
 def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged) -> People:
     """Settle each block of names anew on every day that adds to it; entries come with the day they became known."""
     blocks: dict[str, list[tuple[date, Entry]]] = defaultdict(list)
@@ -51,16 +58,16 @@ def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged) -> Peop
     for block in blocks.values():
         mentions: dict[str, Mention] = {}
         for day, news in groupby(block, _DAY):
-            added = [_take(mentions, entry, judged) for _, entry in news]
+            added = [_take(mentions, entry) for _, entry in news]
             for node, person in settle(mentions.values(), judged.apart).items() if any(added) else ():
                 if people.key(filed(node), day) != filed(person):
                     changes.setdefault(filed(node), []).append((day, filed(person)))
     return people
 
 
-def _take(mentions: dict[str, Mention], entry: Entry, judged: Judged) -> bool:
+def _take(mentions: dict[str, Mention], entry: Entry) -> bool:
     """Take an entry into its block; whether it told anything new of its node."""
-    mention = mentions.setdefault(entry.node, Mention(entry.node, pinned=entry.node in judged.pinned))
+    mention = mentions.setdefault(entry.node, Mention(entry.node, pinned=entry.pinned))
     before = (len(mention.names), len(mention.clubs), mention.first)
     add_mention(mention, entry.claim.person.name, entry.clubs, first_seen(entry))
     return (len(mention.names), len(mention.clubs), mention.first) != before

@@ -46,7 +46,7 @@ class KeptForecast(msgspec.Struct, frozen=True):
     def of(self, rumour: Rumour) -> Chance | None:
         """The chance that a rumour comes true; None for a club the forecast did not name."""
         stay = next((chance for chance in self.chances if chance.outcome == STAY), None)
-        there = next((chance for chance in self.chances if chance.outcome == filed(rumour.club)), None)
+        there = next((chance for chance in self.chances if filed(chance.outcome) == filed(rumour.club)), None)
         match rumour.kind:
             case ClaimKind.STAY:
                 return there if there and ON_LOAN in there.reasons else stay

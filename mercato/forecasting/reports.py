@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from msgspec import structs
 
-from mercato.forecasting.identity import People, people_by_day
+from mercato.forecasting.identity import People, people_by_day, registered
 from mercato.forecasting.kept import filed
 from mercato.forecasting.outcomes import club_key
 from mercato.ledger import DocumentHead, StoredClaim
@@ -35,7 +35,7 @@ from mercato.model.folding import fold
 from mercato.register.seasons import order
 from mercato.rumours.clubs import at_womens_sides, tells_of_a_woman
 from mercato.rumours.entries import Entry, EntryMaker, published
-from mercato.rumours.names import PLAIN, Names
+from mercato.rumours.names import Names, is_plain
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
 from mercato.rumours.verdicts import Judged
 
@@ -168,7 +168,7 @@ def _report(entry: Entry, known: datetime, clubs: Mapping[str, bool], names: Nam
     return Report(
         claim_id=claim.id,
         document_id=entry.source.id,
-        person=PersonRef(claim.person.name, None if entry.node.startswith(PLAIN) else entry.node),
+        person=PersonRef(claim.person.name, None if is_plain(entry.node, names.register) else entry.node),
         node=filed(entry.node),
         published_at=told_at(entry.source),
         known=known,
@@ -196,7 +196,7 @@ def _report(entry: Entry, known: datetime, clubs: Mapping[str, bool], names: Nam
 
 def with_id(club: ClubRef | None, names: Names) -> ClubRef | None:
     """A club with the id that its name alone gives it in the rumours."""
-    if club is None or club.id or (key := names.club_key(club)).startswith(PLAIN):
+    if club is None or club.id or is_plain(key := names.club_key(club), names.register):
         return club
     return ClubRef(club.name, key)
 
@@ -234,7 +234,7 @@ class ReportBook:
         for report in self.reports:
             for key in people.ever(report.node):
                 self._of_person[key].append(report)
-                if key not in names.register.people and tells_of_a_woman(report.entry, names):
+                if not registered(key, names.register) and tells_of_a_woman(report.entry, names):
                     self._of_woman[key].append(report)
         for report in self.as_first_known():
             for club in {club_key(club) for club in (report.to, report.from_, report.club) if club}:

@@ -103,13 +103,17 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
 
 def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]:
     """By their keys the people who are asked for, with the reports known on a day."""
+    from mercato.forecasting.identity import registered
+    from mercato.forecasting.kept import filed
     from mercato.forecasting.outcomes import end_of
     from mercato.model.folding import fold
 
     def fits(key: str, reports: Sequence[Report]) -> bool:
-        known = world.register.people.get(key)
+        known = registered(key, world.register)
         names = {known.name if known else "", *(report.person.name for report in reports)}
-        return name is None or name == key or any(f" {fold(name)} " in f" {fold(each)} " for each in names - {""})
+        return (
+            name is None or filed(name) == key or any(f" {fold(name)} " in f" {fold(each)} " for each in names - {""})
+        )
 
     found = {key: world.reports.of_person(key, end_of(day)) for key in world.reports.people(end_of(day))}
     return {key: reports for key, reports in found.items() if fits(key, reports)}

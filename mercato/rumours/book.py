@@ -26,7 +26,7 @@ from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
 from mercato.rumours.ids import rumour_id
 from mercato.rumours.joining import join
-from mercato.rumours.names import PLAIN, block_of
+from mercato.rumours.names import PLAIN, block_of, is_plain
 from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
@@ -252,7 +252,7 @@ class RumourBook:
             rows = [row for node in nodes for row in self.ledger.database.execute(sql, (node, block_of(name), node))]
             nodes |= {str(node) for (node,) in rows}
         keys = nodes | {key for key, person in known.same.items() if person in nodes}
-        names = {key.removeprefix(PLAIN).partition("@")[0] for key in keys}
+        names = {key.removeprefix(PLAIN).partition("@")[0] if is_plain(key, self.register) else key for key in keys}
         for person in filter(None, map(self.register.people.get, keys)):
             names |= {fold(one) for one in (person.name, *(other.text for other in person.names))}
         # Who asks for some words finds all names that hold them.

@@ -10,7 +10,7 @@ from functools import lru_cache
 from mercato.model import ClubRef, Role
 from mercato.model.rumours import Rumour
 from mercato.rumours.entries import Entry
-from mercato.rumours.names import PLAIN, Names, word_rows
+from mercato.rumours.names import PLAIN, Names, is_plain, word_rows
 
 _FORMS = frozenset(word for row in word_rows("club_forms.txt") for word in row)
 _NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the second team
@@ -37,10 +37,10 @@ def at_womens_sides(entry: Entry, names: Names) -> Entry:
 
 def with_one_name(entries: Sequence[Entry], earlier: Iterable[Rumour], names: Names) -> list[Entry]:
     """A person's entries, each club that the register lacks under the fullest name that these or `earlier` give."""
-    called = {rumour.club: rumour.club_name for rumour in earlier if rumour.club.startswith(PLAIN)}
+    called = {rumour.club: rumour.club_name for rumour in earlier if is_plain(rumour.club, names.register)}
     for entry in entries:
         said = ((names.club_key(club), club.name) for club in _clubs(entry))
-        called |= {key: name for key, name in said if key.startswith(PLAIN) and key not in called}
+        called |= {key: name for key, name in said if is_plain(key, names.register) and key not in called}
     fuller = {key: ClubRef(called[full]) for key in called if (full := fullest(key, called)) != key}
     if not fuller:
         return list(entries)

@@ -39,6 +39,8 @@ class Entry:
     runs_to: str = ""
     moved_from: str = ""
     """Its own window, where it goes on with a story of another."""
+    pinned: bool = False
+    """See `EntryMaker.is_pinned`."""
 
     @property
     def when(self) -> TimeRange:
@@ -108,7 +110,12 @@ class EntryMaker:
         window = self.window(claim, day)
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
-        return Entry(number, claim, source, node, block_of(claim.person.name), club, window, clubs, home, runs_to)
+        block, pinned = block_of(claim.person.name), self.is_pinned(node)
+        return Entry(number, claim, source, node, block, club, window, clubs, home, runs_to, pinned=pinned)
+
+    def is_pinned(self, node: str) -> bool:
+        """Whether a key stands for one person, however like a name it looks: by the register or by a verdict."""
+        return node in self.names.register.people or node in self._judged.pinned
 
     def _runs_to(self, claim: Claim, club: str, day: date, window: str) -> str:
         """A renewal is counted from its day, a new club's contract from its window."""

@@ -13,7 +13,7 @@ from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import order
 from mercato.rumours.finding import club_key_of, country_key_of, origins_key_of, said_key_of, word_key_of, words_of
-from mercato.rumours.names import PLAIN, Names
+from mercato.rumours.names import PLAIN, Names, is_plain
 from mercato.rumours.reading import marks
 from mercato.rumours.store import RumourStore
 
@@ -89,7 +89,7 @@ class Sieve:
             yield word_key_of(longest_word(asked.person))
         for club in (asked.to, asked.from_, asked.club):
             key = self.club_key(club) if club else PLAIN
-            if not key.startswith(PLAIN):
+            if not is_plain(key, self._register):
                 yield club_key_of(key)
             elif club and fold(club).strip() and not self._is_part_of_known(club):
                 yield said_key_of(longest_word(club))
@@ -131,7 +131,7 @@ class Sieve:
         if not name:
             return False
         key = self.club_key(name)
-        if not key.startswith(PLAIN):
+        if not is_plain(key, self._register):
             return any(club == key for club, _ in clubs)
         return _has_words((fold(said) for _, said in clubs), name)
 

@@ -53,9 +53,7 @@ def people_of(entries: Iterable[Entry], judged: Judged) -> dict[tuple[str, str],
     """For each block and node the key of the person."""
     blocks: dict[str, dict[str, Mention]] = {}
     for entry in entries:
-        mention = blocks.setdefault(entry.block, {}).setdefault(
-            entry.node, Mention(entry.node, pinned=entry.node in judged.pinned)
-        )
+        mention = blocks.setdefault(entry.block, {}).setdefault(entry.node, Mention(entry.node, pinned=entry.pinned))
         add_mention(mention, entry.claim.person.name, entry.clubs, first_seen(entry), entry.home)
     return {
         (block, node): person

@@ -14,7 +14,10 @@ from mercato.register import Club, OutletKind, Register
 from mercato.register.titles import title_words
 
 PLAIN = "n:"
-"""Begins the key of whoever or whatever the register does not know; the folded name follows."""
+"""Begins the key of whoever or whatever the register does not know; the folded name follows.
+
+Ids that the register has made of names begin so too: `is_plain` tells the two apart.
+"""
 
 _DATA = Path(__file__).parent / "data"
 
@@ -69,7 +72,7 @@ class Names:
     def womens_side(self, club: ClubRef) -> ClubRef:
         """The women's team of a club, where the register has one under its name; else the club as it is."""
         key = self.club_key(ClubRef(_WOMENS_SIDE.format(self.club_name(self.club_key(club), club.name))))
-        return club if key.startswith(PLAIN) else ClubRef(self.club_name(key, club.name), key)
+        return club if is_plain(key, self.register) else ClubRef(self.club_name(key, club.name), key)
 
     def club_meant(self, name: str) -> str:
         """The key of the club that somebody asks for; of several that are called so, the one that is usually meant."""
@@ -183,6 +186,11 @@ class Names:
     @cached_property
     def _country_codes(self) -> dict[str, str]:
         return {fold(country.name): country.code for country in self.register.countries.values()}
+
+
+def is_plain(key: str, register: Register) -> bool:
+    """Whether the key of a person or a club is a mere name, and no id."""
+    return key.startswith(PLAIN) and key not in register.people and key not in register.clubs
 
 
 def is_own_site(club: ClubRef, outlet: str, register: Register) -> bool:

@@ -16,7 +16,7 @@ from mercato.register import Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.clubs import is_short_for
-from mercato.rumours.names import PLAIN, Names
+from mercato.rumours.names import Names, is_plain
 
 _AGE_SLACK = 1
 """Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""
@@ -77,7 +77,7 @@ def listed_club(club: ClubRef | None, names: Names) -> ClubRef | None:
     if club is None or club.id in names.register.clubs:
         return club
     key = names.club_key(ClubRef(club.name))
-    return club if key.startswith(PLAIN) else ClubRef(club.name, key)
+    return club if is_plain(key, names.register) else ClubRef(club.name, key)
 
 
 def moves_for(

@@ -19,7 +19,8 @@ _FAMILIAR = frozenset(pair for row in word_rows("given_names.txt") for pair in c
 class Mention:
     """A person as claims name them: key, folded names, the clubs in their claims, when first known.
 
-    `pinned` marks a key that a verdict has set for several names. `homes` are the clubs that he is said to be at.
+    `pinned` marks a key of the register, or one that a verdict has set for several names. `homes` are the clubs that
+    he is said to be at.
     """
 
     node: str

@@ -110,10 +110,9 @@ class Taking:
         )
         found: dict[str, dict[str, Mention]] = {}
         windows: dict[_Node, set[str]] = {}
-        pinned = self._judged.pinned
         for block, node, name, clubs, first, window, home in self._database.execute(sql, blocks):
             key = str(node)
-            mention = found.setdefault(str(block), {}).setdefault(key, Mention(key, pinned=key in pinned))
+            mention = found.setdefault(str(block), {}).setdefault(key, Mention(key, pinned=self._maker.is_pinned(key)))
             add_mention(mention, str(name), str(clubs).split("|"), str(first), str(home))
             mention.clubs.discard("")
             windows.setdefault((str(block), key), set()).add(str(window))

@@ -86,11 +86,17 @@ def judged(verdicts: Iterable[Verdict]) -> Judged:
 
     for verdict in last.values():
         if verdict.kind is VerdictKind.SAME:
-            a, b = sorted((root(verdict.one), root(verdict.other)), key=lambda k: (k.startswith(PLAIN), k))
+            a, b = sorted((root(verdict.one), root(verdict.other)), key=_precedence)
             parent[b] = a
             parent.setdefault(a, a)
     apart = tuple((v.one, v.other) for v in last.values() if v.kind is VerdictKind.APART)
     return Judged({key: root(key) for key in parent}, tuple((root(a), root(b)) for a, b in apart))
+
+
+def _precedence(key: str) -> tuple[bool, bool, str]:
+    """An id stands for a name. One that is made of a name has hyphens, which no folded name has."""
+    is_of_name = key.startswith(PLAIN)
+    return is_of_name, is_of_name and "-" not in key.partition("@")[0], key
 
 
 def record(ledger: Ledger, kind: VerdictKind, one: str, other: str, author: str) -> int:

@@ -35,8 +35,10 @@ from mercato.model import (
 )
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
+from mercato.settings import SETTINGS
 from tests.gossip import GOSSIP, read_column
 from tests.interfaces.browsing import CHROMIUM, Site, make_gossip, make_saga, serving, site_of
+from tests.interfaces.home import Home
 from tests.once import made_once
 
 TOKEN = "a-token-for-tests-0123456789"
@@ -150,6 +152,14 @@ def own_client(tmp_path: Path) -> Iterator[TestClient]:
     made = make_app(tmp_path / "own.sqlite", TOKEN)
     yield TestClient(made, raise_server_exceptions=False)
     made.state.desk.close()
+
+
+@pytest.fixture
+def at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Home:
+    for setting in SETTINGS:
+        monkeypatch.delenv(setting.variable, raising=False)
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    return Home(tmp_path, capsys)
 
 
 def sent_today(client: TestClient, text: str, dated: str = "%Y-%m-%d") -> None:

@@ -167,7 +167,7 @@ def from_forecasts(
         for chance in said.chances:
             old = last.of(chance.outcome) if last else float(chance.outcome == STAY)
             crossed = (old < rule.probability) != (chance.probability < rule.probability)
-            if crossed and (club in (None, chance.outcome) or (said.person_key, said.window) in own):
+            if crossed and (club in (None, filed(chance.outcome)) or (said.person_key, said.window) in own):
                 yield _crossing(rule.name, rule.probability, said, chance, old)
 
 

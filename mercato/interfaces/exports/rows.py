@@ -10,7 +10,7 @@ from mercato.errors import Misused
 from mercato.interfaces.claims import claims_asked
 from mercato.ledger import ClaimFilter
 from mercato.rumours.filters import RumourFilter
-from mercato.rumours.names import PLAIN
+from mercato.rumours.names import is_plain
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -102,7 +102,7 @@ class Ids:
 
 def ids_of(register: Register, key: str | None) -> Ids:
     """The ids of a register's key; nothing for somebody who is known by a name alone."""
-    if not key or key.startswith(PLAIN):
+    if not key or is_plain(key, register):
         return Ids()
     record = register.people.get(key) or register.clubs.get(key)
     number = record.tm_id if record else ""

@@ -28,7 +28,7 @@ from mercato.interfaces.web.visit import Asked, Part, Visit, members
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import ENDS, LADDER, Stage
 from mercato.rumours.book import RumourBook
-from mercato.rumours.names import PLAIN
+from mercato.rumours.names import PLAIN, is_plain
 
 _CLOSED = 50
 _CLAIMS = 50
@@ -60,7 +60,7 @@ class Narrowed:
             until = (since + timedelta(days=31)).replace(day=1) - timedelta(days=1)
         # A club of the register is found by whatever texts call it, another by its name.
         key = book.club_key(said["club"]) if "club" in said else PLAIN
-        club = said.get("club") if key.startswith(PLAIN) else key
+        club = said.get("club") if is_plain(key, book.register) else key
         return ClaimFilter(club=club, stages=tuple(members(Stage, said.get("stage"))), since=since, until=until)
 
 

@@ -10,6 +10,7 @@ from fastapi import APIRouter, Query
 from starlette.responses import Response
 
 from mercato.errors import NotFound
+from mercato.forecasting.kept import filed
 from mercato.interfaces.api.answers import club_is_named, document_of, newest_claims, person_rumours, something_said
 from mercato.interfaces.claims import contracts_asked
 from mercato.interfaces.finding import clubs_fitting
@@ -20,6 +21,7 @@ from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
+from mercato.rumours.names import is_plain
 
 _SOON = timedelta(days=365)
 _CHAINS = 6
@@ -57,9 +59,14 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
             evidence=_evidence(book, shown), documents=_documents_of_claims(found),
             link=link, earlier=found.reports[max(0, start - show.MOST_REPORTS) : start],
             later=found.reports[start + show.MOST_REPORTS :], rivals=book.rivals(found),
-            in_exchange=book.in_exchange(found),
+            in_exchange=book.in_exchange(found), asked_as=_asked_as(book, found),
             chains=[drawing.dominoes(c, visit.carried) for c in _its_chains(book, found)],
         )  # fmt: skip
+
+
+def _asked_as(book: RumourBook, rumour: Rumour) -> str:
+    """What stands for a rumour's person in an address: the id, else the name."""
+    return rumour.person_name if is_plain(rumour.person, book.register) else rumour.person
 
 
 def _its_chains(book: RumourBook, rumour: Rumour) -> list[Any]:
@@ -165,12 +172,13 @@ def _one_person(
     said = next(filter(None, kept), None)
     return {
         "key": key,
+        "asked_as": _asked_as(book, found[0]),
         "name": found[0].person_name,
         "names": [name for name in names if name != found[0].person_name],
         "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
         "forecast": said,
-        "pages": {r.club.removeprefix("n:"): r.id for r in found if said and r.window == said.window},
+        "pages": {club: r.id for r in found if said and r.window == said.window for club in (r.club, filed(r.club))},
     }
 
 
