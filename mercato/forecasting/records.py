@@ -23,6 +23,7 @@ from mercato.forecasting.outcomes import club_key, end_of
 from mercato.forecasting.reports import Report, Source
 from mercato.model import ClaimKind, ClubRef, Stage
 from mercato.register import Register
+from mercato.rumours.spellings import Spellings
 
 FEWEST = 10
 """With fewer rumours of known outcome the line says "too few to say" instead of a rate."""
@@ -92,13 +93,15 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     """
     maker = CaseMaker(world)
     seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
-    moment = end_of(as_of)
+    moment, spellings = end_of(as_of), Spellings(world.register)
+    called: dict[str, Source] = {}
     reports = (world.reports.as_meant(report, moment) for report in world.reports.reports if report.known <= moment)
     for report in sorted(reports, key=lambda report: report.published_at):
         if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
             rumour = (world.reports.key_of(report.node, as_of), club_key(report.to), report.filed_under)
-            for source in (*report.cited, report.outlet):
-                if source.key:
+            for said in (*report.cited, report.outlet):
+                if said.key:
+                    source = called.setdefault(spellings.hear(said.key), said)
                     seen[rumour].setdefault(source.key, (source, report))
     found = []
     for (person, _, window), by_key in seen.items():
@@ -116,7 +119,8 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         for source, report in sources.items():
             if since <= report.day <= until and not (move and move.day and move.day < report.published):
                 lead = (known - report.published).days
-                first = report.published_at == earliest and _one_house(world.register, source, report.source)
+                origin = called[spellings.first(report.source.key)]
+                first = report.published_at == earliest and _one_house(world.register, source, origin)
                 found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
     return found
 

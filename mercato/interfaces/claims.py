@@ -8,6 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from mercato.errors import Misused
+from mercato.forecasting.kept import filed
 from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.ledger.search import document_numbers
@@ -111,10 +112,11 @@ def claims_of_source(
     Nobody where it is known from others alone. `asked` narrows the claims.
     """
     asked = book.with_club_meant(replace(asked, outlet=None))
+    counted = publishers.of(book.ledger.database, book.moment)  # first: the key goes by the spellings met
     key = publishers.key(name)
-    own = publishers.of(book.ledger.database, book.moment).get(key)
+    own = counted.get(key)
     found = _published(book, own.newest_first if own else [], asked)
-    for said in dict.fromkeys([name, key, *([own.name] if own else [])]):
+    for said in dict.fromkeys([name, key, *map(filed, publishers.spellings.all(key)), *([own.name] if own else [])]):
         found += book.view.claims(asked, outlet=said)
     once = {(stored.claim.id, stored.claim.reader): stored for stored in found}
     # Claims of one moment stand in one order, so that a list can be read page by page.

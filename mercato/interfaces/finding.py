@@ -70,8 +70,9 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
         known = _registered(book, publishers, role, _called(publishers.names, role, words), moment)
         for hit in islice(known, max(0, enough - len(found))):
             found.setdefault((hit.kind, fold(hit.name)), hit)
+    counted = publishers.of(database, moment)
     meant, outlet = _club_meant(book, publishers, asked.strip(), moment), publishers.key(asked.strip())
-    for one in publishers.of(database, moment).values():
+    for one in counted.values():
         hit = Found(NameRole.OUTLET.value, one.name, one.name)
         if one.key == outlet:
             meant.append(hit)

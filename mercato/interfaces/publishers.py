@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING
 from mercato.ledger.search import publications
 from mercato.rumours.entries import named_outlet
 from mercato.rumours.names import Names
+from mercato.rumours.spellings import Spellings
 
 if TYPE_CHECKING:
     from mercato.ledger.dialect import Database
@@ -63,6 +64,7 @@ class Publishers:
 
     def __init__(self, names: Names) -> None:
         self.names = names
+        self.spellings = Spellings(names.register)
         self._lock = threading.Lock()
         self._now: dict[str, Publisher] = {}
         self._counted = 0
@@ -71,7 +73,8 @@ class Publishers:
     def key(self, name: str) -> str:
         """The key of an outlet or journalist by its id, its domain or one of its names."""
         register = self.names.register
-        return name if name in register.outlets or name in register.journalists else self.names.outlet_key(name, None)
+        is_id = name in register.outlets or name in register.journalists
+        return name if is_id else self.spellings.first(self.names.outlet_key(name, None))
 
     def name(self, outlet: str | None, address: str | None) -> str:
         """What a document's publisher is called: "unknown" without a name and an address."""
@@ -96,7 +99,7 @@ class Publishers:
         """Add the documents of a moment behind the number `last`; the highest number among them."""
         for number, outlet, address, dated_at in publications(database, last, moment):
             last = max(last, number)
-            key = self.names.outlet_key(named_outlet(outlet), address)
+            key = self.spellings.hear(self.names.outlet_key(named_outlet(outlet), address))
             if key not in found:
                 found[key] = Publisher(key, self.name(outlet, address))
             found[key].add(number, dated_at)

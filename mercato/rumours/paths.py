@@ -12,6 +12,7 @@ from mercato.model.reports import Lead, OriginNode, Report, TimeRange
 from mercato.register.titles import title_words
 from mercato.rumours.entries import Entry, published
 from mercato.rumours.names import PLAIN, Names, block_of, is_own_site
+from mercato.rumours.spellings import Spellings, are_two
 
 RETOLD_WITHIN = timedelta(days=2)
 """For so long who cites a source retells its last word; after that the source has presumably spoken again."""
@@ -150,6 +151,7 @@ def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
     publishers = dict.fromkeys(report.own for report in reports)
     titles = {key: title_words(key.removeprefix(PLAIN)) for key in islice((*publishers, *heard), _MOST_COMPARED)}
     staff = dict(pair for report in reversed(reports) for pair in _staff(report, names))
+    spelt = Spellings(names.register, heard).first
     first: dict[str, str] = {}
     one: dict[str, str] = {}
     for key in heard:
@@ -159,7 +161,7 @@ def with_houses(reports: Sequence[Sourced], names: Names) -> list[Sourced]:
             *(names.houses_of(meant) if names.writes_for(meant) else ()),
             *names.houses_of(staff.get(meant, meant)),
         )
-        one[key] = first.setdefault(next((house for house in houses if house in heard), meant), key)
+        one[key] = first.setdefault(next((house for house in map(spelt, houses) if house in heard), spelt(meant)), key)
     return list(reports) if len(first) == len(one) else [_under(report, one) for report in reports]
 
 
@@ -180,7 +182,7 @@ def _in_full(cited: str, titles: Mapping[str, tuple[str, ...]], names: Names) ->
     name, words = cited.removeprefix(PLAIN), titles.get(cited)
     if not words or name == cited or "(" in name or name in names.register.club_names:
         return cited
-    alike = [one for one, title in titles.items() if title == words]
+    alike = [one for one, title in titles.items() if title == words and not are_two(cited, one)]
     longer = [one for one, title in titles.items() if set(words) < set(title)]
     return longer[0] if len(longer) == len(alike) == 1 else alike[0]
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sized
+from collections.abc import Sized
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -26,6 +26,7 @@ from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name, is_name
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.spellings import Spellings
 
 NEWEST_CLAIMS = 50
 """Claims shown of a source, a person or a club; `/claims` has them all."""
@@ -190,10 +191,11 @@ def newest_claims(
     return [claim_record(stored) for stored in claims_asked(book, asked)]
 
 
-def records_of_source(publishers: Publishers, records: Iterable[dict[str, Any]], name: str) -> list[dict[str, Any]]:
+def records_of_source(publishers: Publishers, records: list[dict[str, Any]], name: str) -> list[dict[str, Any]]:
     """Of the kept records that of a source, by any of its names."""
     key = publishers.key(name)
-    keys = {key, fold(name), fold(publishers.names.source_name(key, name))}
+    spellings = Spellings(publishers.names.register, (record["source"] for record in records))
+    keys = {key, spellings.first(key), fold(name), fold(publishers.names.source_name(key, name))}
     return [record for record in records if record["source"] in keys or fold(record["name"]) in keys]
 
 

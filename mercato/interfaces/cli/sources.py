@@ -19,7 +19,7 @@ from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.settings import sources_path, watch_path
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Callable
 
     from mercato.engines.watch import Health
     from mercato.forecasting.records import Record
@@ -168,7 +168,7 @@ def _show(
     state_file: Path | None,
     as_json: bool,
     failing: bool = False,
-    records: Mapping[str, Record] | None = None,
+    records: Callable[[str], Record | None] | None = None,
 ) -> None:
     """Print how each source of the list does; with `records` (by outlet) also what came of what it told."""
     from mercato.engines.watch import WatchState
@@ -194,34 +194,35 @@ def _show(
     say(f"mercato: {len(rows):,} sources, {sum(1 for row in rows if row['last_success'] is None):,} never reached yet")
 
 
-def _records(ledger_file: Path | str | None) -> dict[str, Record]:
-    """The record of each outlet by its id and domains, going by dates of publication; none without a ledger."""
+def _records(ledger_file: Path | str | None) -> Callable[[str], Record | None]:
+    """The record of an outlet by its id, domain or name, going by dates of publication; none without a ledger."""
     from mercato.errors import MercatoError
     from mercato.interfaces.forecasting import needs_numbers, open_store, open_world, records_of
+    from mercato.rumours.spellings import Spellings
 
     place = ledger_place(ledger_file)
     try:
         needs_numbers()
     except MercatoError as error:
         say(f"mercato: no records: {error}")
-        return {}
+        return lambda _: None
     if isinstance(place, Path) and not place.exists():
-        return {}
+        return lambda _: None
     with open_ledger(ledger_file) as ledger, open_store(place) as store:
         world = open_world(ledger, store, by_date=True)
     found = {record.source: record for record in records_of(world, None, None)}
-    domains = world.register.outlet_by_domain
-    return {**found, **{host: found[outlet.id] for host, outlet in domains.items() if outlet.id in found}}
+    domains, spellings = world.register.outlet_by_domain, Spellings(world.register, found)
+    return lambda name: found.get(domains[name].id if name in domains else spellings.first(name))
 
 
-def _record_of(row: dict[str, Any], records: Mapping[str, Record]) -> dict[str, Any] | None:
+def _record_of(row: dict[str, Any], records: Callable[[str], Record | None]) -> dict[str, Any] | None:
     """What the outlet of a row told: rumours with a known outcome, those that came true, and the words for it."""
     from urllib.parse import urlsplit
 
     from mercato.model.folding import fold
 
     host = (urlsplit(row["address"]).hostname or "").removeprefix("www.")
-    record = records.get(row["outlet"]) or records.get(fold(row["outlet"])) or records.get(host)
+    record = records(row["outlet"]) or records(fold(row["outlet"])) or records(host)
     if record is None:
         return None
     return {"source": record.source, "rumours": record.all.n, "true": record.all.true, "says": record.says}

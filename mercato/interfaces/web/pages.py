@@ -25,7 +25,6 @@ from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import show
 from mercato.interfaces.web.visit import Asked, Part, members, shown_filters
 from mercato.model import Stage
-from mercato.model.folding import fold
 from mercato.model.rumours import RumourStatus
 
 _CARDS = 24
@@ -118,10 +117,11 @@ def sources(visit: Asked, cursor: str | None = None) -> Response:
         counts = source_counts(visit.desk.publishers.of(book.ledger.database, visit.moment))
     page, following = paged(lambda count: counts[:count], lambda source: source.outlet, _SOURCES, cursor)
     kept = visit.desk.kept.whole(RECORDS, visit.moment)
-    records = {fold(row["name"]): row for row in kept[1]} if kept else {}
+    key = visit.desk.publishers.key
+    records = {key(row["name"]): row for row in reversed(kept[1])} if kept else {}
     return visit.page(
         "sources.html", sources=page,
-        records={source.outlet: records.get(fold(source.outlet)) for source in page},
+        records={source.outlet: records.get(key(source.outlet)) for source in page},
         total=len(counts),
         more=f"/sources?{urlencode(visit.carried | {'cursor': following})}" if following else None,
     )  # fmt: skip
