@@ -274,9 +274,9 @@ class CaseMaker:
         """The window in which a club may register players next, on that day."""
         return self.world.calendar.current(day, self.country(club))
 
-    def looks_back(self, report: Report) -> bool:
-        """Whether a report is on a window that had closed when it was published."""
-        day = report.published
+    def looks_back(self, report: Report, day: date | None = None) -> bool:
+        """Whether a report is on a window that had closed by a day, else when it was published."""
+        day = day or report.published
         ahead = self.window_for(report.to, day) if report.to else self.world.calendar.current(day)
         return order(report.filed_under) < order(ahead.name)
 

@@ -91,7 +91,8 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
     for key, reports in _meant(world, asked.name, day).items():
         if asked.name is None and (day - max(report.published for report in reports)).days > STALE_DAYS:
             continue
-        windows = [window] if window else _last_windows(maker, reports)
+        his = _open_windows(maker, reports, day) if asked.name else []
+        windows = [window] if window else his or _last_windows(maker, reports)
         if not window and day > world.calendar.last_close(windows[-1]):
             windows = [world.calendar.current(day).name]
         cases = (maker.case(key, name, day) for name in windows)
@@ -117,6 +118,13 @@ def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]
 
     found = {key: world.reports.of_person(key, end_of(day)) for key in world.reports.people(end_of(day))}
     return {key: reports for key, reports in found.items() if fits(key, reports)}
+
+
+def _open_windows(maker: CaseMaker, reports: Sequence[Report], day: date) -> list[str]:
+    """The windows that a person's rumours are for, as far as they are not over where the club is."""
+    from mercato.register.seasons import order
+
+    return sorted({r.filed_under for r in reports if r.entry.is_rumour and not maker.looks_back(r, day)}, key=order)
 
 
 def _last_windows(maker: CaseMaker, reports: Sequence[Report]) -> list[str]:

@@ -54,7 +54,7 @@ def keeping() -> Iterator[None]:
 @json_option
 @by_date_option
 @click.argument("name", required=False)
-@click.option("--window", metavar="WINDOW", help="Such as 2025-summer; else the next of the clubs that are named.")
+@click.option("--window", metavar="WINDOW", help="Such as 2025-summer; else those of NAME's rumours, or the next.")
 @click.option("--as-of", "--at", "at", metavar="DAY", type=day, help="As of the end of that day; else now.")
 @click.option("--model", "model_file", type=click.Path(path_type=Path), help="A model of your own (`mercato train`).")
 @click.option("--limit", type=WholeNumber(1), default=20, show_default=True, help="At most so many people.")

@@ -1,0 +1,29 @@
+"""What is told to somebody who has only a person's name."""
+
+import re
+import shlex
+
+from mercato.model import Timing
+from tests.rumours.made import move
+
+ADA = "Ada Novello"
+FOR_SUMMER = move(ADA, "Arsenal", when=Timing("", "2025-summer"))
+
+
+def test_forecasts_are_for_the_windows_of_his_rumours(at_home):
+    def windows(day):
+        return {said["window"] for said in at_home.rows("forecast", "Novello", "--as-of", day)}
+
+    at_home.say("2025-01-02", "Marca", FOR_SUMMER)
+    at_home.say("2025-01-10", "Bild", move(ADA, "Chelsea"))
+    assert windows("2025-01-05") == windows("2025-02-20") == {"2025-summer"}
+    assert windows("2025-01-15") == {"2025-winter", "2025-summer"}
+
+
+def test_the_advice_of_a_page_names_its_window(at_home):
+    at_home.say("2025-01-02", "Marca", FOR_SUMMER)
+    address = f"/rumour/{at_home.rows('rumours')[0]['id']}"
+    (advice,) = re.findall("<code>mercato (forecast.*?)</code>", at_home.page(f"{address}?as_of=2025-01-05"))
+    assert advice.endswith("--window 2025-summer")
+    at_home.run(*shlex.split(advice), "--as-of", "2025-01-05")
+    assert "Why, against the usual" in at_home.page(address)
