@@ -27,3 +27,12 @@ def test_the_advice_of_a_page_names_its_window(at_home):
     assert advice.endswith("--window 2025-summer")
     at_home.run(*shlex.split(advice), "--as-of", "2025-01-05")
     assert "Why, against the usual" in at_home.page(address)
+
+
+def test_his_only_rumour_is_told_and_several_are_listed(at_home):
+    at_home.say("2025-01-02", "Marca", FOR_SUMMER)
+    assert at_home.rows("rumour", "novello") == at_home.rows("rumours")
+    at_home.say("2025-01-10", "Bild", move(ADA, "Chelsea"))
+    listed = at_home.run("rumour", ADA, code=2).err
+    assert [rumour["id"][:8] in listed for rumour in at_home.rows("rumours")] == [True, True]
+    assert "person of that name" in at_home.run("rumour", "Nobody", code=1).err

@@ -1,5 +1,6 @@
 """A window that the register lacks: every face says so, until its days are imported."""
 
+import csv
 import json
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -7,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 from mercato.interfaces.cli.main import main
 from mercato.register import loading
 from mercato.settings import SETTINGS
+from tests.rumours.made import move
 
 
 def test_the_advice_is_given_until_it_is_followed(tmp_path, monkeypatch, capsys):
@@ -36,3 +38,10 @@ def test_the_advice_is_given_until_it_is_followed(tmp_path, monkeypatch, capsys)
         assert "mercato register import" not in "".join(run(*command)), command
     assert f"window closes {closes}" in run("rumour", id_).out
     assert row in run("export", "windows").out
+
+
+def test_the_export_tells_an_assumed_last_day(at_home):
+    for day in ("2012-01-10", "2025-01-10"):
+        at_home.say(day, "Marca", move("Ada Novello", "Arsenal"))
+    rows = csv.reader(at_home.run("export", "rumours").out.splitlines())
+    assert [row[-1] for row in rows] == ["closes_assumed", "False", "True"]

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from mercato.errors import Misused, NotFound
 from mercato.interfaces.cli.book_options import as_of_option, open_book
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
@@ -25,19 +26,20 @@ if TYPE_CHECKING:
 
 
 @click.command()
-@click.argument("rumour_id", metavar="ID")
+@click.argument("asked", metavar="ID|NAME")
 @ledger_option
 @json_option
 @as_of_option
-def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of: datetime | None) -> None:
+def rumour(asked: str, ledger_file: Path | str | None, as_json: bool, as_of: datetime | None) -> None:
     """Tell one rumour: where it stands, its timeline, who rests on whom, conflicts, conditions, evidence.
 
-    ID is the beginning of an id that `mercato rumours` shows.
+    ID is the beginning of an id that `mercato rumours` shows. NAME is whole words of a person's name, or
+    his id; where it fits several rumours, they are listed to choose from.
     """
     from mercato.interfaces.wording.rumours import record
 
     with open_book(ledger_file, as_of) as book:
-        found = book.rumour(rumour_id)
+        found = _meant(book, asked)
         standing = book.standing(found)
         if as_json:
             print_json(record(found, standing))
@@ -52,11 +54,33 @@ def rumour(rumour_id: str, ledger_file: Path | str | None, as_json: bool, as_of:
             say(note)
 
 
+def _meant(book: RumourBook, asked: str) -> Rumour:
+    """The only rumour on a person, else that of an id: "Ba" is a name first. Raises NotFound, Misused for several."""
+    from mercato.rumours.filters import RumourFilter
+
+    his = book.rumours(RumourFilter(person=asked)) if asked.strip() else []
+    if len(his) > 1:
+        for one in his:
+            say(one_line(_title(one)))
+        raise Misused(f"{len(his)} rumours are on {asked!r}. Give one of these ids.")
+    try:
+        return his[0] if his else book.rumour(asked)
+    except NotFound as error:
+        raise NotFound(f"{error} Nor is any on a person of that name.") from None
+
+
+def _title(found: Rumour) -> str:
+    from mercato.interfaces.wording.claims import SHORT_ID
+    from mercato.interfaces.wording.rumours import what
+
+    return f"{found.id[:SHORT_ID]} · {found.person_name} · {what(found)} · {found.window}"
+
+
 def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.interfaces.wording.rumours import lead_words, what, when
+    from mercato.interfaces.wording.rumours import lead_words, when
 
-    yield f"{found.id[:SHORT_ID]} · {found.person_name} · {what(found)} · {found.window}"
+    yield _title(found)
     closes = f"{found.closes}" if found.closes_certain else f"about {found.closes}"
     left = f"{counted(standing.days_left, 'day')} left" if standing.days_left >= 0 else "closed"
     stage = found.stage.value if found.stage else "no stage"

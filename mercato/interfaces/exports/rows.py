@@ -36,7 +36,7 @@ COLUMNS = {
         "id", "kind", *_with_ids("person", "club", "from"), "window", "closes", "saga", "stage", "status",
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
-        "inferred_from", "confidence", "loan_return", "loan_until",
+        "inferred_from", "confidence", "loan_return", "loan_until", "closes_assumed",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -60,7 +60,7 @@ _FIGURES = frozenset({
 
 def column_type(name: str) -> type:
     """bool, int, float or str. It goes by the column's name, so that an empty one has the same as a full one."""
-    if name == "loan_return":
+    if name in ("loan_return", "closes_assumed"):
         return bool
     return int if name in _WHOLE else float if name in _FIGURES else str
 
@@ -150,6 +150,7 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "confidence": rumour.confidence,
         "loan_return": rumour.loan_return,
         "loan_until": next((said.loan_until for said in rumour.terms if said.loan_until), None),
+        "closes_assumed": not rumour.closes_certain,
     }
 
 
