@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
-from statistics import median_high
+from statistics import median_high, median_low
 
 from mercato.errors import Misused
 from mercato.register.records import Window, WindowKind
@@ -17,6 +17,7 @@ REFERENCE = "ENG"
 
 _NAME = re.compile(r"[12][0-9]{3}-(?:winter|summer)")
 _USUAL = {WindowKind.SUMMER: ((6, 10), (9, 1)), WindowKind.WINTER: ((1, 1), (2, 1))}
+_YEARS = 3  # outvote one odd year, and follow a change of habit; see benchmarks/bench_calendar.py
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +84,7 @@ def around(name: str) -> tuple[str, str, str]:
 class Calendar:
     """The windows of all countries, as the register has them.
 
-    One that is missing opens with England's and closes when most others of its name do, else on the usual days.
+    One that is missing lies as far from the other countries' as the country's own did in the nearest years.
     """
 
     def __init__(self, windows: Iterable[Window]) -> None:
@@ -94,20 +95,44 @@ class Calendar:
             if "/" not in window.season:
                 self.by_calendar_year.add(window.country)
             name = window.name
-            opens = window.opens or min(self.window(name).opens, window.closes)
+            opens = window.opens or min(self._common(name).opens, window.closes)
             self._known.setdefault(name, {})[window.country] = SeasonWindow(name, opens, window.closes)
+        self._countries = {REFERENCE}.union(*self._known.values())
         # Documents of one day ask again and again.
+        self.window = lru_cache(maxsize=16_384)(self._window)
         self.current = lru_cache(maxsize=16_384)(self._current)
 
-    def window(self, name: str, country: str = REFERENCE) -> SeasonWindow:
+    def _window(self, name: str, country: str = REFERENCE) -> SeasonWindow:
         """The window of that name in a country."""
+        known = self._known.get(name, {})
+        if country in known:
+            return known[country]
+        common = self._common(name)
+        if not (own := self._nearest(name, country)):
+            return common
+        # The few that are entered for a window may all be late ones, or have changed their habit.
+        ends = [window.closes - self._lag(self._nearest(name, other)) for other, window in known.items()]
+        closes = median_low([common.closes, *ends]) + self._lag(own)
+        opens = common.opens + median_high(window.opens - self._common(window.name).opens for window in own)
+        return SeasonWindow(name, min(opens, closes), closes, certain=False)
+
+    def _common(self, name: str) -> SeasonWindow:
+        """It opens with England's and closes when most others of its name do, else on the usual days."""
         known = self._known.get(name)
         if not known:
             return _usual(name)
-        if country in known:
-            return known[country]
         opens = (known.get(REFERENCE) or _usual(name)).opens
         return SeasonWindow(name, opens, median_high(window.closes for window in known.values()), certain=False)
+
+    def _nearest(self, name: str, country: str) -> list[SeasonWindow]:
+        """A country's windows of the same kind in the nearest other years."""
+        others = (one for one, known in self._known.items() if country in known and one != name and one[4:] == name[4:])
+        nearest = sorted(others, key=lambda one: (abs(int(one[:4]) - int(name[:4])), one))[:_YEARS]
+        return [self._known[one][country] for one in nearest]
+
+    def _lag(self, windows: Iterable[SeasonWindow]) -> timedelta:
+        """How long after the common ones some windows have mostly closed."""
+        return median_high([window.closes - self._common(window.name).closes for window in windows] or [timedelta()])
 
     def _current(self, day: date, country: str = REFERENCE) -> SeasonWindow:
         """The window that is open on `day`, else the next to open."""
@@ -122,8 +147,8 @@ class Calendar:
         return before.closes + timedelta(days=1), after.opens - timedelta(days=1)
 
     def last_close(self, name: str) -> date:
-        """The day on which the last known country closes that window."""
-        return max(window.closes for window in (self.window(name), *self._known.get(name, {}).values()))
+        """The day on which the last known country closes that window, or is assumed to."""
+        return max(self.window(name, country).closes for country in self._countries)
 
 
 def _usual(name: str) -> SeasonWindow:

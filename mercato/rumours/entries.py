@@ -73,6 +73,10 @@ def published(source: DocumentHead) -> TimeRange:
     return TimeRange(source.published.at, source.published.latest)
 
 
+def _day(source: DocumentHead) -> date:
+    return source.published.day if source.published else source.seen_at.date()
+
+
 def named_outlet(outlet: str | None) -> str | None:
     """The outlet that a document came under; blanks and dots alone name none, and make no address of a page."""
     return outlet if outlet and outlet.replace(".", "").strip() else None
@@ -106,12 +110,18 @@ class EntryMaker:
         goal = claim.goal
         club = self.names.club_key(goal) if goal else ""
         node = self._judged.key(self._node(claim, clubs))
-        day = source.published.day if source.published else source.seen_at.date()
+        day = _day(source)
         window = self.window(claim, day)
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
         block, pinned = block_of(claim.person.name), self.is_pinned(node)
         return Entry(number, claim, source, node, block, club, window, clubs, home, runs_to, pinned=pinned)
+
+    def common_window(self, entry: Entry) -> str:
+        """An entry's window by most countries' deadline, where that of its own country is only assumed."""
+        common = self.window(entry.claim, _day(entry.source), country="")
+        earlier = min(common, entry.window, key=order)
+        return entry.window if self._calendar.window(earlier, self.names.country(entry.club)).certain else common
 
     def is_pinned(self, node: str) -> bool:
         """Whether a key stands for one person, however like a name it looks: by the register or by a verdict."""
@@ -154,12 +164,13 @@ class EntryMaker:
         is_elsewhere = bool(his and (claim.from_ or claim.club)) and his.isdisjoint(clubs)
         return is_elsewhere and fold(claim.person.name) in _given_names()
 
-    def window(self, claim: Claim, day: date) -> str:
+    def window(self, claim: Claim, day: date, country: str | None = None) -> str:
         """The window that a claim is for: the one it names, else the one of the day of its text where the club is."""
         when, goal = claim.when, claim.goal
         if when and when.window and is_name(when.window):
             return when.window
-        country = self.names.country(self.names.club_key(goal) if goal else "")
+        if country is None:
+            country = self.names.country(self.names.club_key(goal) if goal else "")
         if when and when.date and len(when.date) == 10:
             return self._calendar.current(datetime.fromisoformat(when.date).date(), country).name
         return self._calendar.current(day - _lag(claim, day), country).name

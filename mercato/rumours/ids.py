@@ -10,7 +10,7 @@ from itertools import product
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
-from mercato.rumours.entries import Entry
+from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.names import PLAIN, Names, person_plain
 
 
@@ -20,14 +20,15 @@ def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
 
 
 def with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """With the ids that its entries would give it alone, before a split, or without an imported register."""
+    """With the ids that its entries would give it alone, before a split, without imports, or by common deadlines."""
     ids: set[str] = set()
+    maker = EntryMaker(names)
     for entry in entries:
         person, goal = entry.claim.person, entry.claim.goal
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
         unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
         clubs = {rumour.club, entry.club, *unlisted}
         people = {rumour.person, entry.node, person.id or entry.node, *plain}
-        windows = {rumour.window, entry.moved_from or rumour.window}
+        windows = {rumour.window, entry.moved_from or rumour.window, maker.common_window(entry)}
         ids.update(rumour_id(one, entry.claim.kind, *rest) for one in people for rest in product(clubs, windows))
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))

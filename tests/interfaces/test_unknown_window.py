@@ -6,7 +6,9 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from mercato.interfaces.cli.main import main
+from mercato.model import ClaimKind
 from mercato.register import loading
+from mercato.rumours.ids import rumour_id
 from mercato.settings import SETTINGS
 from tests.rumours.made import move
 
@@ -45,3 +47,10 @@ def test_the_export_tells_an_assumed_last_day(at_home):
         at_home.say(day, "Marca", move("Ada Novello", "Arsenal"))
     rows = csv.reader(at_home.run("export", "rumours").out.splitlines())
     assert [row[-1] for row in rows] == ["closes_assumed", "False", "True"]
+
+
+def test_a_late_country_keeps_its_rumour_open_and_the_id_by_the_common_deadline_leads_to_it(at_home):
+    at_home.say("2012-03-10", "Marca", move("Ada Novello", "LA Galaxy"))
+    (found,) = at_home.rows("rumours")
+    assert found["window"] == "2012-winter"
+    assert at_home.rows("rumour", rumour_id(found["person"], ClaimKind.MOVE, found["club"], "2012-summer")) == [found]

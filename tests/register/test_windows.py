@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import date
 from pathlib import Path
 
 import pytest
 
 from mercato.register import Register, WindowKind
+from mercato.register.seasons import Calendar
 
 OPEN = Path(__file__).with_name("open_windows.txt")
 # From the summer of 2015 to that of 2026, as the windows follow each other.
@@ -50,3 +52,17 @@ def test_a_window_has_its_days_and_its_source(
     assert (str(window.opens), str(window.closes)) == (opens, closes)
     assert all(source.startswith("http") for source in window.sources)
     assert window.sources
+
+
+@pytest.mark.parametrize("entered", ["", "ENG", "BRA"])
+def test_a_missing_window_keeps_to_its_countrys_habit(shipped: Register, entered: str) -> None:
+    calendar = Calendar(w for w in shipped.windows if w.closes.year < 2023 or w.id == f"{entered} 2023-winter")
+    late, usual = (calendar.window("2023-winter", country) for country in ("USA", "ITA"))
+    assert (late.opens.month, late.certain) == (2, False)
+    assert date(2023, 4, 15) < late.closes == calendar.last_close("2023-winter") < date(2023, 5, 15)
+    assert date(2023, 1, 20) < usual.closes < date(2023, 2, 5)
+
+
+def test_two_countries_that_change_their_habit_do_not_take_the_others_along(shipped: Register) -> None:
+    calendar = Calendar(w for w in shipped.windows if w.name != "2026-summer" or w.country in ("ENG", "BRA", "USA"))
+    assert date(2026, 8, 30) <= calendar.window("2026-summer", "ESP").closes <= date(2026, 9, 2)

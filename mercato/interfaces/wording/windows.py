@@ -17,8 +17,8 @@ def assumed(register: Register, names: Iterable[str]) -> str:
     """Which of some windows no country has days for, and what is taken instead; empty where there is none."""
     unknown = set(names) - {window.name for window in register.windows}
     windows = sorted(map(register.calendar.window, unknown), key=lambda window: window.opens)
-    days = ", ".join(f"{window.name} ({window.opens} to {window.closes})" for window in windows)
-    return days and f"The register lacks the real days, so the usual ones are assumed for {days}. {HOW_TO_ADD}"
+    days = ", ".join(f"{window.name} (England: {window.opens} to {window.closes})" for window in windows)
+    return days and f"The register lacks the days, so each country's usual ones are assumed for {days}. {HOW_TO_ADD}"
 
 
 def assumed_close(rumour: Rumour) -> str:
