@@ -11,6 +11,7 @@ from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence, Set
 from dataclasses import replace
+from functools import partial
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -110,7 +111,8 @@ def _parts_at(run: str, at: int, parts: WordParts) -> bool:
     if left.istitle() and left.lower() in name_words()["particles"] and left.lower() not in parts.common:
         return False
     wholes = (run, *(head for head in _heads(run, parts) if len(head) > at))
-    if any((run[0].isupper() and _is_name(whole, parts)) or parts.register.outlet_respaced(whole) for whole in wholes):
+    is_known = partial(_is_name, parts=parts) if run[0].isupper() else parts.register.index.lookup  # "toThe" is no Toth
+    if any(is_known(whole) or parts.register.outlet_respaced(whole) for whole in wholes):
         return False
     right = right[: joint.start()] if (joint := _JOINT.search(right, 1)) else right
     is_named = any(_is_name(head, parts) for head in (right, *_heads(right, parts)))
