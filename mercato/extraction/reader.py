@@ -94,7 +94,7 @@ class RuleReader:
         ]
 
     def _unglued(self, document: Document) -> Unglued:
-        if not self.reads(document.language):
+        if not self.reads(document.language) or len(document.text) > LONGEST:  # bounds the time on hostile input
             return Unglued(document, document.text)
         return unglued(document, self._for(document.language or "en")[1].parts)
 

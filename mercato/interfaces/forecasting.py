@@ -93,7 +93,7 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
             continue
         his = _open_windows(maker, reports, day) if asked.name else []
         windows = [window] if window else his or _last_windows(maker, reports)
-        if not window and day > world.calendar.last_close(windows[-1]):
+        if not (window or his) and day > world.calendar.last_close(windows[-1]):
             windows = [world.calendar.current(day).name]
         cases = (maker.case(key, name, day) for name in windows)
         found.extend(forecast(model, case) for case in cases if case is not None)

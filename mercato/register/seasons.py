@@ -84,7 +84,7 @@ def around(name: str) -> tuple[str, str, str]:
 class Calendar:
     """The windows of all countries, as the register has them.
 
-    One that is missing lies as far from the other countries' as the country's own did in the nearest years.
+    One that is missing closes as long after the other countries' as the country's own did in the nearest years.
     """
 
     def __init__(self, windows: Iterable[Window]) -> None:
@@ -97,7 +97,6 @@ class Calendar:
             name = window.name
             opens = window.opens or min(self._common(name).opens, window.closes)
             self._known.setdefault(name, {})[window.country] = SeasonWindow(name, opens, window.closes)
-        self._countries = {REFERENCE}.union(*self._known.values())
         # Documents of one day ask again and again.
         self.window = lru_cache(maxsize=16_384)(self._window)
         self.current = lru_cache(maxsize=16_384)(self._current)
@@ -112,7 +111,8 @@ class Calendar:
             return common
         # The few that are entered for a window may all be late ones, or have changed their habit.
         ends = [window.closes - self._lag(self._nearest(name, other)) for other, window in known.items()]
-        closes = median_low([common.closes, *ends]) + self._lag(own)
+        # Never earlier: a deal behind the assumed day would be filed half a year off.
+        closes = median_low([common.closes, *ends]) + max(self._lag(own), timedelta())
         opens = common.opens + median_high(window.opens - self._common(window.name).opens for window in own)
         return SeasonWindow(name, min(opens, closes), closes, certain=False)
 
@@ -147,8 +147,8 @@ class Calendar:
         return before.closes + timedelta(days=1), after.opens - timedelta(days=1)
 
     def last_close(self, name: str) -> date:
-        """The day on which the last known country closes that window, or is assumed to."""
-        return max(self.window(name, country).closes for country in self._countries)
+        """The day on which the last known country closes that window."""
+        return max(window.closes for window in (self.window(name), *self._known.get(name, {}).values()))
 
 
 def _usual(name: str) -> SeasonWindow:

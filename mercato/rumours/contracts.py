@@ -112,6 +112,9 @@ def _held(
     for key, entries in told.items():
         after = order(found[key].window) if key in found else -inf
         later = [entry for entry in entries if after < order(entry.window) <= last]
+        if key in found and not found[key].situation.run_out:  # not by an old one, a loan's or a namesake's
+            there = (entry for entry in later if not found[key].club_name or entry.club == found[key].club)
+            later = [entry for entry in there if not _has_run_out(book, entry.claim.until or "")]
         if later and (held := _by_claims(book, key, later, theirs.get(key, []))):
             found[key] = held
     return found
@@ -129,11 +132,18 @@ def _by_rumours(book: RumourBook, his: Sequence[Rumour]) -> Held | None:
         clash = next((conflict for conflict in last.conflicts if conflict.what == conflicts.CONTRACT), None)
         if last.kind is ClaimKind.MOVE:
             name = next(iter(last.from_names), last.contract_club)
-            club = last.home or book.club_key(name), name
+            club = _lender(his, last.home) or (last.home or book.club_key(name), name)
     if not until or _has_lapsed(his, club[0], order(last.window) + 1, last.reports[0].when.latest):
         return None
     situation = ContractSituation(last.person_name, until, origins, _not_taken(clash), _has_run_out(book, until))
     return Held(situation, *club, last.window, rumour=last.id)
+
+
+def _lender(his: Iterable[Rumour], club: str) -> tuple[str, str] | None:
+    """The key and the name of his own club, where his last move was a loan to this one."""
+    moves = (r for r in his if r.kind is ClaimKind.MOVE and r.came_true)
+    last = max(moves, key=lambda r: (order(r.window), r.turned_at), default=None)
+    return (last.home, last.from_names[0]) if last and last.is_loan and last.club == club and last.home else None
 
 
 def _by_claims(book: RumourBook, person: str, entries: Sequence[Entry], his: Iterable[Rumour]) -> Held | None:

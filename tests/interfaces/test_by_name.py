@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from datetime import UTC, datetime, timedelta
 
 from mercato.model import Timing
 from tests.rumours.made import move
@@ -36,3 +37,12 @@ def test_his_only_rumour_is_told_and_several_are_listed(at_home):
     listed = at_home.run("rumour", ADA, code=2).err
     assert [rumour["id"][:8] in listed for rumour in at_home.rows("rumours")] == [True, True]
     assert "person of that name" in at_home.run("rumour", "Nobody", code=1).err
+
+
+def test_his_page_shows_the_nearest_window_that_is_not_over(at_home):
+    day = datetime.now(UTC).date() - timedelta(days=2)
+    for club, season in (("Chelsea", "winter"), ("Arsenal", "summer")):
+        at_home.say(str(day), "Marca", move(ADA, club, when=Timing("", f"{day.year + 1}-{season}")))
+    assert len(at_home.rows("forecast", "Novello")) == 2
+    (heading,) = re.findall("<h2>How likely, (.*?)</h2>", at_home.page(f"/person/{ADA}"))
+    assert "winter" in heading.lower()

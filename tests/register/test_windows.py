@@ -59,10 +59,16 @@ def test_a_missing_window_keeps_to_its_countrys_habit(shipped: Register, entered
     calendar = Calendar(w for w in shipped.windows if w.closes.year < 2023 or w.id == f"{entered} 2023-winter")
     late, usual = (calendar.window("2023-winter", country) for country in ("USA", "ITA"))
     assert (late.opens.month, late.certain) == (2, False)
-    assert date(2023, 4, 15) < late.closes == calendar.last_close("2023-winter") < date(2023, 5, 15)
+    assert date(2023, 4, 15) < late.closes < date(2023, 5, 15)
     assert date(2023, 1, 20) < usual.closes < date(2023, 2, 5)
 
 
 def test_two_countries_that_change_their_habit_do_not_take_the_others_along(shipped: Register) -> None:
     calendar = Calendar(w for w in shipped.windows if w.name != "2026-summer" or w.country in ("ENG", "BRA", "USA"))
     assert date(2026, 8, 30) <= calendar.window("2026-summer", "ESP").closes <= date(2026, 9, 2)
+
+
+def test_an_assumed_window_closes_no_earlier_than_usual_and_keeps_no_score_waiting(shipped: Register) -> None:
+    calendar = Calendar(w for w in shipped.windows if w.closes.year < 2026)
+    assert calendar.window("2026-summer", "ARG").closes >= date(2026, 9, 1)
+    assert calendar.last_close("2026-winter") < date(2026, 2, 10)

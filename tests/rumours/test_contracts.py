@@ -37,6 +37,7 @@ def contract(until: str) -> dict[str, Any]:
     [
         (step("interest"), ["2090"]),
         (contract("2092"), ["2092"]),
+        (contract("2024-06"), ["2090"]),
         (move(ADA, "Arsenal", stage="done"), []),
         (bound(ClaimKind.STAY, "Roma", None, "done"), []),
     ],
@@ -122,3 +123,9 @@ def test_a_loan_has_its_end_as_long_as_it_is_one(
     (rumour,) = held.rumours()
     assert rumour_row(held, rumour)["loan_until"] == until
     assert list(map(said_terms, rumour.terms)) == [f"loan until {until} (Marca, 2024-07-01)"] * bool(until)
+
+
+def test_the_contract_of_somebody_on_loan_is_his_own_clubs(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2023-07-01", "Marca", move(ADA, "Como", "Roma", "done", deal=Deal.LOAN), contract("2090"))
+    say(ledger, "2023-11-01", "Bild", move(ADA, "Arsenal", "Como"), bound(ClaimKind.CONTRACT, "Como", "2090"))
+    assert [one.until for one in club_view(book(ledger, register), "Roma").contracts] == ["2090"]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
+from itertools import chain
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
@@ -169,7 +170,10 @@ def _one_person(
     windows = _by_window(visit, book, found)
     keys = list(dict.fromkeys(one for rumour in found for one in book.person_keys(rumour)))
     kept = (visit.desk.kept.latest_of(cards[0]["rumour"], keys, visit.moment) for cards in windows.values())
-    said = next(filter(None, kept), None)
+    latest_first = list(filter(None, kept))
+    ahead = {rumour.window for rumour in found if rumour.closes >= book.now.date()}
+    nearest = (one for one in reversed(latest_first) if one.chances and one.window in ahead)
+    said = next(chain(nearest, latest_first), None)
     return {
         "key": key,
         "asked_as": _asked_as(book, found[0]),
