@@ -60,6 +60,7 @@ def test_the_year_of_an_end(language: str, day: str, text: str, ends: list[str])
         ("en", "2025-01-02", "Chelsea want to sign {} next summer.", "2025-summer"),
         ("en", "2025-02-15", "{} has signed a pre-contract with Everton.", "2025-summer"),
         ("en", "2025-01-02", "{} has signed a pre-contract with Hull. His Celtic deal expires in June.", "2025-summer"),
+        ("en", "2025-10-10", "Hull agree a deal for {}, who turns 18 in January and can then move.", "2026-winter"),
         ("es", "2025-10-14", "El Celta quiere a {}, un extremo que cumplirá 21 años en junio.", None),
         ("pt", "2025-12-14", "O Flamengo quer contratar {}, do West Ham, para a próxima temporada.", "2026-winter"),
         ("pt", "2025-12-14", "O West Ham quer contratar {}, do Flamengo, para a próxima temporada.", "2026-summer"),

@@ -210,7 +210,7 @@ class StepTimes:
         """ "who turns 20 in July", "whose contract expired in June": neither lies ahead of a move."""
         text = self._document.text
         if stretch.opener in self._describing and self._birthdays.search(text, stretch.start, stretch.end):
-            is_all = not _WORD.search(text, time.end, stretch.end)  # not "... and can then move"
+            is_all = not text.startswith(" ", time.end)  # not "... and can then move"
             return is_all and _MARKET.isdisjoint(self._classes(stretch.start, stretch.end))
         return not time.past and has_expired(text, time.start, time.end, self._language)
 

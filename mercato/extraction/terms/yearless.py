@@ -45,9 +45,8 @@ def has_expired(text: str, start: int, end: int, language: Language) -> bool:
     if verb and any_of(language.words["conjunctions"] | language.words["breaks"]).search(clause, verb.end()):
         return False
     is_told = verb or expired.match(text, end + 1)  # "im Sommer auslief"
-    return bool(is_told and contract.search(clause)) and not unexpired.search(
-        clause + _PARTING.split(text[start : end + _REACH])[0]
-    )
+    rest = _PARTING.split(text[start : end + _REACH])[0]
+    return bool(is_told and contract.search(clause)) and not unexpired.search(clause + rest)
 
 
 def is_next(text: str, start: int, end: int, language: Language) -> bool:
