@@ -148,7 +148,7 @@ at_a_time: ["in", "on"]
 # A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
 expiring_nouns: ["contract", "deal"]
 expired: ["expired", "ran out", "ended", "came to an end", "lapsed"]
-unexpired: ["was leaving", "would", "could", "should", "until", "next", "if", "once", "had been", "has been", "have been"]
+unexpired: ["would", "could", "should", "until", "next", "if", "once", "had been", "has been", "have been"]
 # The time beside one of these is no move's: "who turns 20 in July".
 birthdays: ["turns", "will turn", "birthday"]
 # The auxiliaries of a tense that takes no past year: "has signed" is news, whatever year stands near.
