@@ -91,10 +91,7 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
     for key, reports in _meant(world, asked.name, day).items():
         if asked.name is None and (day - max(report.published for report in reports)).days > STALE_DAYS:
             continue
-        his = _open_windows(maker, reports, day) if asked.name else []
-        windows = [window] if window else his or _last_windows(maker, reports)
-        if not (window or his) and day > world.calendar.last_close(windows[-1]):
-            windows = [world.calendar.current(day).name]
+        windows = [window] if window else _windows_for(maker, reports, day, by_name=bool(asked.name))
         cases = (maker.case(key, name, day) for name in windows)
         found.extend(forecast(model, case) for case in cases if case is not None)
     return sorted(
@@ -118,6 +115,14 @@ def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]
 
     found = {key: world.reports.of_person(key, end_of(day)) for key in world.reports.people(end_of(day))}
     return {key: reports for key, reports in found.items() if fits(key, reports)}
+
+
+def _windows_for(maker: CaseMaker, reports: Sequence[Report], day: date, *, by_name: bool) -> list[str]:
+    """The windows that a person is forecast for where none is asked."""
+    if by_name and (his := _open_windows(maker, reports, day)):
+        return his
+    last, calendar = _last_windows(maker, reports), maker.world.calendar
+    return last if day <= calendar.last_close(last[-1]) else [calendar.current(day).name]
 
 
 def _open_windows(maker: CaseMaker, reports: Sequence[Report], day: date) -> list[str]:

@@ -16,7 +16,7 @@ from mercato.rumours.finding import key_rows
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.joining import earlier_of
 from mercato.rumours.kept_prints import KeptPrints
-from mercato.rumours.placing import FileKey, Placed, Trail, filed, placed_in, windows_of
+from mercato.rumours.placing import FileKey, Placed, Trail, by_window, placed_in, windows_of
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import claims_numbered, marks, parts
 from mercato.rumours.tables import rumour_row
@@ -94,7 +94,7 @@ class Filing:
                 if window != kept:
                     moved.append((window, number))
                     changed |= {kept, window}
-            found[person] = filed(claims), changed
+            found[person] = by_window(claims), changed
         self._database.execute_many("UPDATE rumour_entry SET window_label = ? WHERE claim = ?", moved)
         return found
 

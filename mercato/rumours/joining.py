@@ -12,7 +12,7 @@ from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.names import Names
 from mercato.rumours.people import Mention, settle
-from mercato.rumours.placing import FileKey, Placed, filed, placed_in, trail_of, windows_of
+from mercato.rumours.placing import FileKey, Placed, by_window, placed_in, trail_of, windows_of
 from mercato.rumours.prints import Print
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.verdicts import Judged
@@ -44,7 +44,7 @@ def _files(entries: Iterable[Entry], people: Mapping[tuple[str, str], str], name
         windows = windows_of(filter(None, (trail_of(entry, names) for entry in his)))
         numbered = {entry.number: entry for entry in his}
         placed = [Placed(e.number, e.source.id, windows.get(e.number, e.window), not e.is_rumour) for e in his]
-        for window, numbers in filed(placed).items():
+        for window, numbers in by_window(placed).items():
             files[person, window] = [placed_in(numbered[number], window) for number in numbers]
     return files
 

@@ -193,7 +193,7 @@ def _runs(story: Iterable[Trail]) -> Iterator[list[Trail]]:
         yield run
 
 
-def filed(claims: Sequence[Placed]) -> dict[str, list[int]]:
+def by_window(claims: Sequence[Placed]) -> dict[str, list[int]]:
     """The numbers of one person's claims by window. A fact also stands in the later windows that its text tells of."""
     told_for: dict[str, set[str]] = {}
     for claim in claims:
