@@ -19,9 +19,10 @@ from scipy.special import betaln
 from scipy.stats import beta
 
 from mercato.forecasting.cases import CaseMaker, World
-from mercato.forecasting.outcomes import club_key, end_of
+from mercato.forecasting.moves import Move, MoveKind
+from mercato.forecasting.outcomes import Fate, Outcome, club_key, end_of
 from mercato.forecasting.reports import Report, Source
-from mercato.model import ClaimKind, ClubRef, Stage
+from mercato.model import LOANS, ClaimKind, ClubRef, Stage
 from mercato.register import Register
 from mercato.rumours.spellings import Spellings
 
@@ -88,7 +89,7 @@ class Record:
 def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`.
 
-    It is judged in the window that it is for. Who looks back on a closed window, or on a move of an earlier day,
+    It is judged in the window that it is for. Who looks back on a closed window, or on a move that was made,
     foretells nothing; nor does who tells of a return from loan.
     """
     maker = CaseMaker(world)
@@ -113,16 +114,34 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         if case is None or club is None:
             continue
         happened = maker.joined(case, club, as_of)
-        move = maker.outcome(case, as_of).joined(club) if happened else None
+        outcome = maker.outcome(case, as_of)
+        move = outcome.joined(club) if happened else None
         known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
         earliest = min(report.published_at for report in sources.values())
         for source, report in sources.items():
-            if since <= report.day <= until and not (move and move.day and move.day < report.published):
+            if since <= report.day <= until and not _is_after_the_event(report, club, outcome):
                 lead = (known - report.published).days
                 origin = called[spellings.first(report.source.key)]
                 first = report.published_at == earliest and _one_house(world.register, source, origin)
                 found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
     return found
+
+
+def _is_after_the_event(report: Report, club: ClubRef, outcome: Outcome) -> bool:
+    """Whether the person had moved by then. On the day itself everybody passes on that it is done.
+
+    After a move to another club, only talk of a loan or of leaving that club is on something yet to come.
+    """
+    if move := outcome.joined(club):
+        return report.stage is Stage.DONE if move.day == report.published else _is_before(move, report)
+    if outcome.fate is not Fate.MOVED or report.deal in LOANS or (report.from_ and outcome.joined(report.from_)):
+        return False
+    # Who is only lent may be called back and sold.
+    return any(move.kind is not MoveKind.LOAN and _is_before(move, report) for move in outcome.moves)
+
+
+def _is_before(move: Move, report: Report) -> bool:
+    return move.day is not None and move.day < report.published
 
 
 def _one_house(register: Register, one: Source, other: Source) -> bool:

@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 
+from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.records import Count, fit_beta, records, told_by
 from mercato.forecasting.reports import KnownBy
 from mercato.forecasting.worlds import build_world
@@ -108,3 +109,19 @@ def test_who_credits_another_is_not_first_unless_that_is_its_own_journalist(outl
     claims = [replace(told, claim=replace(told.claim, attribution=cited))]
     here = build_world(claims, [], load_shipped(), KnownBy.PUBLISHED)
     assert [one.first for one in told_by(here, DAY, LATER, LATER)] == [True, is_first]
+
+
+@pytest.mark.parametrize(("stage", "judged"), [(Stage.DONE, []), (Stage.ADVANCED, [True])])
+def test_who_has_a_move_done_on_its_day_has_foretold_nothing(stage, judged):
+    announced = said("P0 Q", "Ashford", DAY, Stage.DONE, "ashford.example")
+    here = world([announced, said("P0 Q", "Ashford", DAY, stage)], [])
+    assert [one.came_true for one in told_by(here, DAY, LATER, LATER)] == judged
+
+
+@pytest.mark.parametrize(
+    ("kind", "seller", "judged"),
+    [(MoveKind.PERMANENT, "Fleet", []), (MoveKind.PERMANENT, "Bexley", [False]), (MoveKind.LOAN, "Fleet", [False])],
+)
+def test_who_names_a_beaten_rival_after_the_sale_has_not_missed(kind, seller, judged):
+    here = world([said("P0 Q", "Corby", date(2021, 7, 3), from_=seller)], [moved("P0 Q", "Bexley", day=DAY, kind=kind)])
+    assert [one.came_true for one in told_by(here, DAY, LATER, LATER)] == judged
