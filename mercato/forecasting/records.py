@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from statistics import median
+from typing import NamedTuple
 
 import numpy as np
 from scipy.special import betaln
@@ -86,45 +87,75 @@ class Record:
         return f"{self.all.true} of {self.all.n} came true; rate {self.rate:.0%} ({self.low:.0%} to {self.high:.0%})"
 
 
+class _Telling(NamedTuple):
+    """A report as one of its sources has told it; `is_own` where that has it from nobody else."""
+
+    source: Source
+    report: Report
+    is_own: bool
+
+
 def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
-    """Every rumour of a period, once for each source that told it, with what was known of it on `as_of`.
+    """Every rumour of a period as each source first told it and first backed it, with what was known of it on `as_of`.
 
     It is judged in the window that it is for. Who looks back on a closed window, or on a move that was made,
     foretells nothing; nor does who tells of a return from loan.
     """
-    maker = CaseMaker(world)
-    seen: dict[tuple[str, str, str], dict[str, tuple[Source, Report]]] = defaultdict(dict)
-    moment, spellings = end_of(as_of), Spellings(world.register)
-    called: dict[str, Source] = {}
-    reports = (world.reports.as_meant(report, moment) for report in world.reports.reports if report.known <= moment)
-    for report in sorted(reports, key=lambda report: report.published_at):
-        if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
-            rumour = (world.reports.key_of(report.node, as_of), club_key(report.to), report.filed_under)
-            for said in (*report.cited, report.outlet):
-                if said.key:
-                    source = called.setdefault(spellings.hear(said.key), said)
-                    seen[rumour].setdefault(source.key, (source, report))
+    maker, moment = CaseMaker(world), end_of(as_of)
     found = []
-    for (person, _, window), by_key in seen.items():
-        sources = dict(by_key.values())
-        last = max(sources.values(), key=lambda report: report.known)
+    for (person, _, window), tellings in _tellings(maker, as_of).items():
+        counted = _counted(tellings)
+        last = max((one.report for one in counted), key=lambda report: report.known)
         if last in world.returns(last.node, moment):
             continue
-        case, club = maker.case(last.node, window, last.day), next(iter(sources.values())).to
+        case, club = maker.case(last.node, window, last.day), tellings[0].report.to
         if case is None or club is None:
             continue
         happened = maker.joined(case, club, as_of)
         outcome = maker.outcome(case, as_of)
         move = outcome.joined(club) if happened else None
         known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
-        earliest = min(report.published_at for report in sources.values())
-        for source, report in sources.items():
+        firsts = _firsts(tellings)
+        for source, report, _ in counted:
             if since <= report.day <= until and not _is_after_the_event(report, club, outcome):
-                lead = (known - report.published).days
-                origin = called[spellings.first(report.source.key)]
-                first = report.published_at == earliest and _one_house(world.register, source, origin)
+                lead, first = (known - report.published).days, source in firsts
                 found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
     return found
+
+
+def _tellings(maker: CaseMaker, as_of: date) -> dict[tuple[str, str, str], list[_Telling]]:
+    """Who has told what, by person, club and window, in the order of publication."""
+    book, register = maker.world.reports, maker.world.register
+    moment, spellings = end_of(as_of), Spellings(register)
+    called: dict[str, Source] = {}
+    found: dict[tuple[str, str, str], list[_Telling]] = defaultdict(list)
+    reports = (book.as_meant(report, moment) for report in book.reports if report.known <= moment)
+    for report in sorted(reports, key=lambda report: report.published_at):
+        if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
+            rumour = (book.key_of(report.node, as_of), club_key(report.to), report.filed_under)
+            path = [
+                called.setdefault(spellings.hear(one.key), one) for one in (*report.cited, report.outlet) if one.key
+            ]
+            for source in path:
+                found[rumour].append(_Telling(source, report, _one_house(register, source, path[0])))
+    return found
+
+
+def _counted(tellings: Sequence[_Telling]) -> list[_Telling]:
+    """Each source's first report, and its first for the move: who began with a refused bid may yet have it agreed."""
+    first: dict[Source, _Telling] = {}
+    backing: dict[Source, _Telling] = {}
+    for one in tellings:
+        first.setdefault(one.source, one)
+        if one.report.stage not in _AGAINST:
+            backing.setdefault(one.source, one)
+    return [*first.values(), *(one for one in backing.values() if one is not first[one.source])]
+
+
+def _firsts(tellings: Sequence[_Telling]) -> set[Source]:
+    """Who had a story first, on their own word. As in the rumours, a denial is no origin."""
+    told = [one for one in tellings if one.report.stage is not Stage.DENIED]
+    return {one.source for one in told if one.is_own and one.report.published_at == told[0].report.published_at}
 
 
 def _is_after_the_event(report: Report, club: ClubRef, outcome: Outcome) -> bool:
@@ -187,7 +218,7 @@ def _record(told: Sequence[Told], group: str, prior: tuple[float, float], fewest
         all=whole,
         firsts=count(one for one in rumours if one.first),
         copies=count(one for one in rumours if not one.first),
-        unknown=sum(one.came_true is None for one in told),
+        unknown=len({(one.person, one.club, one.window) for one in told if one.came_true is None}),
         rate=float(posterior.mean()) if enough else None,
         low=float(posterior.ppf(0.05)) if enough else None,
         high=float(posterior.ppf(0.95)) if enough else None,

@@ -125,3 +125,17 @@ def test_who_has_a_move_done_on_its_day_has_foretold_nothing(stage, judged):
 def test_who_names_a_beaten_rival_after_the_sale_has_not_missed(kind, seller, judged):
     here = world([said("P0 Q", "Corby", date(2021, 7, 3), from_=seller)], [moved("P0 Q", "Bexley", day=DAY, kind=kind)])
     assert [one.came_true for one in told_by(here, DAY, LATER, LATER)] == judged
+
+
+@pytest.mark.parametrize(("joined", "hits"), [("Bexley", 1), ("Corby", 0)])
+def test_who_began_with_a_refused_bid_answers_for_the_agreement_told_later(joined, hits):
+    claims = [said("P0 Q", "Bexley", DAY, Stage.REJECTED), said("P0 Q", "Bexley", date(2021, 7, 9), Stage.AGREED)]
+    record = record_of(claims, [moved("P0 Q", joined)])
+    assert record.all == record.firsts == record.denied == Count(1, hits)
+    assert record_of(claims, []).unknown == 1
+
+
+@pytest.mark.parametrize(("before", "firsts"), [(Stage.DENIED, 1), (Stage.REJECTED, 0)])
+def test_who_tells_what_another_had_only_denied_is_no_copy(before, firsts):
+    claims = [said("P0 Q", "Bexley", DAY, before, "fair.example"), said("P0 Q", "Bexley", date(2021, 7, 9))]
+    assert record_of(claims, [moved("P0 Q", "Bexley")]).firsts.n == firsts
