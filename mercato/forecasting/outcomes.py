@@ -7,16 +7,18 @@ itself. Where neither club's moves are covered by a list, nothing is known, and 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
 from mercato.forecasting.moves import Move, MoveKind, changes_club
 from mercato.model import ClubRef
 from mercato.model.folding import fold
+from mercato.register import Register
 from mercato.register.seasons import Calendar, season_windows
-from mercato.rumours.outcomes import Seeker
+from mercato.rumours.clubs import are_alike
+from mercato.rumours.outcomes import Seeker, listed_club
 
 
 class Fate(StrEnum):
@@ -44,8 +46,8 @@ class Outcome:
 
 
 def same_club(one: ClubRef, other: ClubRef) -> bool:
-    """Whether two references mean one club: by id, or by the folded name (lists and register may differ in ids)."""
-    return (one.id is not None and one.id == other.id) or fold(one.name) == fold(other.name)
+    """Whether two references mean one club: by their keys, or by name (lists and register may differ in ids)."""
+    return are_alike(club_key(one), club_key(other)) or fold(one.name) == fold(other.name)
 
 
 def club_key(club: ClubRef) -> str:
@@ -57,11 +59,13 @@ def club_key(club: ClubRef) -> str:
 class OutcomeBook:
     """All known moves, findable by person; and which clubs' moves are covered in which window.
 
-    `countries` has the country of each club by its id: in whose window it buys.
+    `countries` has the country of each club by its id: in whose window it buys. The `register` tells which clubs a
+    list means.
     """
 
     calendar: Calendar
     countries: Mapping[str, str] = field(default_factory=dict)
+    register: Register | None = None
     _by_name: dict[str, list[Move]] = field(default_factory=lambda: defaultdict(list))
     _covered: dict[tuple[str, str], set[str]] = field(default_factory=lambda: defaultdict(set))
     """By window and club: the last window that each of the rows which cover it may lie in."""
@@ -71,7 +75,7 @@ class OutcomeBook:
 
     def add(self, moves: Iterable[Move]) -> None:
         """Take in moves. Coverage counts for every row, ends of loans among them."""
-        moves = list(moves)
+        moves = [self._with_ids(move) for move in moves]
         self._traffic.clear()
         for move in moves:
             windows = (move.window,) if move.window else season_windows(move.season)
@@ -192,7 +196,13 @@ class OutcomeBook:
         keys = [fold(name) for name in (seeker.person.name, *seeker.names)]
         keys += [seeker.person.id] if seeker.person.id else []
         found = {id(move): move for key in keys for move in self._by_name.get(key, ())}
-        return list(found.values())
+        return [self._with_ids(move, seeker.clubs) for move in found.values()]
+
+    def _with_ids(self, move: Move, told: Container[str] = ()) -> Move:
+        if self.register is None:
+            return move
+        from_, to = (listed_club(club, self.register, told) for club in (move.from_, move.to))
+        return move if from_ is move.from_ and to is move.to else replace(move, from_=from_, to=to)
 
 
 def _leaves_open(move: Move, seeker: Seeker, destination: ClubRef) -> bool:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 
 from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
@@ -14,7 +13,6 @@ from mercato.model import Claim, ClaimKind, Deal, Stage
 from mercato.model.folding import fold
 from mercato.register import Register
 from mercato.rumours.names import Names, is_own_site
-from mercato.rumours.outcomes import listed_club
 from mercato.rumours.verdicts import Judged
 
 _KINDS = {
@@ -38,10 +36,10 @@ def build_world(
     """
     claims, names = first_told(claims), Names(register)
     calendar = register.calendar
-    outcomes = OutcomeBook(calendar, {club.id: club.country for club in register.clubs.values() if club.country})
+    countries = {club.id: club.country for club in register.clubs.values() if club.country}
+    outcomes = OutcomeBook(calendar, countries, register)
     reports = reports_from(claims, names, judged or Judged(), known_by)
-    listed = [*moves, *announcements(reports.as_first_known(), register)]
-    outcomes.add(replace(m, from_=listed_club(m.from_, names), to=listed_club(m.to, names)) for m in listed)
+    outcomes.add([*moves, *announcements(reports.as_first_known(), register)])
     return World(register, calendar, reports, outcomes)
 
 

@@ -8,7 +8,9 @@ from dataclasses import replace
 from functools import lru_cache
 
 from mercato.model import ClubRef, Role
+from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
+from mercato.register import Club, Register
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, is_plain, word_rows
 
@@ -59,6 +61,32 @@ def is_short_for(key: str, other: str) -> bool:
         return key == other
     (name, forms), (other_name, other_forms) = _parts(key), _parts(other)
     return bool(name) and name == other_name and forms <= other_forms
+
+
+def are_alike(key: str, other: str) -> bool:
+    """Whether one of two keys is short for the other; forecasts have them without the prefix."""
+    if key == other:
+        return True
+    key, other = (PLAIN + one.removeprefix(PLAIN) for one in (key, other))
+    return is_short_for(key, other) or is_short_for(other, key)
+
+
+def clubs_called(name: str, register: Register) -> Sequence[str]:
+    """The ids of the clubs that a list may mean by a name, which it often writes in full: "Manchester United F.C.".
+
+    What is added must be of the club's official name, or its initials: Everton CD plays in Chile.
+    """
+    folded = fold(name)
+    if called := register.club_names.get(folded) or register.club_names.get(folded.replace(".", "")):
+        return called
+    words, forms = _parts(folded)
+    return [id_ for id_ in register.club_names.get(" ".join(words), ()) if _bears(register.clubs[id_], forms)]
+
+
+def _bears(club: Club, forms: Iterable[str]) -> bool:
+    words = fold(club.official).replace(".", "").split()
+    initials = "".join(word[0] for word in words)
+    return all(form in words or form in initials for form in forms)
 
 
 @lru_cache(maxsize=16_384)

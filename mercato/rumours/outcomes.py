@@ -5,7 +5,7 @@ Whose move a row of a list is, is decided here, for the status of rumours and fo
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -15,8 +15,8 @@ from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
 from mercato.register import Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
-from mercato.rumours.clubs import is_short_for
-from mercato.rumours.names import Names, is_plain
+from mercato.rumours.clubs import are_alike, clubs_called
+from mercato.rumours.names import Names
 
 _AGE_SLACK = 1
 """Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""
@@ -55,9 +55,12 @@ class Seeker:
         age = self._age_agrees(move.age, year)
         if age is False:
             return None
-        if shared := sorted(club.name for club in (move.from_, move.to) if club and key(club) in self.clubs):
+        if shared := sorted(club.name for club in (move.from_, move.to) if club and self._is_told(key(club))):
             return f"same name, and {shared[0]} in both" + (", ages agree" if age else "")
         return "same full name, ages agree" if age and " " in move.person.name else None
+
+    def _is_told(self, club: str) -> bool:
+        return club in self.clubs or any(are_alike(club, told) for told in self.clubs)
 
     def _age_agrees(self, age: int | None, year: int) -> bool | None:
         """Whether the ages agree, give or take one; None where one of them is not known."""
@@ -72,12 +75,16 @@ def registered_names(person: str, register: Register) -> set[str]:
     return {person, known.name, known.full_name, *(name.text for name in known.names)} - {""} if known else set()
 
 
-def listed_club(club: ClubRef | None, names: Names) -> ClubRef | None:
-    """A club of a list with the register's id: by its name, where the list gives none or one of its own."""
-    if club is None or club.id in names.register.clubs:
+def listed_club(club: ClubRef | None, register: Register, told: Container[str] = ()) -> ClubRef | None:
+    """A club of a list with the register's id: by its name, where the list gives none or one of its own.
+
+    Of several that are called so ("Inter"), it is the one that is `told` of the person.
+    """
+    if club is None or club.id in register.clubs:
         return club
-    key = names.club_key(ClubRef(club.name))
-    return club if is_plain(key, names.register) else ClubRef(club.name, key)
+    called = clubs_called(club.name, register)
+    meant = [id_ for id_ in called if id_ in told] or called
+    return ClubRef(club.name, meant[0]) if len(meant) == 1 else club
 
 
 def moves_for(
@@ -101,11 +108,12 @@ def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> R
 
     def key(club: ClubRef) -> str:
         own = names.club_key(club)
-        alike = [told for told in seeker.clubs if is_short_for(own, told) or is_short_for(told, own)]
+        alike = [told for told in seeker.clubs if are_alike(own, told)]
         return alike[0] if len(alike) == 1 else own
 
     for listed in moves:
-        move = replace(listed, from_=listed_club(listed.from_, names), to=listed_club(listed.to, names))
+        from_, to = (listed_club(club, names.register, seeker.clubs) for club in (listed.from_, listed.to))
+        move = replace(listed, from_=from_, to=to)
         if not seeker.why_theirs(move, int(rumour.window[:4]), key):
             continue
         left, joined = (key(club) if club else None for club in (move.from_, move.to))

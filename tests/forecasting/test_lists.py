@@ -1,0 +1,67 @@
+"""Lists as people have them: the status of a rumour and the record of its source tell the same of each row."""
+
+import json
+
+import pytest
+
+from mercato.ledger import Ledger
+from tests.forecasting.test_commands import run
+from tests.rumours.made import move, say
+
+
+class Desk:
+    """A ledger with talk of one player of Fulham in July, and a list that has all who left that club."""
+
+    def __init__(self, folder, capsys):
+        self.ledger, self.list, self._capsys = folder / "l.sqlite", folder / "moves.csv", capsys
+
+    def run(self, *arguments):
+        code, out, self.talk = run(self._capsys, *arguments, "--json", "--ledger", self.ledger)
+        assert code == 0, self.talk
+        return [json.loads(line) for line in out.splitlines()]
+
+    def link(self, club):
+        with Ledger.open(self.ledger, create=True) as ledger:
+            say(ledger, "2025-07-10", "Marca", move("Gus Arden", club, "Fulham"))
+
+    def take(self, *clubs, day="2025-07-15", options=()):
+        rows = [f"Gus Arden,Fulham,{club},{day},out" for club in clubs]
+        self.list.write_text("\n".join(["player,from,to,date,seen", *rows]), encoding="utf-8")
+        return self.run("outcomes", "import", self.list, *options)[0]
+
+    def verdict(self):
+        """The rumour's status, and its source's hits."""
+        (rumour,), (record,) = self.run("rumours", "--window", "2025-summer"), self.run("records")
+        assert record["all"]["n"] == 1
+        return rumour["standing"]["status"], record["all"]["true"]
+
+
+@pytest.fixture
+def desk(tmp_path, capsys, monkeypatch):
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path / "home"))
+    return Desk(tmp_path, capsys)
+
+
+@pytest.mark.parametrize(
+    ("told", "listed"),
+    [
+        ("Inter Milan", "Inter"),
+        ("Sporting Gijón", "Sporting"),
+        ("Manchester United", "Manchester United F.C."),
+        ("Todesfelde", "SV Todesfelde"),
+    ],
+)
+def test_a_club_is_known_as_lists_write_it(desk, told, listed):
+    desk.link(told)
+    desk.take(listed)
+    assert desk.verdict() == ("done", 1)
+
+
+@pytest.mark.parametrize(
+    ("told", "listed"),
+    [("Everton", "Everton CD"), ("Barcelona", "Barcelona S.C."), ("TSV Todesfelde", "SV Todesfelde")],
+)
+def test_other_letters_make_another_club(desk, told, listed):
+    desk.link(told)
+    desk.take(listed)
+    assert desk.verdict() == ("elsewhere", 0)
