@@ -116,7 +116,10 @@ COLUMNS: dict[str, tuple[str, ...]] = {
 _LEAGUES = ("league", "from_league", "to_league")
 _SHOWN = 12
 _FOR_SUMMER = range(4, 11)  # months; what is signed in spring is for the summer
-_NOBODY = frozenset({"", "without club", "unknown", "retired", "career break", "ban", "disqualification", "vereinslos"})
+_NOBODY = frozenset({
+    "", "without club", "unknown", "retired", "career break", "ban", "disqualification", "vereinslos",
+    "released", "free agent", "unattached",
+})  # fmt: skip
 _KINDS = {
     "free transfer": MoveKind.FREE, "loan transfer": MoveKind.LOAN, "end of loan": MoveKind.LOAN_END,
     "transfer": MoveKind.PERMANENT, "": MoveKind.UNKNOWN, "extension": MoveKind.RENEWAL,

@@ -120,10 +120,17 @@ def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> R
         came_true = joined not in (rumour.club, left) if rumour.kind is ClaimKind.EXIT else joined == rumour.club
         # Who renews his contract, or has just arrived, may still be sold or lent in the same window.
         stays_put = left == joined or joined in rumour.from_keys
-        if came_true or not stays_put:
+        if came_true or not (stays_put or _is_wanted_since(rumour, move)):
             club = names.club_name(joined, move.to.name) if joined and move.to else ""
             found.append(RumourOutcome(came_true, club, move.day, move.said_by))
-    return replace(rumour, outcome=max(found, key=lambda outcome: outcome.came_true)) if found else rumour
+    best = max(found, key=lambda outcome: (outcome.came_true, bool(outcome.club_name)), default=None)
+    return replace(rumour, outcome=best) if best else rumour
+
+
+def _is_wanted_since(rumour: Rumour, move: ListedMove) -> bool:
+    """Whether he has left for no club, and a move is told since: that is how free agents find one."""
+    is_free = move.to is None and rumour.kind is ClaimKind.MOVE
+    return is_free and move.day is not None and move.day <= rumour.reports[-1].when.latest.date()
 
 
 def _seeker(rumour: Rumour, names: Names) -> Seeker:

@@ -65,3 +65,17 @@ def test_other_letters_make_another_club(desk, told, listed):
     desk.link(told)
     desk.take(listed)
     assert desk.verdict() == ("elsewhere", 0)
+
+
+@pytest.mark.parametrize("nobody", ["Without Club", "Released"])
+@pytest.mark.parametrize(("day", "status"), [("2025-06-30", "window closed"), ("2025-07-15", "elsewhere")])
+def test_a_release_does_not_end_the_talk_of_a_free_agent(desk, nobody, day, status):
+    desk.link("Everton")
+    desk.take(nobody, day=day)
+    assert desk.verdict() == (status, 0)
+
+
+def test_who_was_released_and_then_signed_is_shown_with_the_new_club(desk):
+    desk.link("Everton")
+    desk.take("", "Burnley")
+    assert desk.run("rumours", "--window", "2025-summer")[0]["outcome"]["club_name"] == "Burnley"
