@@ -17,7 +17,7 @@ import msgspec
 
 from mercato.forecasting.chances import ON_LOAN, Chance
 from mercato.forecasting.moves import from_json
-from mercato.forecasting.tables import open_tables
+from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour
@@ -66,20 +66,28 @@ class Kept:
         self._lock = threading.Lock()
         self._whole: OrderedDict[int, Any] = OrderedDict()
         self._movers = lru_cache(maxsize=_WINDOWS)(self._read_movers)
+        self._withdrawn = lru_cache(maxsize=_REMEMBERED)(self._read_withdrawn)
 
     def moves_listed(self) -> int:
-        """A number that grows with every completed move that is listed; 0 without any."""
+        """A number that grows with every completed move that is listed or withdrawn; 0 without any."""
         rows = self._rows("SELECT coalesce(max(rowid), 0) FROM move", ())
-        return int(str(rows[0][0])) if rows else 0
+        corrections = self._rows("SELECT count(*) FROM kept WHERE name = ?", (CORRECTION,))
+        return sum(int(str(number)) for (number,) in (*rows, *corrections))
 
     def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
         """See `mercato.rumours.outcomes.Listed`. The end of a loan is no move, nor is a promotion from a youth side."""
         movers = self._movers(window, last)
         numbers = sorted({number for name in names for number in movers.get(fold(name), ())}) if movers else []
-        sql = "SELECT body FROM move WHERE rowid = ? AND recorded_at <= ?"
-        bodies = (body for number in numbers for (body,) in self._rows(sql, (number, _until(until))))
+        sql = "SELECT id, body FROM move WHERE rowid = ? AND recorded_at <= ?"
+        rows = (row for number in numbers for row in self._rows(sql, (number, _until(until))))
+        bodies = (body for id_, body in rows if id_ not in self._withdrawn(until, last))
         moves = (from_json(msgspec.json.decode(str(body))) for body in bodies)
         return [move.listed for move in moves if not move.is_no_news]
+
+    def _read_withdrawn(self, until: datetime | None, _last: int) -> frozenset[str]:
+        """What is remembered of them holds until `moves_listed` grows."""
+        with self._lock:
+            return withdrawn(self._tables, _until(until))
 
     def _read_movers(self, window: str, last: int) -> dict[str, list[int]]:
         """The rows of a window's moves up to the `last`, by the person's folded name and id."""

@@ -5,7 +5,8 @@ A move taken in twice is one row; a forecast is never changed, only judged by wh
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,8 @@ from mercato.forecasting.forecasts import Forecast, as_json, from_json
 from mercato.forecasting.moves import Move
 from mercato.forecasting.moves import as_json as move_as_json
 from mercato.forecasting.moves import from_json as move_from_json
-from mercato.forecasting.tables import open_tables
+from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
+from mercato.ledger.dialect import Row
 
 
 class ForecastStore:
@@ -30,21 +32,34 @@ class ForecastStore:
         self._tables = open_tables(place, create=True)
 
     def add_moves(self, moves: Iterable[Move]) -> tuple[int, int]:
-        """Append moves; how many were given, and how many of them were new."""
+        """Append moves; how many were given, and how many of them were new or had been withdrawn."""
         rows = [
             (move.id, move.person.name, move.window, move.said_by, _now(), _encode(move_as_json(move)))
             for move in moves
         ]
-        return len(rows), self._tables.append("move", rows)
+        new = self._tables.append("move", rows)
+        back = self._withdrawn().intersection(row[0] for row in rows)
+        if back:
+            self.keep(CORRECTION, dict.fromkeys(sorted(back), True))
+        return len(rows), new + len(back)
+
+    def dropped_from(self, moves: Sequence[Move]) -> list[str]:
+        """The ids of the moves that were taken from the same list as these, and are not among them."""
+        lists, ids = {move.said_by for move in moves}, {move.id for move in moves}
+        return [str(id_) for id_, name in self._standing("id, said_by") if name in lists and id_ not in ids]
+
+    def withdraw(self, ids: Iterable[str]) -> None:
+        """Let moves count no longer. Their rows stay, for whoever asks what was known before."""
+        self.keep(CORRECTION, dict.fromkeys(ids, False))
 
     def moves(self) -> list[Move]:
-        """Every move, in the order in which they were taken in."""
-        return [move_from_json(body) for body in self._bodies("SELECT body FROM move ORDER BY rowid")]
+        """Every move that counts, in the order in which they were taken in."""
+        return [move_from_json(_decode(body)) for (body,) in self._standing("body")]
 
     def move_counts(self) -> list[tuple[str, str, int]]:
         """How many moves there are by list and window (empty where a list gives the season alone)."""
-        sql = """SELECT said_by, COALESCE("window", ''), count(*) FROM move GROUP BY 1, 2 ORDER BY 1, 2"""
-        return [(str(name), str(window), int(str(count))) for name, window, count in self._tables.rows(sql)]
+        counts = Counter((str(name), str(window or "")) for name, window in self._standing('said_by, "window"'))
+        return [(name, window, count) for (name, window), count in sorted(counts.items())]
 
     def add_forecasts(self, forecasts: Iterable[Forecast]) -> int:
         """Append forecasts; how many were new. The same model on the same data says the same: that is one row."""
@@ -64,8 +79,14 @@ class ForecastStore:
         """Append something that is said as a whole (`kept.RECORDS` and so on), for pages to show."""
         self._tables.append("kept", [(name, _now(), _encode(value))])
 
-    def _bodies(self, sql: str) -> Iterator[Any]:
-        return (_decode(row[0]) for row in self._tables.rows(sql))
+    def _standing(self, columns: str) -> list[Row]:
+        """Some columns of the moves that are not withdrawn."""
+        gone = self._withdrawn()
+        rows = self._tables.rows(f"SELECT id, {columns} FROM move ORDER BY rowid")
+        return [row[1:] for row in rows if row[0] not in gone]
+
+    def _withdrawn(self) -> frozenset[str]:
+        return withdrawn(self._tables, datetime.max.isoformat())
 
     def close(self) -> None:
         """Close the connection."""

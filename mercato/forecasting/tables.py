@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Protocol
 
 import apsw
+import msgspec
 
 from mercato.errors import LedgerError, NoRight
 from mercato.ledger import Ledger
@@ -21,6 +22,8 @@ COLUMNS = {
     "kept": "name, said_at, body",
 }
 """What is given of a row. Each has a `rowid` besides, which counts up."""
+CORRECTION = "correction"
+"""The name of the rows of `kept` that say of moves, by their ids, whether they count from then on."""
 _DEFINED = {
     "move": """id TEXT PRIMARY KEY, person TEXT NOT NULL, "window" TEXT, said_by TEXT NOT NULL,
         recorded_at TEXT NOT NULL, body TEXT NOT NULL""",
@@ -75,6 +78,15 @@ def copy_tables(source: Path | str, target: Path | str) -> int:
                     added += new.append(table, [row[1:] for row in rows])
                 reached = int(str(rows[-1][0]))
     return added
+
+
+def withdrawn(tables: Tables, until: str) -> frozenset[str]:
+    """The ids of the moves that stood withdrawn at a moment."""
+    sql = "SELECT body FROM kept WHERE name = ? AND said_at <= ? ORDER BY said_at"
+    counts: dict[str, bool] = {}
+    for (body,) in tables.rows(sql, (CORRECTION, until)):
+        counts |= msgspec.json.decode(str(body))
+    return frozenset(id_ for id_ in counts if not counts[id_])
 
 
 def _insert(table: str) -> str:

@@ -26,7 +26,7 @@ class Listed(Protocol):
     """Where completed moves are kept."""
 
     def moves_listed(self) -> int:
-        """A number that grows with every move that is added; 0 without any."""
+        """A number that grows with every move that is added or withdrawn; 0 without any."""
 
     def moves_of(self, names: Sequence[str], window: str, until: datetime | None, last: int) -> list[ListedMove]:
         """The moves in a window of people with one of these names or ids, as far as they were known by a moment.

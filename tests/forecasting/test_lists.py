@@ -1,9 +1,13 @@
 """Lists as people have them: the status of a rumour and the record of its source tell the same of each row."""
 
 import json
+from contextlib import closing
+from datetime import UTC, datetime
 
 import pytest
 
+from mercato.forecasting.kept import Kept
+from mercato.forecasting.tables import store_place
 from mercato.ledger import Ledger
 from tests.forecasting.test_commands import run
 from tests.rumours.made import move, say
@@ -79,3 +83,31 @@ def test_who_was_released_and_then_signed_is_shown_with_the_new_club(desk):
     desk.link("Everton")
     desk.take("", "Burnley")
     assert desk.run("rumours", "--window", "2025-summer")[0]["outcome"]["club_name"] == "Burnley"
+
+
+def test_a_corrected_list_takes_the_wrong_row_back_when_it_is_told_to(desk):
+    desk.link("Everton")
+    desk.take("Everton")
+    assert desk.take("Burnley")["withdrawn"] == 0
+    assert "--replace" in desk.talk
+    assert desk.verdict() == ("done", 1)
+    assert desk.take("Burnley", options=["--replace"])["withdrawn"] == 1
+    assert desk.verdict() == ("elsewhere", 0)
+    assert desk.run("outcomes")[0]["moves"] == 1
+    assert desk.take("Everton", options=["--replace"])["new"] == 1
+    assert desk.verdict() == ("done", 1)
+
+
+def test_a_correction_reaches_open_pages_and_leaves_the_past_and_other_lists_alone(desk):
+    desk.take("Roma")
+    desk.list = desk.list.with_name("more.csv")
+    desk.take("Everton", "Burnley")
+    with closing(Kept(store_place(desk.ledger))) as kept:
+
+        def clubs(until=None):
+            return [one.to.name for one in kept.moves_of(["Gus Arden"], "2025-summer", until, kept.moves_listed())]
+
+        before, then = clubs(), datetime.now(UTC)
+        desk.take("Burnley", options=["--replace"])
+        assert clubs() == ["Roma", "Burnley"]
+        assert clubs(then) == before == ["Roma", "Everton", "Burnley"]

@@ -106,3 +106,13 @@ def test_a_list_closes_a_coachs_story_across_the_deadline(run: Run, tmp_path: Pa
     listed(run, tmp_path, "Ada Novello,Roma,Fulham,2024-09-02")
     (rumour,) = rows(run("rumours", "--json", "--person", "Novello", "--status", "done"))
     assert rumour["window"] == "2025-winter"
+
+
+def test_a_correction_goes_along_to_the_server(run: Run, tmp_path: Path, cluster: Cluster) -> None:
+    for club in ("Bologna", "Como"):
+        listed(run, tmp_path, f"Mattia Perin,Juventus,{club},2025-07-15")
+    assert run("outcomes", "import", "--replace", str(tmp_path / "moves.csv")).exit_code == 0
+    address = cluster.new_address()
+    assert run("ledger", "copy", str(tmp_path / "ledger.sqlite"), address).exit_code == 0
+    assert goals(run, "done", "--ledger", address) == {"Como"}
+    assert rows(run("outcomes", "--json", "--ledger", address))[0]["moves"] == 1

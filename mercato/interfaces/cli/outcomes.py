@@ -49,7 +49,10 @@ def outcomes(context: click.Context, ledger_file: Path | str | None, as_json: bo
 @click.option(
     "--covers", multiple=True, metavar="LEAGUE", help="A league whose moves the list holds all of. May repeat."
 )
-def import_(ledger_file: Path | str | None, as_json: bool, files: tuple[Path, ...], covers: tuple[str, ...]) -> None:
+@click.option("--replace", is_flag=True, help="Withdraw the rows that a file of the same name had and this one lacks.")
+def import_(
+    ledger_file: Path | str | None, as_json: bool, files: tuple[Path, ...], covers: tuple[str, ...], replace: bool
+) -> None:
     """Take in CSV FILES of completed moves; docs/forecasting.md tells the columns. Rows known already add nothing.
 
     Only with --covers (or a column `seen`) does a missing row mean that nobody moved.
@@ -57,12 +60,25 @@ def import_(ledger_file: Path | str | None, as_json: bool, files: tuple[Path, ..
     from mercato.forecasting.moves import check_covers, read_moves
     from mercato.register import load_register
 
+    if replace and len({path.name for path in files}) < len(files):
+        raise click.UsageError("With --replace, files of one name would withdraw each other's rows. Rename one.")
     check_covers(files, covers)
     calendar = load_register().calendar
     with open_store(ledger_place(ledger_file)) as store:
         for path in files:
-            given, new = store.add_moves(read_moves(path, covers, say, calendar))
+            moves = read_moves(path, covers, say, calendar)
+            given, new = store.add_moves(moves)
+            dropped = store.dropped_from(moves)
+            if dropped and replace:
+                store.withdraw(dropped)
+            elif dropped:
+                say(
+                    f"Still counted: {counted(len(dropped), 'other row')} of an earlier {path.name}. "
+                    "If this file corrects that one, import it with --replace."
+                )
+            gone = len(dropped) if replace else 0
             if as_json:
-                print_json({"file": str(path), "moves": given, "new": new})
+                print_json({"file": str(path), "moves": given, "new": new, "withdrawn": gone})
             else:
-                print(f"{path}: {counted(given, 'move')}, {new:,} of them new")
+                more = f"; {gone:,} withdrawn" if gone else ""
+                print(f"{path}: {counted(given, 'move')}, {new:,} of them new{more}")
