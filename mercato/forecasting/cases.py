@@ -292,7 +292,8 @@ class CaseMaker:
         older: list[Report] = []
         known = self.world.reports.of_person(key, moment)
         returns = self.world.returns(key, moment)
-        for report in sorted((report for report in known if report not in returns), key=_in_order):
+        talk = self.world.reports.with_one_name([report for report in known if report not in returns])
+        for report in sorted(talk, key=_in_order):
             ahead = order(report.filed_under) - order(window)
             (reports if ahead == 0 or (ahead > 0 and report.published > began) else older).append(report)
         if not reports:

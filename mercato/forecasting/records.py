@@ -106,7 +106,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     for (person, _, window), tellings in _tellings(maker, as_of).items():
         counted = _counted(tellings)
         last = max((one.report for one in counted), key=lambda report: report.known)
-        if last in world.returns(last.node, moment):
+        if any(last.claim_id == back.claim_id for back in world.returns(last.node, moment)):
             continue
         case, club = maker.case(last.node, window, last.day), tellings[0].report.to
         if case is None or club is None:
@@ -129,8 +129,8 @@ def _tellings(maker: CaseMaker, as_of: date) -> dict[tuple[str, str, str], list[
     moment, spellings = end_of(as_of), Spellings(register)
     called: dict[str, Source] = {}
     found: dict[tuple[str, str, str], list[_Telling]] = defaultdict(list)
-    reports = (book.as_meant(report, moment) for report in book.reports if report.known <= moment)
-    for report in sorted(reports, key=lambda report: report.published_at):
+    reports = (one for person in book.people(moment) for one in book.with_one_name(book.of_person(person, moment)))
+    for report in sorted(reports, key=lambda report: (report.published_at, report.known, report.document_id)):
         if report.kind is ClaimKind.MOVE and report.to is not None and not maker.looks_back(report):
             rumour = (book.key_of(report.node, as_of), club_key(report.to), report.filed_under)
             path = [

@@ -33,7 +33,7 @@ from mercato.model import (
 )
 from mercato.model.folding import fold
 from mercato.register.seasons import order
-from mercato.rumours.clubs import at_womens_sides, tells_of_a_woman
+from mercato.rumours.clubs import at_womens_sides, tells_of_a_woman, with_one_name
 from mercato.rumours.entries import Entry, EntryMaker, published
 from mercato.rumours.names import Names, is_plain
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
@@ -253,7 +253,16 @@ class ReportBook:
         hers = (one for one in _slice(self._of_woman[person], moment, None) if self.key_of(one.node, day) == person)
         if all(order(one.filed_under) > order(report.filed_under) for one in hers):
             return report
-        entry = at_womens_sides(report.entry, self._names)
+        return self._with_clubs_of(at_womens_sides(report.entry, self._names), report)
+
+    def with_one_name(self, reports: Sequence[Report]) -> list[Report]:
+        """One person's reports, each club that the register lacks under the fullest name that they give it."""
+        entries = with_one_name([report.entry for report in reports], (), self._names)
+        return [self._with_clubs_of(entry, report) for entry, report in zip(entries, reports, strict=True)]
+
+    def _with_clubs_of(self, entry: Entry, report: Report) -> Report:
+        if entry is report.entry:
+            return report
         to, from_, own = (with_id(club, self._names) for club in (entry.claim.to, entry.claim.from_, entry.claim.club))
         return replace(report, to=to, from_=from_, club=own, entry=entry)
 

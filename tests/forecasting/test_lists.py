@@ -24,9 +24,9 @@ class Desk:
         assert code == 0, self.talk
         return [json.loads(line) for line in out.splitlines()]
 
-    def link(self, club):
+    def link(self, club, day="2025-07-10"):
         with Ledger.open(self.ledger, create=True) as ledger:
-            say(ledger, "2025-07-10", "Marca", move("Gus Arden", club, "Fulham"))
+            say(ledger, day, "Marca", move("Gus Arden", club, "Fulham"))
 
     def take(self, *clubs, day="2025-07-15", options=()):
         rows = [f"Gus Arden,Fulham,{club},{day},out" for club in clubs]
@@ -111,3 +111,13 @@ def test_a_correction_reaches_open_pages_and_leaves_the_past_and_other_lists_alo
         desk.take("Burnley", options=["--replace"])
         assert clubs() == ["Roma", "Burnley"]
         assert clubs(then) == before == ["Roma", "Everton", "Burnley"]
+
+
+def test_a_club_that_texts_write_in_two_ways_is_one_destination_and_one_hit(desk):
+    desk.link("Todesfelde")
+    desk.link("SV Todesfelde", "2025-07-12")
+    desk.take("Todesfelde")
+    for day, club in (("2025-07-11", "Todesfelde"), ("2025-07-13", "SV Todesfelde")):
+        (said,) = desk.run("forecast", "--as-of", day)
+        assert {chance["name"] for chance in said["chances"]} == {club, "stay", "elsewhere"}
+    assert desk.verdict() == ("done", 1)
