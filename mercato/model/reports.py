@@ -114,6 +114,7 @@ class Report:
     """One document's part in a rumour. `path` is names from the origin to the report's own outlet.
 
     It came into the ledger at `seen_at`. One dated by its day alone counts as known only at the day's end.
+    Where an earlier text of its article said the same, that is its `first_text`, and the times are that one's.
     """
 
     document_id: str
@@ -137,6 +138,7 @@ class Report:
     rests_on: str | None = None
     voices: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
+    first_text: str | None = None
 
     @property
     def arrival(self) -> tuple[datetime, datetime]:

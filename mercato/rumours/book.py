@@ -47,6 +47,11 @@ class Change:
     rumour: Rumour
     report: Report
 
+    @property
+    def id(self) -> str:
+        """What feeds and events know it by; an edit that leaves the report as it was does not change it."""
+        return f"{self.rumour.id}/{self.report.first_text or self.report.document_id}"
+
 
 class RumourBook:
     """All rumours of a ledger. `moment` None means as things are; else as they stood then.

@@ -311,7 +311,8 @@ def _reports(
     found = []
     for report in reports:
         new = news[report.document_id]
-        head = report.entries[0].source
+        newest = max(report.entries, key=lambda entry: entry.source.seen_at)
+        head = replace(report.entries[0].source, seen_at=newest.source.seen_at)
         rests_on = report.copy.of if report.copy else (report.keys[-2] if report.cites else None)
         found.append(
             Report(
@@ -336,6 +337,7 @@ def _reports(
                 rests_on=rests_on,
                 voices=report.voices,
                 facts=tuple(sorted(facts[head.id])),
+                first_text=newest.since.first_text if newest.since else None,
             )
         )
         if report.copy is None and not report.gathered:

@@ -12,6 +12,7 @@ from mercato.model.folding import fold
 from mercato.model.languages import listed_given_names
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
+from mercato.rumours.edits import Since
 from mercato.rumours.names import Names, block_of, name_words, person_plain
 from mercato.rumours.verdicts import Judged
 
@@ -41,6 +42,8 @@ class Entry:
     """Its own window, where it goes on with a story of another."""
     pinned: bool = False
     """See `EntryMaker.is_pinned`."""
+    since: Since | None = None
+    """Of a claim of an edited article."""
 
     @property
     def when(self) -> TimeRange:
@@ -100,7 +103,7 @@ class EntryMaker:
         self._calendar = names.register.calendar
         self._judged = judged or Judged()
 
-    def entry(self, number: int, claim: Claim, source: DocumentHead) -> Entry:
+    def entry(self, number: int, claim: Claim, source: DocumentHead, since: Since | None = None) -> Entry:
         """The entry of a claim."""
         claim = with_sides(claim, self.names)
         if source.outlet and not named_outlet(source.outlet):
@@ -115,7 +118,7 @@ class EntryMaker:
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
         block, pinned = block_of(claim.person.name), self.is_pinned(node)
-        return Entry(number, claim, source, node, block, club, window, clubs, home, runs_to, pinned=pinned)
+        return Entry(number, claim, source, node, block, club, window, clubs, home, runs_to, pinned=pinned, since=since)
 
     def common_window(self, entry: Entry) -> str:
         """An entry's window by most countries' deadline, where that of its own country is only assumed."""

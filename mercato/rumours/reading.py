@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
-from itertools import islice
+from itertools import dropwhile, islice
 from typing import NamedTuple, TypeVar, cast
 
 import msgspec
@@ -14,6 +14,8 @@ from mercato.ledger.dialect import Database
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 from mercato.ledger.rows import HEAD_COLUMNS, document_head
 from mercato.model import Block, Claim
+from mercato.model.folding import fold
+from mercato.rumours.edits import Since, Version, dated
 
 T = TypeVar("T")
 State = tuple[object, ...]
@@ -25,11 +27,12 @@ _BLOCKS = msgspec.json.Decoder(tuple[Block, ...])
 
 
 class ClaimRow(NamedTuple):
-    """A claim in force with its number in the ledger and its document."""
+    """A claim in force with its number in the ledger and its document, which has the claim's own times."""
 
     number: int
     claim: Claim
     source: DocumentHead
+    since: Since | None = None
 
 
 class Text(NamedTuple):
@@ -60,7 +63,7 @@ def _claims(database: Database, moment: datetime | None, articles: Sequence[str]
     latest_version(where, moment)
     chosen_reading(where, moment)
     sql = f"SELECT c.number, c.body, {_HEAD} FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
-    yield from map(_row, database.execute(sql, where.parameters))
+    yield from _dated(database, moment, map(_row, database.execute(sql, where.parameters)))
 
 
 def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[ClaimRow]:
@@ -70,7 +73,47 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
             f"SELECT c.number, c.body, {_HEAD} FROM claim c JOIN document d ON d.id = c.document_id "
             f"WHERE c.number IN ({marks(part)})"
         )
-        yield from map(_row, database.execute(sql, part))
+        yield from _dated(database, None, map(_row, database.execute(sql, part)))
+
+
+def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]) -> Iterator[ClaimRow]:
+    """Those of an edited article with the times since which it has said them."""
+    edited: dict[DocumentHead, list[ClaimRow]] = {}
+    for row in rows:
+        if row.source.version == 1:
+            yield row
+        else:
+            edited.setdefault(row.source, []).append(row)
+    for head, its in edited.items():
+        history = _history(database, head)
+        claims = _claims_on(database, moment, head.key, {fold(row.claim.person.name) for row in its})
+        for row in its:
+            person = fold(row.claim.person.name)
+            last, *earlier = (Version(one, text, claims.get((one.id, person), ())) for one, text in history)
+            yield ClaimRow(row.number, row.claim, *dated(row.claim, last, earlier))
+
+
+def _history(database: Database, head: DocumentHead) -> list[tuple[DocumentHead, str]]:
+    """A text and those that its article had before, the newest first."""
+    sql = f"SELECT d.text, {_HEAD} FROM document d WHERE d.key = ?"
+    found = [(document_head(tuple(rest)), str(text)) for text, *rest in database.execute(sql, (head.key,))]
+    found.sort(key=lambda one: (one[0].seen_at, one[0].version), reverse=True)
+    return list(dropwhile(lambda one: one[0].id != head.id, found))
+
+
+def _claims_on(
+    database: Database, moment: datetime | None, article: str, people: Iterable[str]
+) -> dict[tuple[str, str], list[Claim]]:
+    """What all texts of an article claim of some people, by text and folded name."""
+    found: dict[tuple[str, str], list[Claim]] = {}
+    for part in parts(people):
+        # As an expression the name has no index, which would lead through all that was ever said of a star.
+        where = Where(["d.key = ?", f"c.person_folded || '' IN ({marks(part)})"], [article, *part])
+        chosen_reading(where, moment)
+        sql = f"SELECT d.id, c.person_folded, c.body FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
+        for id_, person, body in database.execute(sql, where.parameters):
+            found.setdefault((str(id_), str(person)), []).append(_CLAIM.decode(str(body)))
+    return found
 
 
 def texts(database: Database, ids: Sequence[str]) -> Iterator[Text]:

@@ -246,3 +246,10 @@ def test_which_forecasts_cross_a_figure(
 ) -> None:
     fan.wants("--club", club, "--probability", "0.5")
     assert sorted(crossings(fan, monkeypatch, *said)) == told
+
+
+def test_an_edit_does_not_bring_up_what_was_read_before_the_rule(fan: Fan) -> None:
+    fan.reads(BID)
+    fan.wants()
+    fan.reads(f"Everton are interested in Leeds United winger Tobias Quarrington.\n\n{BID}")
+    assert [one["person"] for one in fan.told()] == ["Tobias Quarrington"]

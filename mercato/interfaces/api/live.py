@@ -100,7 +100,7 @@ class Listener:
         found = []
         for change in sorted(changes, key=lambda one: one.report.arrival):
             came = change.report.seen_at
-            id_ = f"{came.isoformat()} {change.rumour.id}/{change.report.document_id}"
+            id_ = f"{came.isoformat()} {change.id}"
             if came >= since and id_ not in self._had:
                 self._had[id_] = None
                 found.append((id_, change))

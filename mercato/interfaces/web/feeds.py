@@ -85,7 +85,7 @@ def _of_change(view: LedgerView, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
     title, said = news_line(rumour, report), report_words(view, report)
     path = at_report(rumour, report.document_id, {})
-    return Entry(f"{rumour.id}/{report.document_id}", title, report.seen_at, path, said)
+    return Entry(change.id, title, report.seen_at, path, said)
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:

@@ -1,0 +1,84 @@
+"""Since when an edited article has said what it says: a mended comma makes none of its reports new."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import takewhile
+
+from mercato.ledger import DocumentHead
+from mercato.model import Claim, ClaimKind, Span
+
+_SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
+_REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
+_ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
+
+
+@dataclass(frozen=True, slots=True)
+class Version:
+    """One text of an article, with its claims on one person."""
+
+    head: DocumentHead
+    text: str
+    claims: Sequence[Claim]
+
+    def like(self, claim: Claim) -> list[Claim]:
+        """Its claims of the same kind and club."""
+        return [one for one in self.claims if _pair(one) == _pair(claim)]
+
+    def gist(self, claim: Claim) -> set[object]:
+        """All that it says in the matter of a claim, without the words."""
+        return {_gist(one) for one in self.claims if _pair(one) == _pair(claim) or one.kind in _ASIDES}
+
+
+@dataclass(frozen=True, slots=True)
+class Since:
+    """`first_text` is the id of the earliest text of its article that said the same as a claim."""
+
+    first_text: str | None = None
+
+
+def dated(claim: Claim, last: Version, earlier: Sequence[Version]) -> tuple[DocumentHead, Since]:
+    """The head of a claim's text with the times of the first that said the same; `earlier` has the newest first."""
+    gist = last.gist(claim)
+    sentences = _sentences(last.text, (item.span for one in last.like(claim) for item in one.evidence))
+
+    def says_the_same(version: Version) -> bool:
+        # Without a sentence in common it is another article in the same place: a daily column, a file used again.
+        is_one = version.head.outlet == last.head.outlet and any(one in version.text for one in sentences)
+        return is_one and version.gist(claim) == gist and not _was_misdated(version.head, last.head)
+
+    head, since = last.head, Since()
+    if same := list(takewhile(says_the_same, earlier)):
+        first = same[-1].head
+        # Sites date an article anew when they touch it, but nothing was published after we saw it.
+        published = head.published if head.published and head.published.at <= first.seen_at else first.published
+        head, since = replace(head, seen_at=first.seen_at, published=published), Since(first.id)
+    return head, since
+
+
+def _was_misdated(before: DocumentHead, last: DocumentHead) -> bool:
+    """Whether a date was put right to a later day: under the wrong one the text may have passed for old news."""
+    old, new = before.published, last.published
+    return old is not None and new is not None and old.day < new.day and new.at <= before.seen_at
+
+
+def _pair(claim: Claim) -> tuple[ClaimKind, str]:
+    return claim.kind, claim.goal.name if claim.goal else ""
+
+
+def _gist(claim: Claim) -> object:
+    """Without places in the text, which any edit shifts, and without ids, which an import gives."""
+    step = claim.stage, claim.certainty, claim.from_ and claim.from_.name, claim.when and claim.when.text
+    terms = claim.deal, claim.fee, claim.until, claim.terms, claim.condition and claim.condition.text
+    return _pair(claim), step, terms, tuple(link.name for link in claim.attribution.chain)
+
+
+def _sentences(text: str, spans: Iterable[Span]) -> set[str]:
+    return {
+        _SENTENCE_END.split(text[max(0, span.start - _REACH) : span.start])[-1]
+        + span.text
+        + _SENTENCE_END.split(text[span.end : span.end + _REACH])[0]
+        for span in spans
+    }

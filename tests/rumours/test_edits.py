@@ -1,0 +1,79 @@
+"""Articles that are edited or grow: each report is as old as what it says."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.model import Claim, Evidence, EvidenceRole, Stage
+from mercato.model.rumours import Rumour
+from mercato.register import Register
+from mercato.sources import document_from_text
+from tests.rumours.made import READER, at, book, move
+
+BID, AGAIN, OFF = "Arsenal bid for Watkins.", "Arsenal are back with an offer.", "Villa refuse to sell Watkins."
+STAGES = {BID: "bid", AGAIN: "bid", OFF: "rejected"}
+
+
+class Desk:
+    """Sees each outlet's one page at moments of 2025."""
+
+    def __init__(self, ledger: Ledger, register: Register) -> None:
+        self.ledger, self.register = ledger, register
+
+    def sees(self, seen: str, outlet: str, date: str | None, *lines: str) -> None:
+        text = document_from_text("\n\n".join(lines), key=outlet, outlet=outlet, date=date and f"2025-{date}")
+        claims = []
+        for line in filter(STAGES.get, lines):
+            start = text.text.index(line)
+            said = Claim(f"{text.id}{start}", text.id, **move("Ollie Watkins", "Arsenal", stage=STAGES[line]))
+            words = Evidence(EvidenceRole.STAGE, text.span(start, start + 5))
+            claims.append(replace(said, reader=READER, evidence=(words,)))
+        self.ledger.append(text, claims, at(f"2025-{seen}"), READER)
+        book(self.ledger, self.register).update()
+
+    def rumour(self) -> Rumour:
+        """The only one, which is the same when it is joined from nothing."""
+        (found,) = book(self.ledger, self.register).rumours()
+        assert book(self.ledger, self.register, "2026-01-01").rumours() == [found]
+        return found
+
+
+@pytest.fixture
+def desk(ledger: Ledger, register: Register) -> Desk:
+    return Desk(ledger, register)
+
+
+@pytest.mark.parametrize(
+    ("first", "other", "edited"),
+    [("07-01", "07-01", "07-01"), (None, None, None), ("07-01T08:00Z", "07-01T11:00Z", "10-09T08:00Z")],
+    ids=["dated by the day", "undated", "dated anew"],
+)
+def test_an_edit_elsewhere_in_the_text_changes_no_story(desk: Desk, first: str, other: str, edited: str) -> None:
+    desk.sees("07-01T09", "AS", first, BID)
+    desk.sees("07-01T12", "Bild", other, OFF)
+    before = desk.rumour()
+    for hour in (10, 11):
+        desk.sees(f"10-09T{hour}", "AS", edited, f"It rained at {hour}.", BID)
+        after = desk.rumour()
+        assert (after.stage, after.lead, after.changed_at) == (Stage.REJECTED, before.lead, before.changed_at)
+        assert after.reports[0].first_text == before.reports[0].document_id
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [[(BID,), (AGAIN,)], [(BID,), (BID, OFF)], [(BID, OFF), (BID,)], [(BID,), ("Sorry.",), (BID, "It is so.")]],
+    ids=["another article", "a further step", "a step taken out", "retracted and told again"],
+)
+def test_what_an_edit_changes_is_new(desk: Desk, texts: list[tuple[str, ...]]) -> None:
+    for day, lines in enumerate(texts, 1):
+        desk.sees(f"07-0{day}", "AS", None, *lines)
+    assert desk.rumour().changed_at == at(f"2025-07-0{len(texts)}")
+
+
+def test_a_date_that_is_put_right_counts(desk: Desk) -> None:
+    desk.sees("07-01T09", "AS", "01-07T08:00Z", BID)
+    desk.sees("07-01T12", "AS", "07-01T08:00Z", BID, "The date was wrong.")
+    assert (desk.rumour().window, desk.rumour().changed_at) == ("2025-summer", at("2025-07-01T12"))
