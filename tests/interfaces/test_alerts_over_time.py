@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import socket
 import threading
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -253,3 +254,28 @@ def test_an_edit_does_not_bring_up_what_was_read_before_the_rule(fan: Fan) -> No
     fan.wants()
     fan.reads(f"Everton are interested in Leeds United winger Tobias Quarrington.\n\n{BID}")
     assert [one["person"] for one in fan.told()] == ["Tobias Quarrington"]
+
+
+def test_nothing_is_told_again_when_the_register_learns_the_names(fan: Fan) -> None:
+    text = "Harbury Town have made a £2m bid for Everton defender Colin Brightwater."
+    fan.wants()
+    fan.reads(text)
+    assert len(fan.told()) == 1
+    (fan.home / "clubs.csv").write_text("name,id,country\nHarbury Town,own:1,ENG\n")
+    assert main(["register", "import", str(fan.home / "clubs.csv")]) == 0
+    assert fan.told() == []
+    (fan.home / "people.csv").write_text("name,id,birth_year,club\nColin Brightwater,own:2,2001,Everton\n")
+    assert main(["register", "import", str(fan.home / "people.csv")]) == 0
+    fan.reads(f"{text} It rained.")
+    assert fan.told() == []
+    fan.reads(text.replace("£2m", "£3m"))
+    assert len(fan.told()) == 1
+
+
+@pytest.mark.parametrize(("other", "count"), [("words", 0), ("stage", 1), ("rumour", 1), ("document", 1)])
+def test_a_report_is_known_again_under_another_key(other: str, count: int) -> None:
+    box, body = Outbox(None), {"rumour": "a", "document": "b", "stage": "bid"}
+    box.add("r", LONG_AGO, NOW, [replace(alert(1), rule="r", body=body)], ())
+    body[other] = "x"
+    again = replace(alert(2), rule="r", body=body, known_as=((body["rumour"], body["document"]),))
+    assert box.add("r", LONG_AGO, NOW, [again], ()) == count

@@ -6,6 +6,7 @@ import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from itertools import product
 from typing import TYPE_CHECKING, Any
 
 from mercato.forecasting.chances import Chance
@@ -34,6 +35,7 @@ class Alert:
     """One thing to tell. `title` is a line for people, `body` the same for programs.
 
     `other_key` is one under which it may have been told already.
+    `known_as` are the ids of rumour and text that its report has, and had before a merge, an import or an edit.
     """
 
     key: str
@@ -42,6 +44,7 @@ class Alert:
     title: str
     body: dict[str, Any]
     other_key: str | None = None
+    known_as: tuple[tuple[str, str], ...] = ()
 
 
 def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Alert]:
@@ -125,7 +128,8 @@ def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, w
         "address": report.address,
         "published": str(report.published) if report.published else None,
     }
-    return Alert(key, rule.name, event, news_line(rumour, report), body)
+    known_as = tuple(product((rumour.id, *rumour.aliases), filter(None, (report.document_id, report.first_text))))
+    return Alert(key, rule.name, event, news_line(rumour, report), body, known_as=known_as)
 
 
 def _happened(event: Event, rumour: Rumour, report: Report) -> bool:

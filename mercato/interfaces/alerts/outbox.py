@@ -30,6 +30,7 @@ _APPLICATION_ID = 0x6D636F62  # "mcob"
 _SCHEMA = """
 CREATE TABLE IF NOT EXISTS alert(
     key TEXT PRIMARY KEY, rule TEXT NOT NULL, title TEXT NOT NULL, body TEXT NOT NULL, found_at TEXT NOT NULL);
+CREATE INDEX IF NOT EXISTS alert_found ON alert(rule, found_at);
 CREATE TABLE IF NOT EXISTS delivery(
     alert TEXT NOT NULL REFERENCES alert(key), receiver TEXT NOT NULL, state TEXT NOT NULL, tries INTEGER NOT NULL,
     next_at TEXT NOT NULL, told TEXT NOT NULL, PRIMARY KEY(alert, receiver));
@@ -126,10 +127,11 @@ class Outbox:
         """Take in what a rule found between two moments; how many were new. Found again, an alert is the same one."""
         new, to = 0, tuple(receivers)
         with self._writing():
+            before = self._reports_found(rule, since)
             for alert in alerts:
                 row = (alert.key, alert.rule, alert.title, json.dumps(alert.body, ensure_ascii=False), _text(until))
                 self._db.execute("INSERT OR IGNORE INTO alert VALUES (?, ?, ?, ?, ?)", row)
-                if self._db.changes() and not self._value("SELECT 1 FROM alert WHERE key = ?", alert.other_key):
+                if self._db.changes() and not self._was_told(alert, before):
                     new += 1
                     rows = [(alert.key, receiver, State.DUE, 0, _text(until), "") for receiver in to]
                     self._db.executemany("INSERT INTO delivery VALUES (?, ?, ?, ?, ?, ?)", rows)
@@ -139,6 +141,17 @@ class Outbox:
                 (rule, _text(since), _text(until)),
             )
         return new
+
+    def _reports_found(self, rule: str, since: datetime) -> set[tuple[object, ...]]:
+        """Rumour, text and stage of what a rule has found since a moment."""
+        rows = self._db.execute("SELECT body FROM alert WHERE rule = ? AND found_at >= ?", (rule, _text(since)))
+        bodies = (json.loads(body) for (body,) in rows)
+        return {(body["rumour"], body["document"], body["stage"]) for body in bodies if "document" in body}
+
+    def _was_told(self, alert: Alert, before: set[tuple[object, ...]]) -> bool:
+        """Whether it is known under another key: an upgrade, an import or a new reader changes what keys hold."""
+        reports = ((*ids, alert.body["stage"]) for ids in alert.known_as)
+        return not before.isdisjoint(reports) or bool(self._value("SELECT 1 FROM alert WHERE key = ?", alert.other_key))
 
     def due(self, now: datetime) -> list[Delivery]:
         """The deliveries whose time has come, the oldest alerts first."""
