@@ -115,6 +115,7 @@ class Report:
 
     It came into the ledger at `seen_at`. One dated by its day alone counts as known only at the day's end.
     Where an earlier text of its article said the same, that is its `first_text`, and the times are that one's.
+    One that was `added` to a page after the page's date has that span in place of `published`.
     """
 
     document_id: str
@@ -139,6 +140,7 @@ class Report:
     voices: tuple[str, ...] = ()
     facts: tuple[str, ...] = ()
     first_text: str | None = None
+    added: TimeRange | None = None
 
     @property
     def arrival(self) -> tuple[datetime, datetime]:
@@ -149,7 +151,7 @@ class Report:
     def when(self) -> TimeRange:
         """Between which instants it was published."""
         if self.published is None:
-            return TimeRange(None, self.known_at)
+            return self.added or TimeRange(None, self.known_at)
         return TimeRange(self.published.at, self.published.latest)
 
     @property

@@ -338,6 +338,7 @@ def _reports(
                 voices=report.voices,
                 facts=tuple(sorted(facts[head.id])),
                 first_text=newest.since.first_text if newest.since else None,
+                added=report.entries[0].added,
             )
         )
         if report.copy is None and not report.gathered:

@@ -5,14 +5,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
+from datetime import timedelta
 from itertools import takewhile
 
 from mercato.ledger import DocumentHead
 from mercato.model import Claim, ClaimKind, Span
+from mercato.model.reports import TimeRange
 
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
 _REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
 _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
+_TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
+_FOLLOWED = timedelta(days=7)  # after a longer pause nobody can say when a page has grown
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,9 +38,13 @@ class Version:
 
 @dataclass(frozen=True, slots=True)
 class Since:
-    """`first_text` is the id of the earliest text of its article that said the same as a claim."""
+    """`first_text` is the id of the earliest text of its article that said the same as a claim.
+
+    `added` is between which instants the claim came into the article, where that was after the article's date.
+    """
 
     first_text: str | None = None
+    added: TimeRange | None = None
 
 
 def dated(claim: Claim, last: Version, earlier: Sequence[Version]) -> tuple[DocumentHead, Since]:
@@ -55,7 +63,25 @@ def dated(claim: Claim, last: Version, earlier: Sequence[Version]) -> tuple[Docu
         # Sites date an article anew when they touch it, but nothing was published after we saw it.
         published = head.published if head.published and head.published.at <= first.seen_at else first.published
         head, since = replace(head, seen_at=first.seen_at, published=published), Since(first.id)
+    if added := _added(claim, [last, *earlier]):
+        return replace(head, published=None), replace(since, added=added)
     return head, since
+
+
+def _added(claim: Claim, versions: Sequence[Version]) -> TimeRange | None:
+    """Between which two sightings a growing page came to tell this step, of a story that it had not begun with."""
+    stages = {one.stage for one in versions[0].like(claim)}
+    telling = list(takewhile(lambda version: {one.stage for one in version.like(claim)} == stages, versions))
+    first, before = telling[-1], versions[len(telling) :]
+    whole = [version for version in before if len(version.text) >= _TEASER]
+    if not whole or whole[-1].like(claim) or before[-1].like(claim):
+        return None
+    date, start, end = first.head.published, whole[0].head.seen_at, first.head.seen_at
+    if date is None or date.latest >= start or max(end - start, before[-1].head.seen_at - date.latest) > _FOLLOWED:
+        return None
+    # Words that were there, and are only now understood, are as old as the page.
+    sentences = _sentences(first.text, filter(None, (one.wording for one in first.like(claim))))
+    return None if all(one in whole[0].text for one in sentences) else TimeRange(start, end)
 
 
 def _was_misdated(before: DocumentHead, last: DocumentHead) -> bool:

@@ -48,7 +48,12 @@ class Entry:
     @property
     def when(self) -> TimeRange:
         """Between which instants it was published."""
-        return published(self.source)
+        return self.added or published(self.source)
+
+    @property
+    def added(self) -> TimeRange | None:
+        """Between which instants it came into its article, where that was after the article's date."""
+        return self.since.added if self.since else None
 
     @property
     def order(self) -> tuple[datetime, datetime, int, int]:
@@ -76,7 +81,9 @@ def published(source: DocumentHead) -> TimeRange:
     return TimeRange(source.published.at, source.published.latest)
 
 
-def _day(source: DocumentHead) -> date:
+def _day(source: DocumentHead, since: Since | None) -> date:
+    if since and since.added:
+        return since.added.latest.date()
     return source.published.day if source.published else source.seen_at.date()
 
 
@@ -113,7 +120,7 @@ class EntryMaker:
         goal = claim.goal
         club = self.names.club_key(goal) if goal else ""
         node = self._judged.key(self._node(claim, clubs))
-        day = _day(source)
+        day = _day(source, since)
         window = self.window(claim, day)
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
@@ -122,7 +129,7 @@ class EntryMaker:
 
     def common_window(self, entry: Entry) -> str:
         """An entry's window by most countries' deadline, where that of its own country is only assumed."""
-        common = self.window(entry.claim, _day(entry.source), country="")
+        common = self.window(entry.claim, _day(entry.source, entry.since), country="")
         earlier = min(common, entry.window, key=order)
         return entry.window if self._calendar.window(earlier, self.names.country(entry.club)).certain else common
 

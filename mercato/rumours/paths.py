@@ -10,7 +10,7 @@ from itertools import islice
 from mercato.model import Certainty, Claim, ClubRef, Link, LinkKind, Stage
 from mercato.model.reports import Lead, OriginNode, Report, TimeRange
 from mercato.register.titles import title_words
-from mercato.rumours.entries import Entry, published
+from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, block_of, is_own_site
 from mercato.rumours.spellings import Spellings, are_two
 
@@ -69,7 +69,7 @@ class Sourced:
     @property
     def when(self) -> TimeRange:
         """Between which instants it was published."""
-        return published(self.entries[0].source)
+        return self.entries[0].when
 
     @property
     def stage(self) -> Stage | None:

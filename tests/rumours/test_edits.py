@@ -14,6 +14,7 @@ from mercato.sources import document_from_text
 from tests.rumours.made import READER, at, book, move
 
 BID, AGAIN, OFF = "Arsenal bid for Watkins.", "Arsenal are back with an offer.", "Villa refuse to sell Watkins."
+POSTS = "Nothing has happened yet. " * 50
 STAGES = {BID: "bid", AGAIN: "bid", OFF: "rejected"}
 
 
@@ -77,3 +78,31 @@ def test_a_date_that_is_put_right_counts(desk: Desk) -> None:
     desk.sees("07-01T09", "AS", "01-07T08:00Z", BID)
     desk.sees("07-01T12", "AS", "07-01T08:00Z", BID, "The date was wrong.")
     assert (desk.rumour().window, desk.rumour().changed_at) == ("2025-summer", at("2025-07-01T12"))
+
+
+def test_what_a_live_blog_adds_is_not_of_its_morning(desk: Desk) -> None:
+    desk.sees("07-01T11", "Bild", "07-01T10:00Z", AGAIN)
+    desk.sees("07-01T12", "AS", "07-01T06:00Z", POSTS)
+    desk.sees("07-01T15", "AS", "07-01T06:00Z", OFF, POSTS)
+    desk.sees("07-01T19", "AS", "07-01T06:00Z", "Good night.", OFF, POSTS)
+    rumour = desk.rumour()
+    assert (rumour.stage, rumour.lead.first) == (Stage.REJECTED, ("Bild",))
+    when = rumour.reports[-1].when
+    assert (when.earliest, when.latest) == (at("2025-07-01T12"), at("2025-07-01T15"))
+
+
+@pytest.mark.parametrize(
+    ("first", "then", "lines"),
+    [
+        ("07-02", "07-03", ("Read on.",)),
+        ("07-02", "07-03", (BID, POSTS)),
+        ("07-02", "07-03", (f"{OFF} {POSTS}",)),
+        ("07-02", "10-01", (POSTS,)),
+        ("10-01", "10-02", (POSTS,)),
+    ],
+    ids=["a teaser", "its own story", "not understood before", "a long pause", "an archive"],
+)
+def test_where_a_longer_text_keeps_its_date(desk: Desk, first: str, then: str, lines: tuple[str, ...]) -> None:
+    desk.sees(first, "AS", "07-01", *lines)
+    desk.sees(then, "AS", "07-01", OFF, POSTS)
+    assert str(desk.rumour().reports[0].published) == "2025-07-01"
