@@ -24,7 +24,8 @@ _EPOCH = re.compile(r"(1\d{9})(?:\d{3})?")
 _CLOCK = re.compile(
     r"(?<=\d)(?:T|,? (?:[-–] )?(?:[^\W\d_]{1,4} ){0,2})"
     r"(?P<hour>\d{1,2})[:.h](?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?"
-    r"(?: ?(?P<half>[ap])\.?m\.?)?(?: ?(?P<zone>[^\W\d_]{1,4}))?(?: ?(?P<offset>[+-]\d{1,2}(?::?\d{2})?))?$",
+    r"(?: ?(?P<half>[ap])\.?m\.?)?(?:(?:,(?= (?-i:[A-Z]{2,4})$))? ?(?P<zone>[^\W\d_]{1,4}))?"
+    r"(?: ?(?P<offset>[+-]\d{1,2}(?::?\d{2})?))?$",
     re.IGNORECASE,
 )
 _CLOCK_FIRST = re.compile(r"^(\d{1,2}[:h]\d{2}(?: [A-Z]{3,4})?)(?:,| [-–])? (.*\d{4})$")
@@ -36,7 +37,7 @@ _ZONES = {
     "AWST": 8, "JST": 9, "KST": 9, "AEST": 10, "AEDT": 11, "NZST": 12, "NZDT": 13,
 }  # fmt: skip
 # Names that stand for winter and summer time alike.
-_PLACES = {"ET": "America/New_York", "CT": "America/Chicago", "PT": "America/Los_Angeles"}
+_PLACES = {"ET": "America/New_York", "CT": "America/Chicago", "PT": "America/Los_Angeles", "UK": "Europe/London"}
 
 
 def parse_moment(value: str) -> Moment | None:
