@@ -82,8 +82,9 @@ def published(source: DocumentHead) -> TimeRange:
 
 
 def _day(source: DocumentHead, since: Since | None) -> date:
-    if since and since.added:
-        return since.added.latest.date()
+    """The earliest that it may be of: a blog of deadline day is read once more when the window has closed."""
+    if since and since.added and since.added.earliest:
+        return since.added.earliest.date()
     return source.published.day if source.published else source.seen_at.date()
 
 

@@ -106,3 +106,9 @@ def test_where_a_longer_text_keeps_its_date(desk: Desk, first: str, then: str, l
     desk.sees(first, "AS", "07-01", *lines)
     desk.sees(then, "AS", "07-01", OFF, POSTS)
     assert str(desk.rumour().reports[0].published) == "2025-07-01"
+
+
+def test_a_blog_of_deadline_day_that_is_read_again_later_stays_in_its_window(desk: Desk) -> None:
+    desk.sees("09-01T12", "AS", "09-01T06:00Z", POSTS)
+    desk.sees("09-06T07", "AS", "09-01T06:00Z", BID, POSTS)
+    assert desk.rumour().window == "2025-summer"
