@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from difflib import get_close_matches
 from itertools import takewhile
 
 from mercato.ledger import DocumentHead
@@ -16,6 +17,7 @@ _SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
 _REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
 _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
 _TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
+_MENDED = 0.85  # so much of a sentence is left when a name in it is put right
 _FOLLOWED = timedelta(days=7)  # after a longer pause nobody can say when a page has grown
 
 
@@ -81,7 +83,17 @@ def _added(claim: Claim, versions: Sequence[Version]) -> TimeRange | None:
         return None
     # Words that were there, and are only now understood, are as old as the page.
     sentences = _sentences(first.text, filter(None, (one.wording for one in first.like(claim))))
-    return None if all(one in whole[0].text for one in sentences) else TimeRange(start, end)
+    new = [one for one in sentences if one not in whole[0].text]
+    if not new or (not whole[0].like(claim) and _are_mended(new, whole[0].text, first.text)):
+        return None
+    return TimeRange(start, end)
+
+
+def _are_mended(sentences: Iterable[str], before: str, after: str) -> bool:
+    """Whether each has taken the place of one that was nearly the same."""
+    changed = "\n".join(set(before.splitlines()).difference(after.splitlines()))
+    gone = [one for one in _SENTENCE_END.split(changed) if one not in after]
+    return all(get_close_matches(one, gone, cutoff=_MENDED) for one in sentences)
 
 
 def _was_misdated(before: DocumentHead, last: DocumentHead) -> bool:

@@ -112,3 +112,12 @@ def test_a_blog_of_deadline_day_that_is_read_again_later_stays_in_its_window(des
     desk.sees("09-01T12", "AS", "09-01T06:00Z", POSTS)
     desk.sees("09-06T07", "AS", "09-01T06:00Z", BID, POSTS)
     assert desk.rumour().window == "2025-summer"
+
+
+@pytest.mark.parametrize(("kept", "stage", "first"), [(False, Stage.REJECTED, "AS"), (True, Stage.BID, "Bild")])
+def test_a_name_that_is_put_right_is_no_new_post(desk: Desk, kept: bool, stage: Stage, first: str) -> None:
+    similar = BID.replace("Watkins", "Wilkins")
+    desk.sees("07-01T08", "AS", "07-01T06:00Z", similar, POSTS)
+    desk.sees("07-01T09", "Bild", "07-01T07:00Z", OFF)
+    desk.sees("07-01T12", "AS", "07-01T06:00Z", BID, similar if kept else "", POSTS)
+    assert (desk.rumour().stage, desk.rumour().lead.first) == (stage, (first,))
