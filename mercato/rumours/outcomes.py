@@ -11,12 +11,13 @@ from datetime import datetime, timedelta
 from typing import Protocol
 
 from mercato.model import ClaimKind, ClubRef, PersonRef
+from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
 from mercato.register import Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.clubs import are_alike, clubs_called
-from mercato.rumours.names import Names
+from mercato.rumours.names import PLAIN, Names
 
 _AGE_SLACK = 1
 """Lists give the age on the day of the move or of the scrape; texts give it on the day of the report."""
@@ -55,7 +56,8 @@ class Seeker:
         age = self._age_agrees(move.age, year)
         if age is False:
             return None
-        if shared := sorted(club.name for club in (move.from_, move.to) if club and self._is_told(key(club))):
+        clubs = filter(None, (move.from_, move.to))
+        if shared := sorted(club.name for club in clubs if self._is_told(key(club)) or fold(club.name) in self.clubs):
             return f"same name, and {shared[0]} in both" + (", ages agree" if age else "")
         return "same full name, ages agree" if age and " " in move.person.name else None
 
@@ -78,9 +80,10 @@ def registered_names(person: str, register: Register) -> set[str]:
 def listed_club(club: ClubRef | None, register: Register, told: Container[str] = ()) -> ClubRef | None:
     """A club of a list with the register's id: by its name, where the list gives none or one of its own.
 
-    Of several that are called so ("Inter"), it is the one that is `told` of the person.
+    Of several that are called so ("Inter"), it is the one that is `told` of the person. A name that a rumour has
+    without an id stays without.
     """
-    if club is None or club.id in register.clubs:
+    if club is None or club.id in register.clubs or PLAIN + fold(club.name) in told:
         return club
     called = clubs_called(club.name, register)
     meant = [id_ for id_ in called if id_ in told] or called

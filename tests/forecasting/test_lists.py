@@ -18,6 +18,7 @@ class Desk:
 
     def __init__(self, folder, capsys):
         self.ledger, self.list, self._capsys = folder / "l.sqlite", folder / "moves.csv", capsys
+        self.told_at = self.listed_at = "Fulham"
 
     def run(self, *arguments):
         code, out, self.talk = run(self._capsys, *arguments, "--json", "--ledger", self.ledger)
@@ -26,10 +27,10 @@ class Desk:
 
     def link(self, club, day="2025-07-10"):
         with Ledger.open(self.ledger, create=True) as ledger:
-            say(ledger, day, "Marca", move("Gus Arden", club, "Fulham"))
+            say(ledger, day, "Marca", move("Gus Arden", club, self.told_at))
 
     def take(self, *clubs, day="2025-07-15", options=()):
-        rows = [f"Gus Arden,Fulham,{club},{day},out" for club in clubs]
+        rows = [f"Gus Arden,{self.listed_at},{club},{day},out" for club in clubs]
         self.list.write_text("\n".join(["player,from,to,date,seen", *rows]), encoding="utf-8")
         return self.run("outcomes", "import", self.list, *options)[0]
 
@@ -120,4 +121,12 @@ def test_a_club_that_texts_write_in_two_ways_is_one_destination_and_one_hit(desk
     for day, club in (("2025-07-11", "Todesfelde"), ("2025-07-13", "SV Todesfelde")):
         (said,) = desk.run("forecast", "--as-of", day)
         assert {chance["name"] for chance in said["chances"]} == {club, "stay", "elsewhere"}
+    assert desk.verdict() == ("done", 1)
+
+
+@pytest.mark.parametrize("home", ["Fulham", None])
+def test_a_name_that_list_and_texts_share_is_one_club_though_the_register_writes_it_otherwise(desk, home):
+    desk.told_at = home
+    desk.link("Avellino 1912")
+    desk.take("Avellino 1912")
     assert desk.verdict() == ("done", 1)
