@@ -7,7 +7,7 @@ itself. Where neither club's moves are covered by a list, nothing is known, and 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
@@ -18,7 +18,7 @@ from mercato.model.folding import fold
 from mercato.register import Register
 from mercato.register.seasons import Calendar, season_windows
 from mercato.rumours.clubs import are_alike
-from mercato.rumours.outcomes import Seeker, listed_club
+from mercato.rumours.outcomes import Seeker, listed_clubs
 
 
 class Fate(StrEnum):
@@ -198,10 +198,10 @@ class OutcomeBook:
         found = {id(move): move for key in keys for move in self._by_name.get(key, ())}
         return [self._with_ids(move, seeker.clubs) for move in found.values()]
 
-    def _with_ids(self, move: Move, told: Container[str] = ()) -> Move:
+    def _with_ids(self, move: Move, told: Collection[str] = ()) -> Move:
         if self.register is None:
             return move
-        from_, to = (listed_club(club, self.register, told) for club in (move.from_, move.to))
+        from_, to = listed_clubs((move.from_, move.to), self.register, told)
         return move if from_ is move.from_ and to is move.to else replace(move, from_=from_, to=to)
 
 

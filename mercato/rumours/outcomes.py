@@ -5,7 +5,7 @@ Whose move a row of a list is, is decided here, for the status of rumours and fo
 
 from __future__ import annotations
 
-from collections.abc import Callable, Container, Sequence
+from collections.abc import Callable, Collection, Container, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -90,6 +90,13 @@ def listed_club(club: ClubRef | None, register: Register, told: Container[str] =
     return ClubRef(club.name, meant[0]) if len(meant) == 1 else club
 
 
+def listed_clubs(sides: Sequence[ClubRef | None], register: Register, told: Collection[str]) -> list[ClubRef | None]:
+    """Both clubs of a row. Who leaves Sporting Gijón for "Sporting" joins another."""
+    sure = {club.id for side in sides if (club := listed_club(side, register))}
+    others = set(told).difference(sure)
+    return [listed_club(side, register, others) for side in sides]
+
+
 def moves_for(
     rumour: Rumour, listed: Listed, names: Sequence[str], until: datetime | None, last: int
 ) -> list[ListedMove]:
@@ -115,7 +122,7 @@ def with_outcome(rumour: Rumour, moves: Sequence[ListedMove], names: Names) -> R
         return alike[0] if len(alike) == 1 else own
 
     for listed in moves:
-        from_, to = (listed_club(club, names.register, seeker.clubs) for club in (listed.from_, listed.to))
+        from_, to = listed_clubs((listed.from_, listed.to), names.register, seeker.clubs)
         move = replace(listed, from_=from_, to=to)
         if not seeker.why_theirs(move, int(rumour.window[:4]), key):
             continue

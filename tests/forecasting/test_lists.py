@@ -130,3 +130,11 @@ def test_a_name_that_list_and_texts_share_is_one_club_though_the_register_writes
     desk.link("Avellino 1912")
     desk.take("Avellino 1912")
     assert desk.verdict() == ("done", 1)
+
+
+@pytest.mark.parametrize(("told", "verdict"), [("Everton", ("elsewhere", 0)), ("Sporting CP", ("done", 1))])
+def test_a_name_of_several_clubs_is_not_the_one_on_the_other_side_of_the_row(desk, told, verdict):
+    desk.told_at = desk.listed_at = "Sporting Gijón"
+    desk.link(told)
+    desk.take("Sporting")
+    assert desk.verdict() == verdict
