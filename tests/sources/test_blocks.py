@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import re
 import textwrap
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from mercato.model import Block, BlockKind, Document
@@ -245,11 +246,18 @@ LINES = st.sampled_from(
 
 
 @given(st.lists(LINES, max_size=12), st.sampled_from(["\n", "\n\n", "\r\n", " ", " \n \n"]), st.text(max_size=40))
+@example(["("], "\n", "a")
+@example([], "\n", "a\n.")
+@example([], "\n", "trans-\nfer.")
 @settings(max_examples=150, deadline=None)
 def test_blocks_cover_any_text_in_order(lines: list[str], joint: str, extra: str) -> None:
     text = joint.join([*lines, extra, PROSE])
     document = document_from_text(text, key="a", language="en")
-    assert document.text.split() == mended(text).split()
+    # Only at a single line end may two words become one: "(" and "a", "trans-" and "fer".
+    pieces = re.split(r"(-?(?<!\s)[^\S\n]*\n[^\S\n]*(?!\s))|\s+", mended(text).strip())
+    gaps = [" " if gap is None else "(?:- ?)?" if "-" in gap else " ?" for gap in pieces[1::2]]
+    words = "".join(re.escape(word) + gap for word, gap in zip(pieces[::2], [*gaps, ""], strict=True))
+    assert re.fullmatch(words, " ".join(document.text.split()))
     check_cover(document)
 
 
