@@ -355,3 +355,9 @@ def test_a_rumour_tells_that_its_condition_has_come_true(run: Run, tmp_path: Pat
     told = 'happened: "Bea Lindqvist leaves Fulham": reported as done'
     assert told in run("rumour", str(rumour["id"]), "--as-of", "2024-07-20").stdout
     assert "happened" not in run("rumour", str(rumour["id"]), "--as-of", "2024-07-05").stdout
+
+
+@pytest.mark.parametrize(("day", "is_past"), [("2025-07-20", False), ("2025-12-01", True)])
+def test_a_club_shows_all_of_a_past_window(run: Run, day: str, is_past: bool) -> None:
+    asked = ("club", "Juventus", "--window", "2025-summer", "--as-of", day)
+    assert (run(*asked).stdout == run(*asked, "--all").stdout) is is_past

@@ -46,8 +46,11 @@ def club(
 def show(book: RumourBook, name: str, window: str | None, everything: bool, as_json: bool) -> None:
     """Print a club's business as tables, or as one JSON line."""
     from mercato.interfaces.wording.rumours import record
+    from mercato.register.seasons import is_name
     from mercato.rumours.club_view import club_view
 
+    if window and is_name(window) and book.names.register.calendar.window(window).closes < book.now.date():
+        everything = True  # who asks for a past window asks for what is over
     view = club_view(book, name, window, open_only=not everything)
     parts = (("in", view.ins), ("out", view.outs), ("stay", view.stays))
     for doubt in doubts_about(book, name, (*view.ins, *view.outs, *view.stays)):
