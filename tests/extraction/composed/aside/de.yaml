@@ -1,0 +1,85 @@
+frames:
+  - {text: "Werder Bremen würde Jannik Oberwendt gern{} vom FC Basel holen.", kind: move, to: Werder Bremen, from: Basel, stage: interest}
+  - {text: "Der VfB Stuttgart will Jannik Oberwendt offenbar{} verpflichten.", kind: move, to: VfB Stuttgart, stage: interest}
+  - {text: "Eintracht Frankfurt erwägt, Augsburgs Jannik Oberwendt{} an den Main zu lotsen.", kind: move, to: Eintracht Frankfurt, from: Augsburg, stage: interest}
+  - {text: "Jannik Oberwendt könnte{} beim Hamburger SV landen.", kind: move, to: Hamburger SV, stage: interest}
+  - {text: "Der SC Freiburg verhandelt mit Hannover 96 darüber, Jannik Oberwendt{} zu übernehmen.", kind: move, to: Freiburg, from: Hannover 96, stage: talks}
+  - {text: "Union Berlin hat Gespräche aufgenommen, um Jannik Oberwendt{} nach Köpenick zu holen.", kind: move, to: Union Berlin, stage: talks}
+  - {text: "Der BVB hat ein Angebot abgegeben, um Jannik Oberwendt{} von Feyenoord loszueisen.", kind: move, to: Borussia Dortmund, from: Feyenoord, stage: bid}
+  - {text: "Der VfL Wolfsburg hat eine Offerte vorgelegt, um sich Jannik Oberwendt{} zu sichern.", kind: move, to: Wolfsburg, stage: bid}
+  - {text: "Jannik Oberwendt steht kurz davor,{} von Schalke 04 zu Bayer Leverkusen zu wechseln.", kind: move, to: Bayer Leverkusen, from: Schalke 04, stage: advanced}
+  - {text: "Nur noch Details fehlen, damit Jannik Oberwendt{} zum FC Augsburg kommt.", kind: move, to: Augsburg, stage: advanced}
+  - {text: "Alle Parteien sind sich einig: Jannik Oberwendt geht{} von Werder Bremen zu RB Leipzig.", kind: move, to: RB Leipzig, from: Werder Bremen, stage: agreed}
+  - {text: "Jannik Oberwendt hat den Medizincheck bestanden und kommt{} vom VfL Bochum zur TSG Hoffenheim.", kind: move, to: Hoffenheim, from: Bochum, stage: agreed}
+  - {text: "Jetzt ist es offiziell: Jannik Oberwendt wechselt{} vom FC St. Pauli zu Borussia Mönchengladbach.", kind: move, to: Borussia Mönchengladbach, from: St. Pauli, stage: done}
+  - {text: "Mainz 05 hat Jannik Oberwendt{} verpflichtet, wie der Verein am Mittwoch mitteilte.", kind: move, to: Mainz 05, stage: done, without: [time]}
+  - {text: "Der SC Freiburg hat das Angebot des FC Fulham abgelehnt, Jannik Oberwendt{} zu übernehmen.", kind: move, to: Fulham, from: Freiburg, stage: rejected, without: [neutral]}
+  - {text: "RB Leipzig hat davon Abstand genommen, Jannik Oberwendt{} von Ajax Amsterdam zu holen.", kind: move, to: RB Leipzig, from: Ajax, stage: withdrawn, without: [neutral]}
+  - {text: "Der FC Bayern dementiert, Jannik Oberwendt{} vom VfB Stuttgart verpflichten zu wollen.", kind: move, to: Bayern Munich, from: VfB Stuttgart, stage: denied}
+  - {text: "Borussia Dortmund denkt darüber nach, Jannik Oberwendt{} abzugeben.", kind: exit, from: Borussia Dortmund, stage: interest, without: [deal]}
+  - {text: "Jannik Oberwendt wird den VfL Wolfsburg aller Voraussicht nach{} verlassen.", kind: exit, from: Wolfsburg, stage: advanced}
+  - {text: "Jannik Oberwendt möchte Union Berlin{} den Rücken kehren.", kind: exit, from: Union Berlin, stage: interest, without: [deal]}
+parts:
+  deal:
+    - {text: "auf Leihbasis", deal: loan}
+    - {text: "leihweise bis Saisonende", deal: loan, until: "2026"}
+    - {text: "per Leihe bis zum 30. Juni 2027", deal: loan, until: "2027-06"}
+    - {text: "als Leihspieler", deal: loan}
+    - {text: "per Leihe mit Kaufoption", deal: loan+option}
+    - {text: "auf Leihbasis samt Kaufoption über sechs Millionen Euro", deal: loan+option, fee: [6000000, 6000000, EUR]}
+    - {text: "im Rahmen eines Leihgeschäfts mit Kaufpflicht", deal: loan+obligation}
+    - {text: "gegen eine Leihgebühr von 400.000 Euro", deal: loan, fee: [400000, 400000, EUR]}
+    - {text: "per festem Transfer", deal: permanent}
+    - {text: "für acht Millionen Euro", deal: permanent, fee: [8000000, 8000000, EUR]}
+    - {text: "für eine Ablöse von rund 13,5 Millionen Euro", deal: permanent, fee: [13500000, 13500000, EUR]}
+    - {text: "für 20 Millionen Euro plus vier Millionen an Boni", deal: permanent, fee: [20000000, 24000000, EUR]}
+    - {text: "für 10 bis 12 Millionen Euro", deal: permanent, fee: [10000000, 12000000, EUR]}
+    - {text: "für etwa 3 Mio. Euro", deal: permanent, fee: [3000000, 3000000, EUR]}
+    - {text: "ablösefrei", deal: free}
+    - {text: "zum Nulltarif", deal: free}
+    - {text: "leihweise ohne Kaufoption", deal: loan}
+    - {text: "mit einem Vierjahresvertrag"}
+    - {text: "mit einem langfristigen Arbeitspapier"}
+    - {text: "mit einem Vertrag über dreieinhalb Jahre"}
+  time:
+    - {text: "im Winter", window: 2026-winter}
+    - {text: "in der Winterpause", window: 2026-winter}
+    - {text: "schon im Januar", window: 2026-winter}
+    - {text: "zur Rückrunde", window: 2026-winter}
+    - {text: "im Wintertransferfenster", window: 2026-winter}
+    - {text: "zum Jahreswechsel", window: 2026-winter}
+    - {text: "Anfang 2026", window: 2026-winter}
+    - {text: "zum 1. Januar", window: 2026-winter}
+    - {text: "im kommenden Winter", window: 2026-winter}
+    - {text: "in der Januar-Transferperiode", window: 2026-winter}
+    - {text: "zu Beginn des neuen Jahres", window: 2026-winter}
+    - {text: "noch in diesem Winter", window: 2026-winter}
+    - {text: "im kommenden Sommer", window: 2026-summer}
+    - {text: "zur neuen Saison", window: 2026-summer}
+    - {text: "nach Saisonende", window: 2026-summer}
+    - {text: "zum 1. Juli", window: 2026-summer}
+    - {text: "im Sommer 2026", window: 2026-summer}
+    - {text: "zur Spielzeit 2026/27", window: 2026-summer}
+    - {text: "nach der laufenden Saison", window: 2026-summer}
+    - {text: "in der Sommerpause", window: 2026-summer}
+    - {text: "nach der WM 2026", window: 2026-summer}
+    - {text: "im nächsten Sommer-Transferfenster", window: 2026-summer}
+    - {text: "zur kommenden Spielzeit", window: 2026-summer}
+    - {text: "im Sommer 2027", window: 2027-summer}
+  neutral:
+    - {text: "aus sportlichen Gründen"}
+    - {text: "im Zuge des Umbruchs"}
+    - {text: "überraschend"}
+    - {text: "auf Wunsch des Trainers"}
+    - {text: "trotz Kritik aus der Fanszene"}
+    - {text: "nach wochenlangen Spekulationen"}
+    - {text: "mit Blick auf die Zukunft"}
+    - {text: "ohne großes Aufsehen"}
+    - {text: "nach reiflicher Überlegung"}
+    - {text: "wegen der Systemumstellung"}
+    - {text: "mit dem Segen des Aufsichtsrats"}
+    - {text: "unabhängig vom Tabellenplatz"}
+    - {text: "für einen Neuanfang"}
+    - {text: "ungeachtet seiner Verletzungshistorie"}
+    - {text: "angesichts der Personallage"}
+    - {text: "im Rahmen der Neuausrichtung"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "Leeds United are keen to bring in Celtic midfielder Callum Drewitson{}.", kind: move, to: Leeds United, from: Celtic, stage: interest}
+  - {text: "Callum Drewitson has been linked with a switch to Sunderland{}.", kind: move, to: Sunderland, stage: interest}
+  - {text: "Aston Villa are weighing up a swoop for Feyenoord's Callum Drewitson{}.", kind: move, to: Aston Villa, from: Feyenoord, stage: interest}
+  - {text: "Wolves hope to land Callum Drewitson{}, it is understood.", kind: move, to: Wolverhampton Wanderers, stage: interest}
+  - {text: "Fulham have approached Southampton about taking Callum Drewitson{}.", kind: move, to: Fulham, from: Southampton, stage: talks}
+  - {text: "Brentford have opened negotiations to recruit Callum Drewitson{}.", kind: move, to: Brentford, stage: talks}
+  - {text: "West Ham have tabled an offer to take Callum Drewitson from Rangers{}.", kind: move, to: West Ham United, from: Rangers, stage: bid}
+  - {text: "Burnley have lodged a formal bid to sign Callum Drewitson{}.", kind: move, to: Burnley, stage: bid}
+  - {text: "Newcastle are closing in on the capture of Ajax ace Callum Drewitson{}.", kind: move, to: Newcastle United, from: Ajax, stage: advanced}
+  - {text: "Callum Drewitson is poised to join Crystal Palace{}.", kind: move, to: Crystal Palace, stage: advanced}
+  - {text: "Nottingham Forest have reached full agreement with Benfica and Callum Drewitson for the 24-year-old to join them{}.", kind: move, to: Nottingham Forest, from: Benfica, stage: agreed}
+  - {text: "Callum Drewitson has passed a medical ahead of his move from Norwich City to Bournemouth{}.", kind: move, to: Bournemouth, from: Norwich City, stage: agreed}
+  - {text: "Middlesbrough have completed the signing of Callum Drewitson from Aberdeen{}.", kind: move, to: Middlesbrough, from: Aberdeen, stage: done, without: [time]}
+  - {text: "Tottenham have announced the signing of Callum Drewitson, who will join the club{}.", kind: move, to: Tottenham Hotspur, stage: done}
+  - {text: "Leicester City have knocked back an offer from Chelsea to sign Callum Drewitson{}.", kind: move, to: Chelsea, from: Leicester City, stage: rejected, without: [neutral]}
+  - {text: "Manchester United have pulled out of a deal to sign Atalanta man Callum Drewitson{}.", kind: move, to: Manchester United, from: Atalanta, stage: withdrawn, without: [neutral]}
+  - {text: "Liverpool have denied that they are trying to sign Callum Drewitson from Monaco{}.", kind: move, to: Liverpool, from: Monaco, stage: denied}
+  - {text: "Arsenal are prepared to let Callum Drewitson go{}.", kind: exit, from: Arsenal, stage: interest, without: [deal]}
+  - {text: "Callum Drewitson is expected to depart Watford{}.", kind: exit, from: Watford, stage: advanced}
+  - {text: "Callum Drewitson is in discussions about a move away from Manchester City{}.", kind: exit, from: Manchester City, stage: talks}
+parts:
+  deal:
+    - {text: "on a temporary basis", deal: loan}
+    - {text: "on a straight loan", deal: loan}
+    - {text: "on loan for the rest of the season", deal: loan, until: "2026"}
+    - {text: "on a loan deal running to May 2027", deal: loan, until: "2027-05"}
+    - {text: "on an initial loan with an option to buy", deal: loan+option}
+    - {text: "on loan with a £9m purchase option", deal: loan+option, fee: [9000000, 9000000, GBP]}
+    - {text: "on a loan that includes an obligation to buy", deal: loan+obligation}
+    - {text: "on a six-month loan", deal: loan}
+    - {text: "on a permanent basis", deal: permanent}
+    - {text: "in a deal worth £18.5million", deal: permanent, fee: [18500000, 18500000, GBP]}
+    - {text: "for a fee in the region of €25m", deal: permanent, fee: [25000000, 25000000, EUR]}
+    - {text: "for an initial £14m plus £3m in add-ons", deal: permanent, fee: [14000000, 17000000, GBP]}
+    - {text: "for £750,000", deal: permanent, fee: [750000, 750000, GBP]}
+    - {text: "for between £20m and £25m", deal: permanent, fee: [20000000, 25000000, GBP]}
+    - {text: "in a 30 million euro ($35 million) transfer", deal: permanent, fee: [30000000, 30000000, EUR]}
+    - {text: "on a free transfer", deal: free}
+    - {text: "as a free agent", deal: free}
+    - {text: "on a three-and-a-half-year deal"}
+    - {text: "on a long-term contract"}
+    - {text: "on a five-year deal with the option of a further 12 months"}
+  time:
+    - {text: "in the January transfer window", window: 2026-winter}
+    - {text: "this winter", window: 2026-winter}
+    - {text: "in the new year", window: 2026-winter}
+    - {text: "when the window reopens in January", window: 2026-winter}
+    - {text: "during the mid-season window", window: 2026-winter}
+    - {text: "at the turn of the year", window: 2026-winter}
+    - {text: "as early as January", window: 2026-winter}
+    - {text: "in January 2026", window: 2026-winter}
+    - {text: "early next year", window: 2026-winter}
+    - {text: "before the winter deadline", window: 2026-winter}
+    - {text: "on January 1", window: 2026-winter}
+    - {text: "in the upcoming winter market", window: 2026-winter}
+    - {text: "next summer", window: 2026-summer}
+    - {text: "at the end of the season", window: 2026-summer}
+    - {text: "in the summer of 2026", window: 2026-summer}
+    - {text: "ahead of next season", window: 2026-summer}
+    - {text: "once the current campaign is over", window: 2026-summer}
+    - {text: "in July", window: 2026-summer}
+    - {text: "during the summer window", window: 2026-summer}
+    - {text: "in time for the 2026/27 campaign", window: 2026-summer}
+    - {text: "after next year's World Cup", window: 2026-summer}
+    - {text: "on July 1, 2026", window: 2026-summer}
+    - {text: "in the close season", window: 2026-summer}
+    - {text: "in the summer of 2027", window: 2027-summer}
+  neutral:
+    - {text: "as part of a squad overhaul"}
+    - {text: "in a surprise move"}
+    - {text: "amid a midfield reshuffle"}
+    - {text: "after weeks of speculation"}
+    - {text: "with the manager's blessing"}
+    - {text: "despite misgivings among supporters"}
+    - {text: "for footballing reasons"}
+    - {text: "with an eye on the future"}
+    - {text: "in a bid to freshen things up"}
+    - {text: "following a string of impressive displays"}
+    - {text: "as the rebuild gathers pace"}
+    - {text: "in a major change of direction"}
+    - {text: "with a minimum of fuss"}
+    - {text: "despite his recent injury problems"}
+    - {text: "on the advice of the coaching staff"}
+    - {text: "in a move likely to divide opinion"}

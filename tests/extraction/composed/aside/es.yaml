@@ -1,0 +1,85 @@
+frames:
+  - {text: "El Betis quiere hacerse con el centrocampista del Getafe Iker Valdemoros{}.", kind: move, to: Real Betis, from: Getafe, stage: interest}
+  - {text: "Iker Valdemoros suena para reforzar al Valencia{}.", kind: move, to: Valencia, stage: interest}
+  - {text: "El Villarreal se plantea incorporar al jugador de Osasuna Iker Valdemoros{}.", kind: move, to: Villarreal, from: Osasuna, stage: interest}
+  - {text: "Iker Valdemoros podría recalar en el Girona{}.", kind: move, to: Girona, stage: interest}
+  - {text: "El Sevilla negocia con el Levante la llegada de Iker Valdemoros{}.", kind: move, to: Sevilla, from: Levante, stage: talks}
+  - {text: "El Espanyol ha iniciado contactos para traer a Iker Valdemoros{}.", kind: move, to: Espanyol, stage: talks}
+  - {text: "La Real Sociedad ha trasladado una oferta al Mallorca para llevarse a Iker Valdemoros{}.", kind: move, to: Real Sociedad, from: Mallorca, stage: bid}
+  - {text: "El Getafe ya ha presentado una oferta para incorporar a Iker Valdemoros{}.", kind: move, to: Getafe, stage: bid}
+  - {text: "El Atlético de Madrid ultima la llegada de Iker Valdemoros desde el Valencia{}.", kind: move, to: Atlético Madrid, from: Valencia, stage: advanced}
+  - {text: "Iker Valdemoros, a un paso de marcharse al Celta{}.", kind: move, to: Celta Vigo, stage: advanced}
+  - {text: "Hay acuerdo entre todas las partes para que Iker Valdemoros cambie el Espanyol por el Villarreal{}.", kind: move, to: Villarreal, from: Espanyol, stage: agreed}
+  - {text: "Iker Valdemoros ya ha superado el reconocimiento médico y pasará del Elche al Betis{}.", kind: move, to: Real Betis, from: Elche, stage: agreed}
+  - {text: "Osasuna hizo oficial este miércoles la incorporación de Iker Valdemoros procedente del Granada{}.", kind: move, to: Osasuna, from: Granada, stage: done, without: [time]}
+  - {text: "Iker Valdemoros ha firmado con el Mallorca y llegará a la isla{}.", kind: move, to: Mallorca, stage: done}
+  - {text: "El Girona rechaza la propuesta del Nápoles para quedarse con Iker Valdemoros{}.", kind: move, to: Napoli, from: Girona, stage: rejected, without: [neutral]}
+  - {text: "El Barça renuncia a fichar al futbolista del Benfica Iker Valdemoros{}.", kind: move, to: Barcelona, from: Benfica, stage: withdrawn, without: [neutral]}
+  - {text: "El Real Madrid desmiente que pretenda incorporar al medio del Ajax Iker Valdemoros{}.", kind: move, to: Real Madrid, from: Ajax, stage: denied}
+  - {text: "El Sevilla estudia dar salida a Iker Valdemoros{}.", kind: exit, from: Sevilla, stage: interest}
+  - {text: "Iker Valdemoros negocia su marcha del Rayo Vallecano{}.", kind: exit, from: Rayo Vallecano, stage: talks}
+  - {text: "Iker Valdemoros está a punto de abandonar el Levante{}.", kind: exit, from: Levante, stage: advanced}
+parts:
+  deal:
+    - {text: "en calidad de cedido", deal: loan}
+    - {text: "a préstamo", deal: loan}
+    - {text: "mediante una cesión hasta final de temporada", deal: loan, until: "2026"}
+    - {text: "como cedido hasta el 30 de junio de 2027", deal: loan, until: "2027-06"}
+    - {text: "en forma de cesión con opción de compra", deal: loan+option}
+    - {text: "a préstamo con una opción de compra de siete millones de euros", deal: loan+option, fee: [7000000, 7000000, EUR]}
+    - {text: "mediante una cesión con compra obligatoria", deal: loan+obligation}
+    - {text: "en una cesión sin opción de compra", deal: loan}
+    - {text: "mediante un traspaso definitivo", deal: permanent}
+    - {text: "por 12 millones de euros", deal: permanent, fee: [12000000, 12000000, EUR]}
+    - {text: "a cambio de unos 4,5 millones de euros", deal: permanent, fee: [4500000, 4500000, EUR]}
+    - {text: "por 20 millones de euros más cinco en variables", deal: permanent, fee: [20000000, 25000000, EUR]}
+    - {text: "en una operación cifrada en 800.000 euros", deal: permanent, fee: [800000, 800000, EUR]}
+    - {text: "por entre 8 y 10 millones de euros", deal: permanent, fee: [8000000, 10000000, EUR]}
+    - {text: "a coste cero", deal: free}
+    - {text: "con la carta de libertad", deal: free}
+    - {text: "como agente libre", deal: free}
+    - {text: "con un contrato de cuatro temporadas"}
+    - {text: "con un contrato de larga duración"}
+    - {text: "con un vínculo de tres campañas y otra opcional"}
+  time:
+    - {text: "en el mercado de invierno", window: 2026-winter}
+    - {text: "en enero", window: 2026-winter}
+    - {text: "este invierno", window: 2026-winter}
+    - {text: "en la ventana invernal", window: 2026-winter}
+    - {text: "a principios de 2026", window: 2026-winter}
+    - {text: "de cara a la segunda vuelta", window: 2026-winter}
+    - {text: "el próximo mes de enero", window: 2026-winter}
+    - {text: "tras el parón navideño", window: 2026-winter}
+    - {text: "en cuanto se abra el mercado de enero", window: 2026-winter}
+    - {text: "a partir del 2 de enero", window: 2026-winter}
+    - {text: "con el nuevo año", window: 2026-winter}
+    - {text: "antes del cierre del mercado invernal", window: 2026-winter}
+    - {text: "el próximo verano", window: 2026-summer}
+    - {text: "a final de temporada", window: 2026-summer}
+    - {text: "de cara al próximo curso", window: 2026-summer}
+    - {text: "en el mercado estival", window: 2026-summer}
+    - {text: "en junio", window: 2026-summer}
+    - {text: "a partir del 1 de julio", window: 2026-summer}
+    - {text: "cuando acabe la presente campaña", window: 2026-summer}
+    - {text: "para la temporada 2026-27", window: 2026-summer}
+    - {text: "después del Mundial de 2026", window: 2026-summer}
+    - {text: "en verano de 2026", window: 2026-summer}
+    - {text: "la temporada que viene", window: 2026-summer}
+    - {text: "en el verano de 2027", window: 2027-summer}
+  neutral:
+    - {text: "por motivos deportivos"}
+    - {text: "a petición del entrenador"}
+    - {text: "dentro de la remodelación de la plantilla"}
+    - {text: "contra todo pronóstico"}
+    - {text: "tras semanas de rumores"}
+    - {text: "con el visto bueno del cuerpo técnico"}
+    - {text: "pese a las dudas de la afición"}
+    - {text: "con la vista puesta en el futuro"}
+    - {text: "sin hacer ruido"}
+    - {text: "para abrir una nueva etapa"}
+    - {text: "en un giro inesperado"}
+    - {text: "a pesar de sus problemas físicos"}
+    - {text: "por una cuestión táctica"}
+    - {text: "con la máxima discreción"}
+    - {text: "a raíz del cambio de sistema"}
+    - {text: "como parte del relevo generacional"}

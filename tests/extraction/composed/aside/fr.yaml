@@ -1,0 +1,85 @@
+frames:
+  - {text: "Le Stade Rennais aimerait attirer le milieu de Lorient Mathis Kervadiou{}.", kind: move, to: Rennes, from: Lorient, stage: interest}
+  - {text: "Mercato : l'OM songe à recruter Mathis Kervadiou{}.", kind: move, to: Marseille, stage: interest}
+  - {text: "Le RC Lens envisage de faire venir Mathis Kervadiou d'Anderlecht{}.", kind: move, to: Lens, from: Anderlecht, stage: interest}
+  - {text: "Mathis Kervadiou pourrait rebondir au FC Nantes{}.", kind: move, to: Nantes, stage: interest}
+  - {text: "L'OL discute avec Toulouse d'une arrivée de Mathis Kervadiou{}.", kind: move, to: Lyon, from: Toulouse, stage: talks}
+  - {text: "Brest a entamé des négociations pour accueillir Mathis Kervadiou{}.", kind: move, to: Brest, stage: talks}
+  - {text: "Monaco a transmis une offre à Auxerre pour s'attacher les services de Mathis Kervadiou{}.", kind: move, to: Monaco, from: Auxerre, stage: bid}
+  - {text: "Strasbourg a formulé une proposition pour enrôler Mathis Kervadiou{}.", kind: move, to: Strasbourg, stage: bid}
+  - {text: "Mathis Kervadiou est en passe de quitter Metz pour le LOSC{}.", kind: move, to: Lille, from: Metz, stage: advanced}
+  - {text: "Mathis Kervadiou est tout proche de s'engager avec l'OGC Nice{}.", kind: move, to: Nice, stage: advanced}
+  - {text: "Accord total entre toutes les parties pour que Mathis Kervadiou passe de Reims à Lens{}.", kind: move, to: Lens, from: Reims, stage: agreed}
+  - {text: "Mathis Kervadiou a satisfait à sa visite médicale et rejoindra Rennes en provenance de Montpellier{}.", kind: move, to: Rennes, from: Montpellier, stage: agreed}
+  - {text: "Toulouse a officialisé mercredi la venue de Mathis Kervadiou, qui arrivera d'Angers{}.", kind: move, to: Toulouse, from: Angers, stage: done}
+  - {text: "Mathis Kervadiou a signé au FC Lorient{}, a annoncé le club.", kind: move, to: Lorient, stage: done, without: [time]}
+  - {text: "Nantes a repoussé une offre de Fulham visant à récupérer Mathis Kervadiou{}.", kind: move, to: Fulham, from: Nantes, stage: rejected, without: [neutral]}
+  - {text: "Marseille a renoncé à engager le joueur du Torino Mathis Kervadiou{}.", kind: move, to: Marseille, from: Torino, stage: withdrawn, without: [neutral]}
+  - {text: "Le PSG dément vouloir recruter le milieu de Monaco Mathis Kervadiou{}.", kind: move, to: Paris Saint-Germain, from: Monaco, stage: denied}
+  - {text: "Nice est disposé à laisser filer Mathis Kervadiou{}.", kind: exit, from: Nice, stage: interest}
+  - {text: "Mathis Kervadiou négocie son départ de l'Olympique Lyonnais{}.", kind: exit, from: Lyon, stage: talks}
+  - {text: "Mathis Kervadiou est sur le point de quitter Strasbourg{}.", kind: exit, from: Strasbourg, stage: advanced}
+parts:
+  deal:
+    - {text: "sous la forme d'un prêt", deal: loan}
+    - {text: "en prêt sec", deal: loan}
+    - {text: "en prêt jusqu'à la fin de la saison", deal: loan, until: "2026"}
+    - {text: "dans le cadre d'un prêt courant jusqu'en juin 2027", deal: loan, until: "2027-06"}
+    - {text: "en prêt avec option d'achat", deal: loan+option}
+    - {text: "via un prêt assorti d'une option d'achat de 7 M€", deal: loan+option, fee: [7000000, 7000000, EUR]}
+    - {text: "en prêt avec option d'achat obligatoire", deal: loan+obligation}
+    - {text: "via un prêt payant de 600 000 euros", deal: loan, fee: [600000, 600000, EUR]}
+    - {text: "dans le cadre d'un transfert définitif", deal: permanent}
+    - {text: "contre 11 millions d'euros", deal: permanent, fee: [11000000, 11000000, EUR]}
+    - {text: "pour un montant avoisinant les 16 M€", deal: permanent, fee: [16000000, 16000000, EUR]}
+    - {text: "moyennant 9 millions d'euros plus 2 millions de bonus", deal: permanent, fee: [9000000, 11000000, EUR]}
+    - {text: "contre un chèque de 3,5 millions d'euros", deal: permanent, fee: [3500000, 3500000, EUR]}
+    - {text: "pour une somme comprise entre 12 et 15 millions d'euros", deal: permanent, fee: [12000000, 15000000, EUR]}
+    - {text: "en transfert sec", deal: permanent}
+    - {text: "en tant que joueur libre", deal: free}
+    - {text: "sans indemnité de transfert", deal: free}
+    - {text: "avec un contrat de quatre ans à la clé"}
+    - {text: "pour un bail de cinq saisons"}
+    - {text: "avec un contrat longue durée"}
+  time:
+    - {text: "cet hiver", window: 2026-winter}
+    - {text: "dès janvier", window: 2026-winter}
+    - {text: "lors du mercato hivernal", window: 2026-winter}
+    - {text: "au mercato d'hiver", window: 2026-winter}
+    - {text: "à la trêve hivernale", window: 2026-winter}
+    - {text: "début 2026", window: 2026-winter}
+    - {text: "pour la seconde partie de saison", window: 2026-winter}
+    - {text: "en janvier prochain", window: 2026-winter}
+    - {text: "à l'ouverture du marché de janvier", window: 2026-winter}
+    - {text: "au lendemain des fêtes de fin d'année", window: 2026-winter}
+    - {text: "d'ici fin janvier", window: 2026-winter}
+    - {text: "à compter du 1er janvier", window: 2026-winter}
+    - {text: "l'été prochain", window: 2026-summer}
+    - {text: "à l'issue de la saison", window: 2026-summer}
+    - {text: "lors du prochain mercato estival", window: 2026-summer}
+    - {text: "en juin prochain", window: 2026-summer}
+    - {text: "en vue de la saison prochaine", window: 2026-summer}
+    - {text: "à l'été 2026", window: 2026-summer}
+    - {text: "au 1er juillet", window: 2026-summer}
+    - {text: "à l'intersaison", window: 2026-summer}
+    - {text: "après la Coupe du monde 2026", window: 2026-summer}
+    - {text: "pour l'exercice 2026-2027", window: 2027-summer}
+    - {text: "une fois le championnat terminé", window: 2026-summer}
+    - {text: "à l'été 2027", window: 2027-summer}
+  neutral:
+    - {text: "pour des raisons sportives"}
+    - {text: "à la surprise générale"}
+    - {text: "avec l'aval de l'entraîneur"}
+    - {text: "dans le cadre d'une refonte de l'effectif"}
+    - {text: "malgré la grogne des supporters"}
+    - {text: "après des semaines de rumeurs"}
+    - {text: "en toute discrétion"}
+    - {text: "afin de préparer l'avenir"}
+    - {text: "pour ouvrir un nouveau cycle"}
+    - {text: "sur les conseils du staff"}
+    - {text: "en dépit de ses pépins physiques"}
+    - {text: "au vu de ses dernières prestations"}
+    - {text: "sur fond de réorganisation interne"}
+    - {text: "sans faire de vagues"}
+    - {text: "en raison d'un changement de système"}
+    - {text: "au terme d'une longue réflexion"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "Il Bologna pensa di prendere Mattia Corvellari dell'Udinese{}.", kind: move, to: Bologna, from: Udinese, stage: interest}
+  - {text: "La Lazio vorrebbe portare a Formello Mattia Corvellari{}.", kind: move, to: Lazio, stage: interest}
+  - {text: "Calciomercato, il Napoli punta a prelevare Mattia Corvellari dal Sassuolo{}.", kind: move, to: Napoli, from: Sassuolo, stage: interest}
+  - {text: "Mattia Corvellari potrebbe approdare alla Fiorentina{}.", kind: move, to: Fiorentina, stage: interest}
+  - {text: "Il Torino tratta con il Cagliari l'arrivo di Mattia Corvellari{}.", kind: move, to: Torino, from: Cagliari, stage: talks}
+  - {text: "Il Genoa ha avviato i contatti per avere Mattia Corvellari{}.", kind: move, to: Genoa, stage: talks}
+  - {text: "La Roma ha presentato un'offerta al Lecce per assicurarsi Mattia Corvellari{}.", kind: move, to: Roma, from: Lecce, stage: bid}
+  - {text: "Il Como ha formulato una proposta ufficiale per ingaggiare Mattia Corvellari{}.", kind: move, to: Como, stage: bid}
+  - {text: "Mattia Corvellari è a un passo dal trasferimento dal Parma all'Atalanta{}.", kind: move, to: Atalanta, from: Parma, stage: advanced}
+  - {text: "Il Milan sta per chiudere l'arrivo di Mattia Corvellari{}.", kind: move, to: AC Milan, stage: advanced}
+  - {text: "Accordo totale tra club e giocatore: Mattia Corvellari passerà dal Genoa all'Inter{}.", kind: move, to: Inter Milan, from: Genoa, stage: agreed}
+  - {text: "Visite mediche fissate per Mattia Corvellari, che la Juve preleverà dall'Empoli{}.", kind: move, to: Juventus, from: Empoli, stage: agreed}
+  - {text: "Il Cagliari ha ufficializzato l'ingaggio di Mattia Corvellari dal Palermo{}.", kind: move, to: Cagliari, from: Palermo, stage: done, without: [time]}
+  - {text: "Ufficiale, Mattia Corvellari ha firmato con il Parma: arriverà in Emilia{}.", kind: move, to: Parma, stage: done}
+  - {text: "Il Torino ha respinto l'offerta del Napoli per avere Mattia Corvellari{}.", kind: move, to: Napoli, from: Torino, stage: rejected, without: [neutral]}
+  - {text: "È saltato il passaggio di Mattia Corvellari dalla Sampdoria all'Udinese{}.", kind: move, to: Udinese, from: Sampdoria, stage: withdrawn, without: [neutral]}
+  - {text: "L'Inter smentisce di voler prendere Mattia Corvellari dal Bologna{}.", kind: move, to: Inter Milan, from: Bologna, stage: denied}
+  - {text: "La Juventus valuta la partenza di Mattia Corvellari{}.", kind: exit, from: Juventus, stage: interest}
+  - {text: "Mattia Corvellari è ormai a un passo dal lasciare la Fiorentina{}.", kind: exit, from: Fiorentina, stage: advanced}
+  - {text: "Mattia Corvellari ha chiesto di andare via dalla Lazio{}.", kind: exit, from: Lazio, stage: interest, without: [deal, neutral]}
+parts:
+  deal:
+    - {text: "in prestito secco", deal: loan}
+    - {text: "a titolo temporaneo", deal: loan}
+    - {text: "in prestito fino al termine della stagione", deal: loan, until: "2026"}
+    - {text: "in prestito fino al 30 giugno 2027", deal: loan, until: "2027-06"}
+    - {text: "con la formula del prestito con diritto di riscatto", deal: loan+option}
+    - {text: "in prestito con diritto di riscatto fissato a 8 milioni di euro", deal: loan+option, fee: [8000000, 8000000, EUR]}
+    - {text: "in prestito con obbligo di riscatto", deal: loan+obligation}
+    - {text: "in prestito oneroso da 500mila euro", deal: loan, fee: [500000, 500000, EUR]}
+    - {text: "a titolo definitivo", deal: permanent}
+    - {text: "per 15 milioni di euro", deal: permanent, fee: [15000000, 15000000, EUR]}
+    - {text: "per una cifra vicina ai 22 milioni di euro", deal: permanent, fee: [22000000, 22000000, EUR]}
+    - {text: "per 10 milioni di euro più 2 di bonus", deal: permanent, fee: [10000000, 12000000, EUR]}
+    - {text: "con un'operazione da 6,5 milioni di euro", deal: permanent, fee: [6500000, 6500000, EUR]}
+    - {text: "per una somma tra i 18 e i 20 milioni di euro", deal: permanent, fee: [18000000, 20000000, EUR]}
+    - {text: "a parametro zero", deal: free}
+    - {text: "da svincolato", deal: free}
+    - {text: "in prestito semestrale", deal: loan}
+    - {text: "con un contratto quadriennale"}
+    - {text: "con un triennale da 1,2 milioni netti a stagione"}
+    - {text: "con un contratto di quattro anni e mezzo"}
+  time:
+    - {text: "a gennaio", window: 2026-winter}
+    - {text: "nel mercato di riparazione", window: 2026-winter}
+    - {text: "nella sessione invernale", window: 2026-winter}
+    - {text: "già a gennaio", window: 2026-winter}
+    - {text: "alla riapertura invernale delle liste", window: 2026-winter}
+    - {text: "all'inizio del 2026", window: 2026-winter}
+    - {text: "con l'anno nuovo", window: 2026-winter}
+    - {text: "nella finestra di gennaio", window: 2026-winter}
+    - {text: "quest'inverno", window: 2026-winter}
+    - {text: "entro fine gennaio", window: 2026-winter}
+    - {text: "subito dopo Capodanno", window: 2026-winter}
+    - {text: "per il girone di ritorno", window: 2026-winter}
+    - {text: "a giugno", window: 2026-summer}
+    - {text: "la prossima estate", window: 2026-summer}
+    - {text: "a fine stagione", window: 2026-summer}
+    - {text: "in vista della prossima stagione", window: 2026-summer}
+    - {text: "nella sessione estiva", window: 2026-summer}
+    - {text: "dal primo luglio", window: 2026-summer}
+    - {text: "a campionato concluso", window: 2026-summer}
+    - {text: "nell'estate del 2026", window: 2026-summer}
+    - {text: "per la stagione 2026/27", window: 2026-summer}
+    - {text: "dopo i Mondiali del 2026", window: 2026-summer}
+    - {text: "in tempo per il ritiro estivo", window: 2026-summer}
+    - {text: "nell'estate 2027", window: 2027-summer}
+  neutral:
+    - {text: "per ragioni tattiche"}
+    - {text: "su indicazione dell'allenatore"}
+    - {text: "un po' a sorpresa"}
+    - {text: "nell'ambito del rinnovamento della rosa"}
+    - {text: "con il benestare della proprietà"}
+    - {text: "nonostante i mugugni della piazza"}
+    - {text: "dopo settimane di voci"}
+    - {text: "in ottica futura"}
+    - {text: "per una precisa scelta tecnica"}
+    - {text: "senza troppi clamori"}
+    - {text: "alla luce delle ultime prestazioni"}
+    - {text: "in linea con i piani societari"}
+    - {text: "per aprire un nuovo ciclo"}
+    - {text: "a prescindere dalla classifica"}
+    - {text: "malgrado i recenti acciacchi"}
+    - {text: "per via del cambio di modulo"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "O Benfica está interessado em garantir o médio do Famalicão Tomé Valadeiro{}.", kind: move, to: Benfica, from: Famalicão, stage: interest}
+  - {text: "Tomé Valadeiro pode rumar ao FC Porto{}.", kind: move, to: Porto, stage: interest}
+  - {text: "O Sporting pondera ir buscar Tomé Valadeiro ao Rio Ave{}.", kind: move, to: Sporting CP, from: Rio Ave, stage: interest}
+  - {text: "O Wolverhampton quer contar com Tomé Valadeiro{}.", kind: move, to: Wolverhampton Wanderers, stage: interest}
+  - {text: "O SC Braga negoceia com o Estoril a chegada de Tomé Valadeiro{}.", kind: move, to: Braga, from: Estoril, stage: talks}
+  - {text: "O Fulham abriu conversas para ter o meia Tomé Valadeiro{}.", kind: move, to: Fulham, stage: talks}
+  - {text: "O Nottingham Forest fez uma proposta para tirar Tomé Valadeiro do Palmeiras{}.", kind: move, to: Nottingham Forest, from: Palmeiras, stage: bid}
+  - {text: "O Olympiacos avançou com uma oferta para assegurar Tomé Valadeiro{}.", kind: move, to: Olympiacos, stage: bid}
+  - {text: "Tomé Valadeiro está muito perto de trocar o Gil Vicente pelo Sporting{}.", kind: move, to: Sporting CP, from: Gil Vicente, stage: advanced}
+  - {text: "Tomé Valadeiro está prestes a reforçar o Sevilha{}.", kind: move, to: Sevilla, stage: advanced}
+  - {text: "Há acordo total entre clubes e jogador para Tomé Valadeiro se mudar do Santos para o FC Porto{}.", kind: move, to: Porto, from: Santos, stage: agreed}
+  - {text: "Tomé Valadeiro já passou nos exames médicos e vai deixar o Braga rumo ao Lille{}.", kind: move, to: Lille, from: Braga, stage: agreed}
+  - {text: "O Benfica oficializou esta quarta-feira a contratação de Tomé Valadeiro, que chega do Fluminense{}.", kind: move, to: Benfica, from: Fluminense, stage: done}
+  - {text: "Tomé Valadeiro assinou pelo Valência{}, anunciou hoje o clube.", kind: move, to: Valencia, stage: done, without: [time]}
+  - {text: "O Flamengo recusou a oferta do West Ham para levar Tomé Valadeiro{}.", kind: move, to: West Ham United, from: Flamengo, stage: rejected, without: [neutral]}
+  - {text: "O Marselha desistiu de contratar Tomé Valadeiro ao Sporting{}.", kind: move, to: Marseille, from: Sporting CP, stage: withdrawn, without: [neutral]}
+  - {text: "O FC Porto nega estar a tentar trazer Tomé Valadeiro do Corinthians{}.", kind: move, to: Porto, from: Corinthians, stage: denied}
+  - {text: "O Benfica admite deixar sair Tomé Valadeiro{}.", kind: exit, from: Benfica, stage: interest}
+  - {text: "Tomé Valadeiro negoceia a saída do SC Braga{}.", kind: exit, from: Braga, stage: talks}
+  - {text: "Tomé Valadeiro está na iminência de deixar o FC Porto{}.", kind: exit, from: Porto, stage: advanced}
+parts:
+  deal:
+    - {text: "por empréstimo", deal: loan}
+    - {text: "a título de cedência temporária", deal: loan}
+    - {text: "por empréstimo até ao final da época", deal: loan, until: "2026"}
+    - {text: "num empréstimo válido até junho de 2027", deal: loan, until: "2027-06"}
+    - {text: "por empréstimo com opção de compra", deal: loan+option}
+    - {text: "numa cedência com opção de compra de cinco milhões de euros", deal: loan+option, fee: [5000000, 5000000, EUR]}
+    - {text: "por empréstimo com obrigação de compra", deal: loan+obligation}
+    - {text: "a título definitivo", deal: permanent}
+    - {text: "em definitivo", deal: permanent}
+    - {text: "por 14 milhões de euros", deal: permanent, fee: [14000000, 14000000, EUR]}
+    - {text: "a troco de 2,5 milhões de euros", deal: permanent, fee: [2500000, 2500000, EUR]}
+    - {text: "por 18 milhões de euros mais dois por objetivos", deal: permanent, fee: [18000000, 20000000, EUR]}
+    - {text: "por cerca de 10 milhões de euros (R$ 61 milhões)", deal: permanent, fee: [10000000, 10000000, EUR]}
+    - {text: "num negócio de 900 mil euros", deal: permanent, fee: [900000, 900000, EUR]}
+    - {text: "por uma verba entre 6 e 8 milhões de euros", deal: permanent, fee: [6000000, 8000000, EUR]}
+    - {text: "a custo zero", deal: free}
+    - {text: "como jogador livre", deal: free}
+    - {text: "com um contrato de cinco épocas"}
+    - {text: "com vínculo válido por quatro temporadas"}
+    - {text: "com um contrato de longa duração"}
+  time:
+    - {text: "já em janeiro", window: 2026-winter}
+    - {text: "no mercado de inverno", window: 2026-winter}
+    - {text: "na reabertura do mercado em janeiro", window: 2026-winter}
+    - {text: "na janela de janeiro", window: 2026-winter}
+    - {text: "no início de 2026", window: 2026-winter}
+    - {text: "neste inverno", window: 2026-winter}
+    - {text: "para a segunda metade da época", window: 2026-winter}
+    - {text: "na virada do ano", window: 2026-winter}
+    - {text: "a partir de 1 de janeiro", window: 2026-winter}
+    - {text: "no arranque do próximo ano", window: 2026-winter}
+    - {text: "durante o inverno europeu", window: 2026-winter}
+    - {text: "em janeiro de 2026", window: 2026-winter}
+    - {text: "no próximo verão", window: 2026-summer}
+    - {text: "no final da época", window: 2026-summer}
+    - {text: "para a próxima época", window: 2026-summer}
+    - {text: "no mercado de verão", window: 2026-summer}
+    - {text: "em julho", window: 2026-summer}
+    - {text: "na janela do meio do ano de 2026", window: 2026-summer}
+    - {text: "após o Mundial de 2026", window: 2026-summer}
+    - {text: "com vista à temporada 2026/27", window: 2026-summer}
+    - {text: "ao fim da temporada europeia", window: 2026-summer}
+    - {text: "a partir de 1 de julho", window: 2026-summer}
+    - {text: "assim que terminar a presente época", window: 2026-summer}
+    - {text: "no verão de 2027", window: 2027-summer}
+  neutral:
+    - {text: "por razões desportivas"}
+    - {text: "a pedido do treinador"}
+    - {text: "no âmbito da remodelação do plantel"}
+    - {text: "de forma surpreendente"}
+    - {text: "após semanas de especulação"}
+    - {text: "com o aval da equipa técnica"}
+    - {text: "apesar da contestação dos adeptos"}
+    - {text: "a pensar no futuro"}
+    - {text: "sem grande alarido"}
+    - {text: "para iniciar um novo ciclo"}
+    - {text: "em meio à reformulação do elenco"}
+    - {text: "por questões táticas"}
+    - {text: "na sequência das últimas exibições"}
+    - {text: "apesar dos recentes problemas físicos"}
+    - {text: "numa mudança de estratégia"}
+    - {text: "com a máxima discrição"}

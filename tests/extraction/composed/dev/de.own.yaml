@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck will Borussia Dortmund{} verlassen.", kind: exit, from: Borussia Dortmund, stage: interest}
+  - {text: "Werder Bremen würde Tobias Hollbeck{} ziehen lassen.", kind: exit, from: Werder Bremen, stage: interest}
+  - {text: "RB Leipzig möchte Tobias Hollbeck{} abgeben.", kind: exit, from: RB Leipzig, stage: interest}
+  - {text: "Tobias Hollbeck könnte Eintracht Frankfurt{} den Rücken kehren.", kind: exit, from: Eintracht Frankfurt, stage: interest}
+  - {text: "Tobias Hollbeck gilt bei Bayer Leverkusen{} als Verkaufskandidat.", kind: exit, from: Bayer Leverkusen, stage: interest, without: [time]}
+  - {text: "Tobias Hollbeck darf bei Union Berlin{} gehen.", kind: exit, from: Union Berlin, stage: interest}
+  - {text: "Tobias Hollbeck liebäugelt{} mit einem Abschied von Borussia Dortmund.", kind: exit, from: Borussia Dortmund, stage: interest, without: [time]}
+  - {text: "Werder Bremen erwägt, Tobias Hollbeck{} zu verkaufen.", kind: exit, from: Werder Bremen, stage: interest}
+  - {text: "Tobias Hollbeck will{} weg von RB Leipzig.", kind: exit, from: RB Leipzig, stage: interest}
+  - {text: "Eintracht Frankfurt droht{} der Abgang von Tobias Hollbeck.", kind: exit, from: Eintracht Frankfurt, stage: interest}
+  - {text: "Tobias Hollbeck verhandelt{} mit Bayer Leverkusen über seinen Abschied.", kind: exit, from: Bayer Leverkusen, stage: talks, without: [time]}
+  - {text: "Union Berlin und Tobias Hollbeck sprechen darüber, sich{} zu trennen.", kind: exit, from: Union Berlin, stage: talks}
+  - {text: "Tobias Hollbeck steht bei Borussia Dortmund{} unmittelbar vor dem Absprung.", kind: exit, from: Borussia Dortmund, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck wird Werder Bremen{} verlassen.", kind: exit, from: Werder Bremen, stage: advanced}
+  - {text: "Der Abgang von Tobias Hollbeck bei RB Leipzig ist{} so gut wie sicher.", kind: exit, from: RB Leipzig, stage: advanced, without: [time]}
+  - {text: "Eintracht Frankfurt und Tobias Hollbeck haben sich darauf geeinigt,{} getrennte Wege zu gehen.", kind: exit, from: Eintracht Frankfurt, stage: agreed}
+  - {text: "Tobias Hollbeck hat sich mit Bayer Leverkusen{} auf eine Trennung verständigt.", kind: exit, from: Bayer Leverkusen, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck hat Union Berlin{} verlassen.", kind: exit, from: Union Berlin, stage: done, without: [time]}
+  - {text: "Borussia Dortmund hat sich{} von Tobias Hollbeck getrennt.", kind: exit, from: Borussia Dortmund, stage: done, without: [time]}
+  - {text: "Werder Bremen gibt{} den Abgang von Tobias Hollbeck bekannt.", kind: exit, from: Werder Bremen, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck möchte{} bei RB Leipzig bleiben.", kind: stay, club: RB Leipzig, stage: interest, without: [time]}
+  - {text: "Eintracht Frankfurt will Tobias Hollbeck{} unbedingt halten.", kind: stay, club: Eintracht Frankfurt, stage: interest, without: [time]}
+  - {text: "Bayer Leverkusen strebt{} eine Verlängerung mit Tobias Hollbeck an.", kind: stay, club: Bayer Leverkusen, stage: interest, without: [time]}
+  - {text: "Union Berlin verhandelt{} mit Tobias Hollbeck über einen neuen Vertrag.", kind: stay, club: Union Berlin, stage: talks, without: [time]}
+  - {text: "Bei Borussia Dortmund laufen{} Gespräche über eine Verlängerung mit Tobias Hollbeck.", kind: stay, club: Borussia Dortmund, stage: talks, without: [time]}
+  - {text: "Werder Bremen hat Tobias Hollbeck{} einen neuen Vertrag angeboten.", kind: stay, club: Werder Bremen, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck liegt{} ein Angebot zur Verlängerung bei RB Leipzig vor.", kind: stay, club: RB Leipzig, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck steht{} kurz vor der Vertragsverlängerung bei Eintracht Frankfurt.", kind: stay, club: Eintracht Frankfurt, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck wird Bayer Leverkusen{} erhalten bleiben.", kind: stay, club: Bayer Leverkusen, stage: advanced, without: [time]}
+  - {text: "Union Berlin und Tobias Hollbeck sind sich{} über eine Verlängerung einig.", kind: stay, club: Union Berlin, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck hat sich mit Borussia Dortmund{} auf ein neues Arbeitspapier geeinigt.", kind: stay, club: Borussia Dortmund, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck hat{} bei Werder Bremen verlängert.", kind: stay, club: Werder Bremen, stage: done, without: [time]}
+  - {text: "Offiziell: RB Leipzig bindet Stammspieler Tobias Hollbeck{} langfristig.", kind: stay, club: RB Leipzig, stage: done, without: [time]}
+  - {text: "Eintracht Frankfurt hat den Vertrag mit Tobias Hollbeck{} vorzeitig ausgedehnt.", kind: stay, club: Eintracht Frankfurt, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck lehnt{} eine Verlängerung bei Bayer Leverkusen ab.", kind: stay, club: Bayer Leverkusen, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck hat{} das Verlängerungsangebot von Union Berlin ausgeschlagen.", kind: stay, club: Union Berlin, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "im Januar", window: 2026-winter}
+    - {text: "schon im Winter", window: 2026-winter}
+    - {text: "in der Winterpause", window: 2026-winter}
+    - {text: "am Saisonende", window: 2026-summer}
+    - {text: "im kommenden Sommer", window: 2026-summer}
+    - {text: "nach dieser Saison", window: 2026-summer}
+  neutral:
+    - {text: "nach wochenlangen Spekulationen"}
+    - {text: "trotz des holprigen Saisonstarts"}
+    - {text: "nach dem Trainerwechsel"}
+    - {text: "überraschend"}
+    - {text: "aus sportlichen Gründen"}
+    - {text: "nach langem Hin und Her"}
+    - {text: "im Zuge des Umbruchs"}
+    - {text: "entgegen allen Erwartungen"}
+    - {text: "nach Monaten der Ungewissheit"}
+    - {text: "ungeachtet der jüngsten Kritik"}
+    - {text: "nun doch"}
+    - {text: "zur Verwunderung vieler Fans"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "Der FC Bayern will Tobias Hollbeck{} verpflichten.", kind: move, to: Bayern Munich, stage: interest}
+  - {text: "Der BVB erwägt, Tobias Hollbeck{} vom SC Freiburg zu holen.", kind: move, to: Borussia Dortmund, from: Freiburg, stage: interest}
+  - {text: "Tobias Hollbeck könnte{} von Werder Bremen zu RB Leipzig wechseln.", kind: move, to: RB Leipzig, from: Werder Bremen, stage: interest}
+  - {text: "Eintracht Frankfurt ist daran interessiert, Ajax-Stürmer Tobias Hollbeck{} an den Main zu lotsen.", kind: move, to: Eintracht Frankfurt, from: Ajax, stage: interest}
+  - {text: "Union Berlin würde Tobias Hollbeck gerne{} unter Vertrag nehmen.", kind: move, to: Union Berlin, stage: interest}
+  - {text: "Bayer Leverkusen verhandelt mit dem FC Porto, um Tobias Hollbeck{} zu verpflichten.", kind: move, to: Bayer Leverkusen, from: Porto, stage: talks}
+  - {text: "Der VfB Stuttgart hat Gespräche aufgenommen, um Tobias Hollbeck{} zu holen.", kind: move, to: Stuttgart, stage: talks}
+  - {text: "Wolfsburg hat beim FC Chelsea angefragt, ob Tobias Hollbeck{} zu haben ist.", kind: move, to: Wolfsburg, from: Chelsea, stage: talks}
+  - {text: "RB Leipzig hat ein Angebot abgegeben, um Tobias Hollbeck{} von Feyenoord loszueisen.", kind: move, to: RB Leipzig, from: Feyenoord, stage: bid}
+  - {text: "Der FC Liverpool hat eine Offerte vorgelegt, um Tobias Hollbeck{} zu bekommen.", kind: move, to: Liverpool, stage: bid}
+  - {text: "Tobias Hollbeck steht kurz davor,{} zum FC Augsburg zu wechseln.", kind: move, to: Augsburg, stage: advanced}
+  - {text: "Hoffenheim steht unmittelbar davor, Tobias Hollbeck{} vom FC Basel zu verpflichten.", kind: move, to: Hoffenheim, from: Basel, stage: advanced}
+  - {text: "Alle Parteien sind sich einig: Tobias Hollbeck wechselt{} vom VfL Wolfsburg zum FC Arsenal.", kind: move, to: Arsenal, from: Wolfsburg, stage: agreed}
+  - {text: "Offiziell: Tobias Hollbeck kommt{} vom FC Fulham zu Werder Bremen.", kind: move, to: Werder Bremen, from: Fulham, stage: done}
+  - {text: "Der SC Freiburg hat Tobias Hollbeck{} verpflichtet.", kind: move, to: Freiburg, stage: done, without: [time]}
+  - {text: "Der VfB Stuttgart hat es abgelehnt, Tobias Hollbeck{} an den FC Bayern abzugeben.", kind: move, to: Bayern Munich, from: Stuttgart, stage: rejected, without: [neutral]}
+  - {text: "Borussia Dortmund hat Abstand davon genommen, Tobias Hollbeck{} von Benfica zu holen.", kind: move, to: Borussia Dortmund, from: Benfica, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck will Eintracht Frankfurt{} verlassen.", kind: exit, from: Eintracht Frankfurt, stage: interest, without: [deal]}
+  - {text: "Bayer Leverkusen ist bereit, Tobias Hollbeck{} ziehen zu lassen.", kind: exit, from: Bayer Leverkusen, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck steht kurz davor, den FC Augsburg{} zu verlassen.", kind: exit, from: Augsburg, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "auf Leihbasis", deal: loan}
+    - {text: "leihweise", deal: loan}
+    - {text: "per Leihe bis Saisonende", deal: loan, until: "2026"}
+    - {text: "auf Leihbasis bis zum 30. Juni 2027", deal: loan, until: "2027-06"}
+    - {text: "per Leihe mit Kaufoption", deal: loan+option}
+    - {text: "leihweise samt Kaufoption über acht Millionen Euro", deal: loan+option, fee: [8000000, 8000000, EUR]}
+    - {text: "per Leihe mit anschließender Kaufpflicht", deal: loan+obligation}
+    - {text: "gegen eine Leihgebühr von 1,5 Millionen Euro", deal: loan, fee: [1500000, 1500000, EUR]}
+    - {text: "fest", deal: permanent}
+    - {text: "für 15 Millionen Euro", deal: permanent, fee: [15000000, 15000000, EUR]}
+    - {text: "für eine Ablöse von rund zwölf Millionen Euro", deal: permanent, fee: [12000000, 12000000, EUR]}
+    - {text: "für 22,5 Mio. Euro", deal: permanent, fee: [22500000, 22500000, EUR]}
+    - {text: "für 30 Millionen Euro plus fünf Millionen an Boni", deal: permanent, fee: [30000000, 35000000, EUR]}
+    - {text: "für 20 bis 25 Millionen Euro", deal: permanent, fee: [20000000, 25000000, EUR]}
+    - {text: "für 900.000 Euro", deal: permanent, fee: [900000, 900000, EUR]}
+    - {text: "ablösefrei", deal: free}
+    - {text: "zum Nulltarif", deal: free}
+    - {text: "mit einem Vierjahresvertrag"}
+    - {text: "mit einem Vertrag bis 2030"}
+    - {text: "für fünf Jahre"}
+  time:
+    - {text: "im Winter", window: 2026-winter}
+    - {text: "im Januar", window: 2026-winter}
+    - {text: "schon in diesem Winter", window: 2026-winter}
+    - {text: "in der Winterpause", window: 2026-winter}
+    - {text: "zur Rückrunde", window: 2026-winter}
+    - {text: "im Wintertransferfenster", window: 2026-winter}
+    - {text: "zum Jahreswechsel", window: 2026-winter}
+    - {text: "Anfang 2026", window: 2026-winter}
+    - {text: "in der kommenden Winter-Transferperiode", window: 2026-winter}
+    - {text: "zum 1. Januar", window: 2026-winter}
+    - {text: "im Januar 2026", window: 2026-winter}
+    - {text: "zu Beginn des neuen Jahres", window: 2026-winter}
+    - {text: "im Sommer", window: 2026-summer}
+    - {text: "im kommenden Sommer", window: 2026-summer}
+    - {text: "zur neuen Saison", window: 2026-summer}
+    - {text: "nach der Saison", window: 2026-summer}
+    - {text: "am Saisonende", window: 2026-summer}
+    - {text: "zum 1. Juli", window: 2026-summer}
+    - {text: "im Sommer 2026", window: 2026-summer}
+    - {text: "nach der WM", window: 2026-summer}
+    - {text: "zur Spielzeit 2026/27", window: 2026-summer}
+    - {text: "im nächsten Sommertransferfenster", window: 2026-summer}
+    - {text: "im Sommer 2027", window: 2027-summer}
+    - {text: "zur Saison 2027/28", window: 2027-summer}
+  neutral:
+    - {text: "überraschend"}
+    - {text: "nach wochenlangen Spekulationen"}
+    - {text: "im Zuge des Kaderumbruchs"}
+    - {text: "trotz seiner Verletzungsprobleme"}
+    - {text: "aus sportlichen Gründen"}
+    - {text: "mit dem Segen des Trainers"}
+    - {text: "nach reiflicher Überlegung"}
+    - {text: "nach dem schwachen Saisonstart"}
+    - {text: "für einen Neuanfang"}
+    - {text: "ungeachtet der Kritik der Fans"}
+    - {text: "ohne großes Aufsehen"}
+    - {text: "entgegen allen Erwartungen"}
+    - {text: "nach langem Hin und Her"}
+    - {text: "wegen der Systemumstellung"}
+    - {text: "angesichts der Personallage"}
+    - {text: "mit Blick auf die sportliche Perspektive"}

@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck wants out of Everton{}.", kind: exit, from: Everton, stage: interest}
+  - {text: "Chelsea are prepared to cash in on Tobias Hollbeck{}.", kind: exit, from: Chelsea, stage: interest}
+  - {text: "Aston Villa will listen to offers for Tobias Hollbeck{}.", kind: exit, from: Aston Villa, stage: interest}
+  - {text: "Tobias Hollbeck has been told he can leave Fulham{}.", kind: exit, from: Fulham, stage: interest}
+  - {text: "Tobias Hollbeck could be heading for the Arsenal exit door{}.", kind: exit, from: Arsenal, stage: interest}
+  - {text: "Celtic are looking to offload Tobias Hollbeck{}.", kind: exit, from: Celtic, stage: interest}
+  - {text: "West Ham midfielder Tobias Hollbeck is weighing up a move away{}.", kind: exit, from: West Ham United, stage: interest}
+  - {text: "Tobias Hollbeck is pushing to quit Everton{}.", kind: exit, from: Everton, stage: interest}
+  - {text: "Tobias Hollbeck has handed in a transfer request at Chelsea{}.", kind: exit, from: Chelsea, stage: interest, without: [time]}
+  - {text: "Aston Villa are open to letting Tobias Hollbeck go{}.", kind: exit, from: Aston Villa, stage: interest}
+  - {text: "Tobias Hollbeck is in talks with Fulham about leaving{}.", kind: exit, from: Fulham, stage: talks}
+  - {text: "Arsenal have opened discussions with Tobias Hollbeck over his departure{}.", kind: exit, from: Arsenal, stage: talks}
+  - {text: "Tobias Hollbeck is set to leave Celtic{}.", kind: exit, from: Celtic, stage: advanced}
+  - {text: "West Ham defender Tobias Hollbeck is expected to depart{}.", kind: exit, from: West Ham United, stage: advanced}
+  - {text: "Tobias Hollbeck is on the verge of leaving Everton{}.", kind: exit, from: Everton, stage: advanced, without: [time]}
+  - {text: "Chelsea and Tobias Hollbeck have agreed to part ways{}.", kind: exit, from: Chelsea, stage: agreed}
+  - {text: "Tobias Hollbeck has reached an agreement with Aston Villa to leave the club{}.", kind: exit, from: Aston Villa, stage: agreed}
+  - {text: "Tobias Hollbeck has left Fulham{}.", kind: exit, from: Fulham, stage: done, without: [time]}
+  - {text: "Arsenal have parted company with Tobias Hollbeck{}.", kind: exit, from: Arsenal, stage: done, without: [time]}
+  - {text: "Celtic have confirmed the departure of Tobias Hollbeck{}.", kind: exit, from: Celtic, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck wants to stay at West Ham{}.", kind: stay, club: West Ham United, stage: interest, without: [time]}
+  - {text: "Everton are determined to keep hold of Tobias Hollbeck{}.", kind: stay, club: Everton, stage: interest, without: [time]}
+  - {text: "Chelsea hope to tie Tobias Hollbeck down to fresh terms{}.", kind: stay, club: Chelsea, stage: interest, without: [time]}
+  - {text: "Aston Villa have opened contract talks with Tobias Hollbeck{}.", kind: stay, club: Aston Villa, stage: talks, without: [time]}
+  - {text: "Tobias Hollbeck is negotiating an extension with Fulham{}.", kind: stay, club: Fulham, stage: talks, without: [time]}
+  - {text: "Arsenal have offered Tobias Hollbeck a new deal{}.", kind: stay, club: Arsenal, stage: bid, without: [time]}
+  - {text: "Celtic have tabled an improved contract offer to keep Tobias Hollbeck{}.", kind: stay, club: Celtic, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck is close to extending his stay at West Ham{}.", kind: stay, club: West Ham United, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck is set to remain at Everton{}.", kind: stay, club: Everton, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck has agreed a new contract with Chelsea{}.", kind: stay, club: Chelsea, stage: agreed, without: [time]}
+  - {text: "Aston Villa have reached a full agreement with Tobias Hollbeck over a renewal{}.", kind: stay, club: Aston Villa, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck has penned a new deal at Fulham{}.", kind: stay, club: Fulham, stage: done, without: [time]}
+  - {text: "Arsenal have announced a contract extension for Tobias Hollbeck{}.", kind: stay, club: Arsenal, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck has put pen to paper on fresh terms with Celtic{}.", kind: stay, club: Celtic, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck has turned down a new contract at West Ham{}.", kind: stay, club: West Ham United, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck has snubbed Everton's offer of an extension{}.", kind: stay, club: Everton, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "in January", window: 2026-winter}
+    - {text: "during the winter window", window: 2026-winter}
+    - {text: "in the January sales", window: 2026-winter}
+    - {text: "next summer", window: 2026-summer}
+    - {text: "at the end of the season", window: 2026-summer}
+    - {text: "in the summer of 2026", window: 2026-summer}
+  neutral:
+    - {text: "after weeks of speculation"}
+    - {text: "despite a mixed start to the campaign"}
+    - {text: "following a change of manager"}
+    - {text: "after much thought"}
+    - {text: "in a surprise twist"}
+    - {text: "amid a boardroom shake-up"}
+    - {text: "despite recent injury problems"}
+    - {text: "for footballing reasons"}
+    - {text: "with the World Cup looming"}
+    - {text: "after months of uncertainty"}
+    - {text: "in a dramatic U-turn"}
+    - {text: "as the squad rebuild gathers pace"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "Newcastle are keen to sign Wolfsburg forward Tobias Hollbeck{}.", kind: move, to: Newcastle United, from: Wolfsburg, stage: interest}
+  - {text: "Aston Villa are weighing up a move for Tobias Hollbeck{}.", kind: move, to: Aston Villa, stage: interest}
+  - {text: "Feyenoord's Tobias Hollbeck has been linked with a switch to West Ham{}.", kind: move, to: West Ham United, from: Feyenoord, stage: interest}
+  - {text: "Arsenal want to bring in Tobias Hollbeck{}.", kind: move, to: Arsenal, stage: interest}
+  - {text: "Spurs are ready to swoop for Atalanta star Tobias Hollbeck{}.", kind: move, to: Tottenham Hotspur, from: Atalanta, stage: interest}
+  - {text: "Fulham have opened talks with Ajax over a deal for Tobias Hollbeck{}.", kind: move, to: Fulham, from: Ajax, stage: talks}
+  - {text: "Leeds have approached Celtic about signing Tobias Hollbeck{}.", kind: move, to: Leeds United, from: Celtic, stage: talks}
+  - {text: "Tobias Hollbeck is in discussions to join Brentford{}.", kind: move, to: Brentford, stage: talks}
+  - {text: "Chelsea have submitted an offer to sign Tobias Hollbeck from Benfica{}.", kind: move, to: Chelsea, from: Benfica, stage: bid}
+  - {text: "Sunderland have tabled a proposal to land Tobias Hollbeck{}.", kind: move, to: Sunderland, stage: bid}
+  - {text: "Liverpool are closing in on the signing of Monaco winger Tobias Hollbeck{}.", kind: move, to: Liverpool, from: Monaco, stage: advanced}
+  - {text: "Tobias Hollbeck is set to join Crystal Palace{}.", kind: move, to: Crystal Palace, stage: advanced}
+  - {text: "Manchester United have reached a full agreement to sign Tobias Hollbeck from Porto{}.", kind: move, to: Manchester United, from: Porto, stage: agreed}
+  - {text: "Everton have completed the signing of Tobias Hollbeck from Torino{}.", kind: move, to: Everton, from: Torino, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck has joined Burnley{}.", kind: move, to: Burnley, stage: done, without: [time]}
+  - {text: "Lyon have turned down an approach from Bournemouth to sign Tobias Hollbeck{}.", kind: move, to: Bournemouth, from: Lyon, stage: rejected, without: [neutral]}
+  - {text: "Manchester City have pulled out of a deal to sign Sevilla midfielder Tobias Hollbeck{}.", kind: move, to: Manchester City, from: Sevilla, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck wants to leave Chelsea{}.", kind: exit, from: Chelsea, stage: interest, without: [deal]}
+  - {text: "Brentford are prepared to let Tobias Hollbeck go{}.", kind: exit, from: Brentford, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck is expected to leave Everton{}.", kind: exit, from: Everton, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "on loan", deal: loan}
+    - {text: "on a temporary basis", deal: loan}
+    - {text: "on a season-long loan", deal: loan}
+    - {text: "on loan until the end of the season", deal: loan, until: "2026"}
+    - {text: "on a loan deal running to June 2027", deal: loan, until: "2027-06"}
+    - {text: "on loan with an option to buy", deal: loan+option}
+    - {text: "on an initial loan with a £20m purchase option", deal: loan+option, fee: [20000000, 20000000, GBP]}
+    - {text: "on loan with an obligation to buy", deal: loan+obligation}
+    - {text: "on a permanent deal", deal: permanent}
+    - {text: "for £35million", deal: permanent, fee: [35000000, 35000000, GBP]}
+    - {text: "for a fee of around €18m", deal: permanent, fee: [18000000, 18000000, EUR]}
+    - {text: "in a deal worth £42.5m", deal: permanent, fee: [42500000, 42500000, GBP]}
+    - {text: "for an initial £25m plus £5m in add-ons", deal: permanent, fee: [25000000, 30000000, GBP]}
+    - {text: "for between £15m and £20m", deal: permanent, fee: [15000000, 20000000, GBP]}
+    - {text: "for £750,000", deal: permanent, fee: [750000, 750000, GBP]}
+    - {text: "on a free transfer", deal: free}
+    - {text: "as a free agent", deal: free}
+    - {text: "on a five-year deal"}
+    - {text: "on a long-term contract"}
+    - {text: "on a contract until 2030"}
+  time:
+    - {text: "in January", window: 2026-winter}
+    - {text: "this winter", window: 2026-winter}
+    - {text: "in the January transfer window", window: 2026-winter}
+    - {text: "during the winter window", window: 2026-winter}
+    - {text: "in the new year", window: 2026-winter}
+    - {text: "when the window reopens in January", window: 2026-winter}
+    - {text: "in January 2026", window: 2026-winter}
+    - {text: "early next year", window: 2026-winter}
+    - {text: "in the mid-season window", window: 2026-winter}
+    - {text: "at the turn of the year", window: 2026-winter}
+    - {text: "as early as January", window: 2026-winter}
+    - {text: "before the winter deadline", window: 2026-winter}
+    - {text: "next summer", window: 2026-summer}
+    - {text: "in the summer", window: 2026-summer}
+    - {text: "at the end of the season", window: 2026-summer}
+    - {text: "in the summer of 2026", window: 2026-summer}
+    - {text: "ahead of next season", window: 2026-summer}
+    - {text: "in July", window: 2026-summer}
+    - {text: "once the current campaign is over", window: 2026-summer}
+    - {text: "after the World Cup", window: 2026-summer}
+    - {text: "during next summer's transfer window", window: 2026-summer}
+    - {text: "ahead of the 2026-27 campaign", window: 2026-summer}
+    - {text: "in the summer of 2027", window: 2027-summer}
+    - {text: "in July 2027", window: 2027-summer}
+  neutral:
+    - {text: "as part of a squad overhaul"}
+    - {text: "in a surprise move"}
+    - {text: "after weeks of speculation"}
+    - {text: "despite recent injury problems"}
+    - {text: "amid a major rebuild"}
+    - {text: "following a difficult start to the season"}
+    - {text: "with the blessing of the manager"}
+    - {text: "in a dramatic twist"}
+    - {text: "after a change of heart"}
+    - {text: "despite reservations among supporters"}
+    - {text: "as the club look to reshape their squad"}
+    - {text: "for footballing reasons"}
+    - {text: "after careful consideration"}
+    - {text: "following a change of manager"}
+    - {text: "in a shake-up of the forward line"}
+    - {text: "despite his strong ties to the area"}

@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck quiere marcharse del Sevilla{}.", kind: exit, from: Sevilla, stage: interest}
+  - {text: "El Valencia se plantea vender a Tobias Hollbeck{}.", kind: exit, from: Valencia, stage: interest}
+  - {text: "El Betis escuchará ofertas por Tobias Hollbeck{}.", kind: exit, from: Real Betis, stage: interest}
+  - {text: "Tobias Hollbeck ha pedido salir del Villarreal{}.", kind: exit, from: Villarreal, stage: interest}
+  - {text: "El Barça busca dar salida a Tobias Hollbeck{}.", kind: exit, from: Barcelona, stage: interest}
+  - {text: "Tobias Hollbeck está en la rampa de salida del Real Madrid{}.", kind: exit, from: Real Madrid, stage: interest, without: [time]}
+  - {text: "El Getafe quiere hacer caja con Tobias Hollbeck{}.", kind: exit, from: Getafe, stage: interest}
+  - {text: "Tobias Hollbeck medita abandonar el Sevilla{}.", kind: exit, from: Sevilla, stage: interest}
+  - {text: "El Valencia declara transferible a Tobias Hollbeck{}.", kind: exit, from: Valencia, stage: interest, without: [time]}
+  - {text: "Tobias Hollbeck, delantero del Betis, podría hacer las maletas{}.", kind: exit, from: Real Betis, stage: interest}
+  - {text: "Tobias Hollbeck negocia su salida del Villarreal{}.", kind: exit, from: Villarreal, stage: talks}
+  - {text: "El Barça ya habla con el agente de Tobias Hollbeck sobre su marcha{}.", kind: exit, from: Barcelona, stage: talks}
+  - {text: "Tobias Hollbeck tiene pie y medio fuera del Real Madrid{}.", kind: exit, from: Real Madrid, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck dejará el Getafe{}.", kind: exit, from: Getafe, stage: advanced}
+  - {text: "El Sevilla ultima la salida de Tobias Hollbeck{}.", kind: exit, from: Sevilla, stage: advanced}
+  - {text: "El Valencia y Tobias Hollbeck acuerdan separar sus caminos{}.", kind: exit, from: Valencia, stage: agreed}
+  - {text: "Tobias Hollbeck ha pactado con el Betis su adiós{}.", kind: exit, from: Real Betis, stage: agreed}
+  - {text: "Tobias Hollbeck ya no es jugador del Villarreal{}.", kind: exit, from: Villarreal, stage: done, without: [time]}
+  - {text: "El Barça hace oficial la marcha de Tobias Hollbeck{}.", kind: exit, from: Barcelona, stage: done, without: [time]}
+  - {text: "Oficial: Tobias Hollbeck pone fin a su etapa en el Real Madrid{}.", kind: exit, from: Real Madrid, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck quiere quedarse en el Getafe{}.", kind: stay, club: Getafe, stage: interest, without: [time]}
+  - {text: "El Sevilla pretende blindar a Tobias Hollbeck{}.", kind: stay, club: Sevilla, stage: interest, without: [time]}
+  - {text: "El Valencia confía en retener a Tobias Hollbeck{}.", kind: stay, club: Valencia, stage: interest, without: [time]}
+  - {text: "El Betis negocia la renovación de Tobias Hollbeck{}.", kind: stay, club: Real Betis, stage: talks, without: [time]}
+  - {text: "Tobias Hollbeck y el Villarreal ya conversan para ampliar su contrato{}.", kind: stay, club: Villarreal, stage: talks, without: [time]}
+  - {text: "El Barça ha ofrecido renovar a Tobias Hollbeck{}.", kind: stay, club: Barcelona, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck tiene sobre la mesa una oferta de renovación del Real Madrid{}.", kind: stay, club: Real Madrid, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck está a un paso de renovar con el Getafe{}.", kind: stay, club: Getafe, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck seguirá en el Sevilla{}.", kind: stay, club: Sevilla, stage: advanced, without: [time]}
+  - {text: "Acuerdo total entre el Valencia y Tobias Hollbeck para su continuidad{}.", kind: stay, club: Valencia, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck y el Betis han acordado prolongar su vínculo{}.", kind: stay, club: Real Betis, stage: agreed, without: [time]}
+  - {text: "Oficial: el Villarreal renueva a Tobias Hollbeck{}.", kind: stay, club: Villarreal, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck ha ampliado su contrato con el Barça{}.", kind: stay, club: Barcelona, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck firma su renovación con el Real Madrid{}.", kind: stay, club: Real Madrid, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck rechaza la oferta de renovación del Getafe{}.", kind: stay, club: Getafe, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck se niega a renovar con el Sevilla{}.", kind: stay, club: Sevilla, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "en enero", window: 2026-winter}
+    - {text: "en el mercado de invierno", window: 2026-winter}
+    - {text: "en la próxima ventana invernal", window: 2026-winter}
+    - {text: "a final de temporada", window: 2026-summer}
+    - {text: "el próximo verano", window: 2026-summer}
+    - {text: "en junio", window: 2026-summer}
+  neutral:
+    - {text: "tras semanas de rumores"}
+    - {text: "pese a un arranque irregular"}
+    - {text: "tras el relevo en el banquillo"}
+    - {text: "contra todo pronóstico"}
+    - {text: "por motivos deportivos"}
+    - {text: "después de meses de incertidumbre"}
+    - {text: "en plena crisis de resultados"}
+    - {text: "a pesar de las lesiones"}
+    - {text: "para sorpresa de la afición"}
+    - {text: "en un giro inesperado"}
+    - {text: "con el Mundial en el horizonte"}
+    - {text: "tras una larga reflexión"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "El Barça quiere fichar a Tobias Hollbeck{}.", kind: move, to: Barcelona, stage: interest}
+  - {text: "El Sevilla se plantea incorporar al delantero del Getafe Tobias Hollbeck{}.", kind: move, to: Sevilla, from: Getafe, stage: interest}
+  - {text: "Tobias Hollbeck suena para reforzar al Valencia{}.", kind: move, to: Valencia, stage: interest}
+  - {text: "El Real Madrid está interesado en hacerse con el jugador del Benfica Tobias Hollbeck{}.", kind: move, to: Real Madrid, from: Benfica, stage: interest}
+  - {text: "Tobias Hollbeck podría cambiar el Girona por el Villarreal{}.", kind: move, to: Villarreal, from: Girona, stage: interest}
+  - {text: "El Betis negocia con el Oporto la llegada de Tobias Hollbeck{}.", kind: move, to: Real Betis, from: Porto, stage: talks}
+  - {text: "El Espanyol ha iniciado contactos para incorporar a Tobias Hollbeck{}.", kind: move, to: Espanyol, stage: talks}
+  - {text: "La Real Sociedad mantiene conversaciones con el Ajax para traer a Tobias Hollbeck{}.", kind: move, to: Real Sociedad, from: Ajax, stage: talks}
+  - {text: "El Atlético de Madrid ha presentado una oferta al Nápoles para llevarse a Tobias Hollbeck{}.", kind: move, to: Atlético Madrid, from: Napoli, stage: bid}
+  - {text: "El Girona ha lanzado una oferta para hacerse con Tobias Hollbeck{}.", kind: move, to: Girona, stage: bid}
+  - {text: "Tobias Hollbeck está a un paso de recalar en Osasuna{}.", kind: move, to: Osasuna, stage: advanced}
+  - {text: "El Villarreal ultima la incorporación del extremo del Levante Tobias Hollbeck{}.", kind: move, to: Villarreal, from: Levante, stage: advanced}
+  - {text: "Acuerdo total para que Tobias Hollbeck deje el Valencia y se marche al Arsenal{}.", kind: move, to: Arsenal, from: Valencia, stage: agreed}
+  - {text: "Oficial: Tobias Hollbeck llega al Mallorca procedente del Torino{}.", kind: move, to: Mallorca, from: Torino, stage: done, without: [time]}
+  - {text: "El Getafe ha anunciado el fichaje de Tobias Hollbeck{}.", kind: move, to: Getafe, stage: done, without: [time]}
+  - {text: "El Sevilla ha rechazado una propuesta del Aston Villa para llevarse a Tobias Hollbeck{}.", kind: move, to: Aston Villa, from: Sevilla, stage: rejected, without: [neutral]}
+  - {text: "El Barcelona renuncia a fichar al atacante del Lille Tobias Hollbeck{}.", kind: move, to: Barcelona, from: Lille, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck podría salir del Real Madrid{}.", kind: exit, from: Real Madrid, stage: interest, without: [deal]}
+  - {text: "El Betis estudia dar salida a Tobias Hollbeck{}.", kind: exit, from: Real Betis, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck está a punto de abandonar el Espanyol{}.", kind: exit, from: Espanyol, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "en calidad de cedido", deal: loan}
+    - {text: "a préstamo", deal: loan}
+    - {text: "como cedido hasta final de temporada", deal: loan, until: "2026"}
+    - {text: "a préstamo hasta junio de 2027", deal: loan, until: "2027-06"}
+    - {text: "mediante una cesión con opción de compra", deal: loan+option}
+    - {text: "a préstamo con una opción de compra de 9 millones de euros", deal: loan+option, fee: [9000000, 9000000, EUR]}
+    - {text: "en una cesión con opción de compra obligatoria", deal: loan+obligation}
+    - {text: "en una cesión sin opción de compra", deal: loan}
+    - {text: "en propiedad", deal: permanent}
+    - {text: "por 20 millones de euros", deal: permanent, fee: [20000000, 20000000, EUR]}
+    - {text: "a cambio de unos 6,5 millones de euros", deal: permanent, fee: [6500000, 6500000, EUR]}
+    - {text: "por 30 millones más cinco en variables", deal: permanent, fee: [30000000, 35000000, EUR]}
+    - {text: "por una cifra de entre 10 y 12 millones de euros", deal: permanent, fee: [10000000, 12000000, EUR]}
+    - {text: "por 40 M€", deal: permanent, fee: [40000000, 40000000, EUR]}
+    - {text: "por 600.000 euros", deal: permanent, fee: [600000, 600000, EUR]}
+    - {text: "a coste cero", deal: free}
+    - {text: "con la carta de libertad", deal: free}
+    - {text: "por cuatro temporadas"}
+    - {text: "con contrato hasta 2030"}
+    - {text: "con un contrato de larga duración"}
+  time:
+    - {text: "en enero", window: 2026-winter}
+    - {text: "en el mercado de invierno", window: 2026-winter}
+    - {text: "este invierno", window: 2026-winter}
+    - {text: "en la próxima ventana invernal", window: 2026-winter}
+    - {text: "el próximo mes de enero", window: 2026-winter}
+    - {text: "a principios de 2026", window: 2026-winter}
+    - {text: "de cara a la segunda vuelta", window: 2026-winter}
+    - {text: "en cuanto abra el mercado invernal", window: 2026-winter}
+    - {text: "a partir del 1 de enero", window: 2026-winter}
+    - {text: "tras el parón navideño", window: 2026-winter}
+    - {text: "en enero de 2026", window: 2026-winter}
+    - {text: "antes de que acabe enero", window: 2026-winter}
+    - {text: "en verano", window: 2026-summer}
+    - {text: "el próximo verano", window: 2026-summer}
+    - {text: "a final de temporada", window: 2026-summer}
+    - {text: "de cara a la próxima campaña", window: 2026-summer}
+    - {text: "en el mercado estival", window: 2026-summer}
+    - {text: "en junio", window: 2026-summer}
+    - {text: "a partir del 1 de julio", window: 2026-summer}
+    - {text: "cuando termine el presente curso", window: 2026-summer}
+    - {text: "después del Mundial", window: 2026-summer}
+    - {text: "en el verano de 2026", window: 2026-summer}
+    - {text: "en el verano de 2027", window: 2027-summer}
+    - {text: "en julio de 2027", window: 2027-summer}
+  neutral:
+    - {text: "por sorpresa"}
+    - {text: "tras semanas de rumores"}
+    - {text: "a petición del entrenador"}
+    - {text: "pese a sus problemas físicos"}
+    - {text: "dentro de la remodelación de la plantilla"}
+    - {text: "con el visto bueno de la directiva"}
+    - {text: "por motivos deportivos"}
+    - {text: "tras un arranque de temporada irregular"}
+    - {text: "para abrir una nueva etapa"}
+    - {text: "a pesar de las dudas de la afición"}
+    - {text: "sin hacer ruido"}
+    - {text: "contra todo pronóstico"}
+    - {text: "en un giro inesperado"}
+    - {text: "después de meditarlo mucho"}
+    - {text: "a raíz del cambio de sistema"}
+    - {text: "en busca de un cambio de rumbo"}

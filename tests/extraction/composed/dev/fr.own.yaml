@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck veut quitter Lille{}.", kind: exit, from: Lille, stage: interest}
+  - {text: "Rennes ouvre la porte à un départ de Tobias Hollbeck{}.", kind: exit, from: Rennes, stage: interest}
+  - {text: "Monaco cherche à se séparer de Tobias Hollbeck{}.", kind: exit, from: Monaco, stage: interest}
+  - {text: "Lens pousse Tobias Hollbeck vers la sortie{}.", kind: exit, from: Lens, stage: interest, without: [time]}
+  - {text: "Lyon : Tobias Hollbeck pourrait faire ses valises{}.", kind: exit, from: Lyon, stage: interest}
+  - {text: "Marseille envisage de vendre Tobias Hollbeck{}.", kind: exit, from: Marseille, stage: interest}
+  - {text: "À Nantes, Tobias Hollbeck a des envies d'ailleurs{}.", kind: exit, from: Nantes, stage: interest, without: [time]}
+  - {text: "Lille ne retiendra pas Tobias Hollbeck en cas d'offre{}.", kind: exit, from: Lille, stage: interest}
+  - {text: "Tobias Hollbeck réclame à Rennes un bon de sortie{}.", kind: exit, from: Rennes, stage: interest}
+  - {text: "Monaco a placé Tobias Hollbeck sur la liste des transferts{}.", kind: exit, from: Monaco, stage: interest, without: [time]}
+  - {text: "Tobias Hollbeck négocie son départ de Lens{}.", kind: exit, from: Lens, stage: talks}
+  - {text: "Lyon discute avec Tobias Hollbeck d'une séparation{}.", kind: exit, from: Lyon, stage: talks}
+  - {text: "Tobias Hollbeck va quitter Marseille{}.", kind: exit, from: Marseille, stage: advanced}
+  - {text: "Tobias Hollbeck s'apprête à faire ses adieux à Nantes{}.", kind: exit, from: Nantes, stage: advanced}
+  - {text: "Le départ de Tobias Hollbeck de Lille est imminent{}.", kind: exit, from: Lille, stage: advanced, without: [time]}
+  - {text: "Rennes et Tobias Hollbeck sont tombés d'accord pour se séparer{}.", kind: exit, from: Rennes, stage: agreed}
+  - {text: "Tobias Hollbeck a trouvé un accord avec Monaco pour partir{}.", kind: exit, from: Monaco, stage: agreed}
+  - {text: "Tobias Hollbeck a quitté Lens{}.", kind: exit, from: Lens, stage: done, without: [time]}
+  - {text: "Lyon officialise le départ de Tobias Hollbeck{}.", kind: exit, from: Lyon, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck n'est plus un joueur de Marseille{}.", kind: exit, from: Marseille, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck souhaite rester à Nantes{}.", kind: stay, club: Nantes, stage: interest, without: [time]}
+  - {text: "Lille veut blinder Tobias Hollbeck{}.", kind: stay, club: Lille, stage: interest, without: [time]}
+  - {text: "Rennes espère conserver Tobias Hollbeck{}.", kind: stay, club: Rennes, stage: interest, without: [time]}
+  - {text: "Monaco négocie la prolongation de Tobias Hollbeck{}.", kind: stay, club: Monaco, stage: talks, without: [time]}
+  - {text: "Tobias Hollbeck discute d'un nouveau bail avec Lens{}.", kind: stay, club: Lens, stage: talks, without: [time]}
+  - {text: "Lyon a proposé un nouveau contrat à Tobias Hollbeck{}.", kind: stay, club: Lyon, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck a reçu une offre de prolongation de Marseille{}.", kind: stay, club: Marseille, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck est tout proche de prolonger à Nantes{}.", kind: stay, club: Nantes, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck va poursuivre l'aventure à Lille{}.", kind: stay, club: Lille, stage: advanced, without: [time]}
+  - {text: "Accord total entre Rennes et Tobias Hollbeck pour une prolongation{}.", kind: stay, club: Rennes, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck s'est mis d'accord avec Monaco pour étendre son contrat{}.", kind: stay, club: Monaco, stage: agreed, without: [time]}
+  - {text: "Officiel : Tobias Hollbeck rempile à Lens{}.", kind: stay, club: Lens, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck a prolongé son contrat avec Lyon{}.", kind: stay, club: Lyon, stage: done, without: [time]}
+  - {text: "Marseille annonce la prolongation de Tobias Hollbeck{}.", kind: stay, club: Marseille, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck refuse de prolonger à Nantes{}.", kind: stay, club: Nantes, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck a repoussé l'offre de prolongation de Lille{}.", kind: stay, club: Lille, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "dès janvier", window: 2026-winter}
+    - {text: "cet hiver", window: 2026-winter}
+    - {text: "lors du mercato hivernal", window: 2026-winter}
+    - {text: "en fin de saison", window: 2026-summer}
+    - {text: "l'été prochain", window: 2026-summer}
+    - {text: "au prochain mercato estival", window: 2026-summer}
+  neutral:
+    - {text: "après des semaines de rumeurs"}
+    - {text: "malgré un début de saison mitigé"}
+    - {text: "à la surprise générale"}
+    - {text: "pour des raisons sportives"}
+    - {text: "après mûre réflexion"}
+    - {text: "contre toute attente"}
+    - {text: "dans un contexte tendu"}
+    - {text: "à la suite du changement d'entraîneur"}
+    - {text: "après des mois d'incertitude"}
+    - {text: "en dépit des critiques"}
+    - {text: "sur fond de crise de résultats"}
+    - {text: "au terme d'un long feuilleton"}

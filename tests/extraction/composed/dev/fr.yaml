@@ -1,0 +1,85 @@
+frames:
+  - {text: "Le PSG souhaite recruter Tobias Hollbeck{}.", kind: move, to: Paris Saint-Germain, stage: interest}
+  - {text: "L'OM songe à faire venir l'attaquant de Lens Tobias Hollbeck{}.", kind: move, to: Marseille, from: Lens, stage: interest}
+  - {text: "Tobias Hollbeck pourrait quitter Nantes pour rejoindre l'OL{}.", kind: move, to: Lyon, from: Nantes, stage: interest}
+  - {text: "L'AS Monaco aimerait s'attacher les services de Tobias Hollbeck{}.", kind: move, to: Monaco, stage: interest}
+  - {text: "Le Stade Rennais envisage d'attirer l'ailier de Toulouse Tobias Hollbeck{}.", kind: move, to: Rennes, from: Toulouse, stage: interest}
+  - {text: "Le LOSC négocie avec Anderlecht l'arrivée de Tobias Hollbeck{}.", kind: move, to: Lille, from: Anderlecht, stage: talks}
+  - {text: "Tobias Hollbeck est en discussions pour rejoindre l'OGC Nice{}.", kind: move, to: Nice, stage: talks}
+  - {text: "Lyon a contacté Chelsea pour récupérer Tobias Hollbeck{}.", kind: move, to: Lyon, from: Chelsea, stage: talks}
+  - {text: "Marseille a transmis une offre à Benfica pour accueillir Tobias Hollbeck{}.", kind: move, to: Marseille, from: Benfica, stage: bid}
+  - {text: "Strasbourg a formulé une proposition pour enrôler Tobias Hollbeck{}.", kind: move, to: Strasbourg, stage: bid}
+  - {text: "Tobias Hollbeck est sur le point de s'engager avec le RC Lens{}.", kind: move, to: Lens, stage: advanced}
+  - {text: "Newcastle est tout proche de boucler la venue du buteur de Lille Tobias Hollbeck{}.", kind: move, to: Newcastle United, from: Lille, stage: advanced}
+  - {text: "Le PSG a trouvé un accord total avec Porto et le joueur pour la venue de Tobias Hollbeck{}.", kind: move, to: Paris Saint-Germain, from: Porto, stage: agreed}
+  - {text: "Officiel : Tobias Hollbeck débarque à Nantes en provenance du Torino{}.", kind: move, to: Nantes, from: Torino, stage: done, without: [time]}
+  - {text: "Toulouse a officialisé l'arrivée de Tobias Hollbeck{}.", kind: move, to: Toulouse, stage: done, without: [time]}
+  - {text: "Rennes a repoussé une offre d'Arsenal pour recruter Tobias Hollbeck{}.", kind: move, to: Arsenal, from: Rennes, stage: rejected, without: [neutral]}
+  - {text: "Nice a renoncé à recruter le milieu de l'Ajax Tobias Hollbeck{}.", kind: move, to: Nice, from: Ajax, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck veut quitter l'OM{}.", kind: exit, from: Marseille, stage: interest, without: [deal]}
+  - {text: "Monaco est prêt à se séparer de Tobias Hollbeck{}.", kind: exit, from: Monaco, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck s'apprête à quitter le PSG{}.", kind: exit, from: Paris Saint-Germain, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "en prêt", deal: loan}
+    - {text: "sous la forme d'un prêt sec", deal: loan}
+    - {text: "en prêt jusqu'à la fin de la saison", deal: loan, until: "2026"}
+    - {text: "en prêt jusqu'en juin 2027", deal: loan, until: "2027-06"}
+    - {text: "en prêt avec option d'achat", deal: loan+option}
+    - {text: "via un prêt assorti d'une option d'achat de 11 M€", deal: loan+option, fee: [11000000, 11000000, EUR]}
+    - {text: "en prêt avec obligation d'achat", deal: loan+obligation}
+    - {text: "en prêt sans option d'achat", deal: loan}
+    - {text: "dans le cadre d'un transfert définitif", deal: permanent}
+    - {text: "pour 15 millions d'euros", deal: permanent, fee: [15000000, 15000000, EUR]}
+    - {text: "contre un chèque de 28 M€", deal: permanent, fee: [28000000, 28000000, EUR]}
+    - {text: "moyennant environ 4,5 millions d'euros", deal: permanent, fee: [4500000, 4500000, EUR]}
+    - {text: "pour 20 M€ plus 4 M€ de bonus", deal: permanent, fee: [20000000, 24000000, EUR]}
+    - {text: "pour un montant compris entre 35 et 40 millions d'euros", deal: permanent, fee: [35000000, 40000000, EUR]}
+    - {text: "pour 500 000 euros", deal: permanent, fee: [500000, 500000, EUR]}
+    - {text: "gratuitement", deal: free}
+    - {text: "en tant que joueur libre", deal: free}
+    - {text: "pour quatre saisons"}
+    - {text: "avec un contrat jusqu'en 2030"}
+    - {text: "avec un bail de cinq ans à la clé"}
+  time:
+    - {text: "cet hiver", window: 2026-winter}
+    - {text: "en janvier", window: 2026-winter}
+    - {text: "dès le mois de janvier", window: 2026-winter}
+    - {text: "lors du mercato hivernal", window: 2026-winter}
+    - {text: "au prochain mercato d'hiver", window: 2026-winter}
+    - {text: "à la trêve hivernale", window: 2026-winter}
+    - {text: "début 2026", window: 2026-winter}
+    - {text: "pour la seconde partie de saison", window: 2026-winter}
+    - {text: "dès l'ouverture du marché hivernal", window: 2026-winter}
+    - {text: "en janvier prochain", window: 2026-winter}
+    - {text: "en début d'année prochaine", window: 2026-winter}
+    - {text: "à la mi-saison", window: 2026-winter}
+    - {text: "l'été prochain", window: 2026-summer}
+    - {text: "en fin de saison", window: 2026-summer}
+    - {text: "lors du prochain mercato estival", window: 2026-summer}
+    - {text: "en juin", window: 2026-summer}
+    - {text: "à l'été 2026", window: 2026-summer}
+    - {text: "à l'issue de la saison", window: 2026-summer}
+    - {text: "en vue de la saison prochaine", window: 2026-summer}
+    - {text: "à compter du 1er juillet", window: 2026-summer}
+    - {text: "après la Coupe du monde", window: 2026-summer}
+    - {text: "au terme de l'exercice en cours", window: 2026-summer}
+    - {text: "à l'été 2027", window: 2027-summer}
+    - {text: "en juillet 2027", window: 2027-summer}
+  neutral:
+    - {text: "à la surprise générale"}
+    - {text: "après des semaines de rumeurs"}
+    - {text: "malgré ses pépins physiques"}
+    - {text: "avec l'aval de l'entraîneur"}
+    - {text: "pour des raisons sportives"}
+    - {text: "dans le cadre d'une refonte de l'effectif"}
+    - {text: "après un début de saison compliqué"}
+    - {text: "pour entamer un nouveau cycle"}
+    - {text: "en toute discrétion"}
+    - {text: "contre toute attente"}
+    - {text: "après mûre réflexion"}
+    - {text: "en dépit des réserves des supporters"}
+    - {text: "afin de passer un cap"}
+    - {text: "sur fond de réorganisation interne"}
+    - {text: "à la suite du changement de système"}
+    - {text: "pour repartir sur de nouvelles bases"}

@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck può lasciare il Napoli{}.", kind: exit, from: Napoli, stage: interest}
+  - {text: "Il Milan valuta la cessione di Tobias Hollbeck{}.", kind: exit, from: AC Milan, stage: interest}
+  - {text: "Tobias Hollbeck ha chiesto al Torino di essere ceduto{}.", kind: exit, from: Torino, stage: interest}
+  - {text: "Bologna, Tobias Hollbeck può partire{}.", kind: exit, from: Bologna, stage: interest}
+  - {text: "Il Genoa è disposto a privarsi di Tobias Hollbeck{}.", kind: exit, from: Genoa, stage: interest}
+  - {text: "Il Sassuolo ha messo Tobias Hollbeck sul mercato{}.", kind: exit, from: Sassuolo, stage: interest, without: [time]}
+  - {text: "Tobias Hollbeck pensa all'addio al Cagliari{}.", kind: exit, from: Cagliari, stage: interest}
+  - {text: "Napoli, Tobias Hollbeck vuole cambiare aria{}.", kind: exit, from: Napoli, stage: interest}
+  - {text: "Le strade di Tobias Hollbeck e del Milan potrebbero separarsi{}.", kind: exit, from: AC Milan, stage: interest}
+  - {text: "Tobias Hollbeck finisce nella lista dei cedibili del Torino{}.", kind: exit, from: Torino, stage: interest, without: [time]}
+  - {text: "Tobias Hollbeck tratta con il Bologna per andare via{}.", kind: exit, from: Bologna, stage: talks}
+  - {text: "Contatti in corso tra il Genoa e l'agente di Tobias Hollbeck per una separazione{}.", kind: exit, from: Genoa, stage: talks}
+  - {text: "Tobias Hollbeck è a un passo dall'addio al Sassuolo{}.", kind: exit, from: Sassuolo, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck lascerà il Cagliari{}.", kind: exit, from: Cagliari, stage: advanced}
+  - {text: "Tobias Hollbeck si appresta a salutare il Napoli{}.", kind: exit, from: Napoli, stage: advanced}
+  - {text: "Il Milan e Tobias Hollbeck hanno trovato l'accordo per separarsi{}.", kind: exit, from: AC Milan, stage: agreed}
+  - {text: "Intesa raggiunta tra Tobias Hollbeck e il Torino per l'addio{}.", kind: exit, from: Torino, stage: agreed}
+  - {text: "Ufficiale: Tobias Hollbeck lascia il Bologna{}.", kind: exit, from: Bologna, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck non è più un giocatore del Genoa{}.", kind: exit, from: Genoa, stage: done, without: [time]}
+  - {text: "Il Sassuolo ha ufficializzato la partenza di Tobias Hollbeck{}.", kind: exit, from: Sassuolo, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck vuole restare al Cagliari{}.", kind: stay, club: Cagliari, stage: interest, without: [time]}
+  - {text: "Il Napoli punta a blindare Tobias Hollbeck{}.", kind: stay, club: Napoli, stage: interest, without: [time]}
+  - {text: "Il Milan intende trattenere Tobias Hollbeck{}.", kind: stay, club: AC Milan, stage: interest, without: [time]}
+  - {text: "Il Torino tratta il rinnovo di Tobias Hollbeck{}.", kind: stay, club: Torino, stage: talks, without: [time]}
+  - {text: "Bologna, avviati i contatti per prolungare con Tobias Hollbeck{}.", kind: stay, club: Bologna, stage: talks, without: [time]}
+  - {text: "Il Genoa ha offerto il rinnovo a Tobias Hollbeck{}.", kind: stay, club: Genoa, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck ha ricevuto dal Sassuolo una proposta di prolungamento{}.", kind: stay, club: Sassuolo, stage: bid, without: [time]}
+  - {text: "Cagliari, il rinnovo di Tobias Hollbeck è ai dettagli{}.", kind: stay, club: Cagliari, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck rimarrà al Napoli{}.", kind: stay, club: Napoli, stage: advanced, without: [time]}
+  - {text: "Accordo totale tra Tobias Hollbeck e il Milan per il rinnovo{}.", kind: stay, club: AC Milan, stage: agreed, without: [time]}
+  - {text: "Torino, è fatta per il prolungamento di Tobias Hollbeck{}.", kind: stay, club: Torino, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck ha rinnovato con il Bologna{}.", kind: stay, club: Bologna, stage: done, without: [time]}
+  - {text: "Il Genoa annuncia il prolungamento del contratto di Tobias Hollbeck{}.", kind: stay, club: Genoa, stage: done, without: [time]}
+  - {text: "Ufficiale: Tobias Hollbeck prolunga con il Sassuolo{}.", kind: stay, club: Sassuolo, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck ha detto no al rinnovo con il Cagliari{}.", kind: stay, club: Cagliari, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck ha rifiutato di prolungare con il Napoli{}.", kind: stay, club: Napoli, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "già a gennaio", window: 2026-winter}
+    - {text: "nel mercato di riparazione", window: 2026-winter}
+    - {text: "nella sessione invernale", window: 2026-winter}
+    - {text: "a fine stagione", window: 2026-summer}
+    - {text: "la prossima estate", window: 2026-summer}
+    - {text: "a giugno", window: 2026-summer}
+  neutral:
+    - {text: "dopo settimane di voci"}
+    - {text: "nonostante un avvio altalenante"}
+    - {text: "dopo il cambio in panchina"}
+    - {text: "un po' a sorpresa"}
+    - {text: "dopo lunghe riflessioni"}
+    - {text: "per ragioni tecniche"}
+    - {text: "malgrado i recenti guai fisici"}
+    - {text: "in un momento delicato per la squadra"}
+    - {text: "dopo mesi di incertezza"}
+    - {text: "contro ogni pronostico"}
+    - {text: "tra lo stupore dei tifosi"}
+    - {text: "in piena rivoluzione societaria"}

@@ -1,0 +1,85 @@
+frames:
+  - {text: "La Juventus pensa di prelevare Tobias Hollbeck dal Bologna{}.", kind: move, to: Juventus, from: Bologna, stage: interest}
+  - {text: "Il Milan vuole prendere Tobias Hollbeck{}.", kind: move, to: AC Milan, stage: interest}
+  - {text: "Tobias Hollbeck potrebbe passare dall'Udinese al Napoli{}.", kind: move, to: Napoli, from: Udinese, stage: interest}
+  - {text: "L'Inter valuta l'ingaggio dell'attaccante del Genoa Tobias Hollbeck{}.", kind: move, to: Inter Milan, from: Genoa, stage: interest}
+  - {text: "La Lazio ci prova per Tobias Hollbeck{}.", kind: move, to: Lazio, stage: interest}
+  - {text: "La Roma tratta con il Lille per avere Tobias Hollbeck{}.", kind: move, to: Roma, from: Lille, stage: talks}
+  - {text: "Contatti avviati tra Fiorentina e Sassuolo per portare Tobias Hollbeck in viola{}.", kind: move, to: Fiorentina, from: Sassuolo, stage: talks}
+  - {text: "Il Torino è in trattativa per l'arrivo di Tobias Hollbeck{}.", kind: move, to: Torino, stage: talks}
+  - {text: "L'Atalanta ha presentato un'offerta all'Ajax per avere Tobias Hollbeck{}.", kind: move, to: Atalanta, from: Ajax, stage: bid}
+  - {text: "Il Como ha formulato una proposta per assicurarsi Tobias Hollbeck{}.", kind: move, to: Como, stage: bid}
+  - {text: "Tobias Hollbeck è a un passo dal trasferimento al Bologna{}.", kind: move, to: Bologna, stage: advanced}
+  - {text: "Il Napoli sta per chiudere con il Chelsea per Tobias Hollbeck{}.", kind: move, to: Napoli, from: Chelsea, stage: advanced}
+  - {text: "È fatta per il passaggio di Tobias Hollbeck dal Parma al Milan{}.", kind: move, to: AC Milan, from: Parma, stage: agreed}
+  - {text: "Ufficiale: il Cagliari ha prelevato Tobias Hollbeck dal Lecce{}.", kind: move, to: Cagliari, from: Lecce, stage: done, without: [time]}
+  - {text: "Il Genoa ha ufficializzato l'arrivo di Tobias Hollbeck{}.", kind: move, to: Genoa, stage: done, without: [time]}
+  - {text: "Il Torino ha rifiutato la proposta dell'Inter per avere Tobias Hollbeck{}.", kind: move, to: Inter Milan, from: Torino, stage: rejected, without: [neutral]}
+  - {text: "È saltato il trasferimento di Tobias Hollbeck dal Marsiglia alla Roma{}.", kind: move, to: Roma, from: Marseille, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck può lasciare la Juventus{}.", kind: exit, from: Juventus, stage: interest, without: [deal]}
+  - {text: "La Fiorentina valuta la cessione di Tobias Hollbeck{}.", kind: exit, from: Fiorentina, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck è a un passo dal dire addio alla Lazio{}.", kind: exit, from: Lazio, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "in prestito", deal: loan}
+    - {text: "in prestito secco", deal: loan}
+    - {text: "a titolo temporaneo fino al 30 giugno 2027", deal: loan, until: "2027-06"}
+    - {text: "in prestito fino a fine stagione", deal: loan, until: "2026"}
+    - {text: "in prestito con diritto di riscatto", deal: loan+option}
+    - {text: "in prestito con diritto di riscatto fissato a 14 milioni di euro", deal: loan+option, fee: [14000000, 14000000, EUR]}
+    - {text: "con la formula del prestito con obbligo di riscatto", deal: loan+obligation}
+    - {text: "in prestito oneroso da 2 milioni di euro", deal: loan, fee: [2000000, 2000000, EUR]}
+    - {text: "a titolo definitivo", deal: permanent}
+    - {text: "per 25 milioni", deal: permanent, fee: [25000000, 25000000, EUR]}
+    - {text: "per una cifra vicina ai 12 milioni di euro", deal: permanent, fee: [12000000, 12000000, EUR]}
+    - {text: "per 18 milioni più 3 di bonus", deal: permanent, fee: [18000000, 21000000, EUR]}
+    - {text: "sulla base di 7,5 milioni di euro", deal: permanent, fee: [7500000, 7500000, EUR]}
+    - {text: "per 30-35 milioni di euro", deal: permanent, fee: [30000000, 35000000, EUR]}
+    - {text: "per 800mila euro", deal: permanent, fee: [800000, 800000, EUR]}
+    - {text: "a parametro zero", deal: free}
+    - {text: "da svincolato", deal: free}
+    - {text: "con un contratto quadriennale"}
+    - {text: "con un contratto fino al 2029"}
+    - {text: "con un ingaggio da 2 milioni a stagione"}
+  time:
+    - {text: "a gennaio", window: 2026-winter}
+    - {text: "già a gennaio", window: 2026-winter}
+    - {text: "nel mercato di riparazione", window: 2026-winter}
+    - {text: "nella sessione invernale", window: 2026-winter}
+    - {text: "in inverno", window: 2026-winter}
+    - {text: "nel prossimo mercato di gennaio", window: 2026-winter}
+    - {text: "alla riapertura invernale del mercato", window: 2026-winter}
+    - {text: "a inizio 2026", window: 2026-winter}
+    - {text: "con l'anno nuovo", window: 2026-winter}
+    - {text: "durante la finestra invernale", window: 2026-winter}
+    - {text: "entro fine gennaio", window: 2026-winter}
+    - {text: "in vista del girone di ritorno", window: 2026-winter}
+    - {text: "in estate", window: 2026-summer}
+    - {text: "a giugno", window: 2026-summer}
+    - {text: "a fine stagione", window: 2026-summer}
+    - {text: "la prossima estate", window: 2026-summer}
+    - {text: "nel mercato estivo", window: 2026-summer}
+    - {text: "in vista della prossima stagione", window: 2026-summer}
+    - {text: "dal 1° luglio", window: 2026-summer}
+    - {text: "al termine del campionato", window: 2026-summer}
+    - {text: "nell'estate del 2026", window: 2026-summer}
+    - {text: "dopo il Mondiale", window: 2026-summer}
+    - {text: "nell'estate 2027", window: 2027-summer}
+    - {text: "a luglio 2027", window: 2027-summer}
+  neutral:
+    - {text: "a sorpresa"}
+    - {text: "dopo settimane di voci"}
+    - {text: "nonostante i recenti problemi fisici"}
+    - {text: "su indicazione dell'allenatore"}
+    - {text: "per ragioni tattiche"}
+    - {text: "nell'ambito di una rivoluzione della rosa"}
+    - {text: "con il benestare della proprietà"}
+    - {text: "dopo un avvio di stagione complicato"}
+    - {text: "per aprire un nuovo ciclo"}
+    - {text: "malgrado i dubbi della piazza"}
+    - {text: "per scelta tecnica"}
+    - {text: "dopo lunghe riflessioni"}
+    - {text: "senza troppo clamore"}
+    - {text: "per voltare pagina"}
+    - {text: "in seguito al cambio di modulo"}
+    - {text: "contro ogni pronostico"}

@@ -1,0 +1,58 @@
+frames:
+  - {text: "Tobias Hollbeck quer deixar o Benfica{}.", kind: exit, from: Benfica, stage: interest}
+  - {text: "O FC Porto admite vender Tobias Hollbeck{}.", kind: exit, from: Porto, stage: interest}
+  - {text: "Tobias Hollbeck pode sair do Sporting{}.", kind: exit, from: Sporting CP, stage: interest}
+  - {text: "O Braga aceita ouvir propostas por Tobias Hollbeck{}.", kind: exit, from: Braga, stage: interest}
+  - {text: "Tobias Hollbeck pediu ao Chelsea para ser negociado{}.", kind: exit, from: Chelsea, stage: interest}
+  - {text: "O Barcelona colocou Tobias Hollbeck no mercado{}.", kind: exit, from: Barcelona, stage: interest, without: [time]}
+  - {text: "O Benfica abre a porta à saída de Tobias Hollbeck{}.", kind: exit, from: Benfica, stage: interest}
+  - {text: "Tobias Hollbeck, do FC Porto, pondera mudar de ares{}.", kind: exit, from: Porto, stage: interest}
+  - {text: "O Sporting cogita liberar Tobias Hollbeck{}.", kind: exit, from: Sporting CP, stage: interest}
+  - {text: "O Braga corre o risco de perder Tobias Hollbeck para outro clube{}.", kind: exit, from: Braga, stage: interest}
+  - {text: "Tobias Hollbeck negocia a saída do Chelsea{}.", kind: exit, from: Chelsea, stage: talks}
+  - {text: "O Barcelona conversa com o empresário de Tobias Hollbeck sobre uma saída{}.", kind: exit, from: Barcelona, stage: talks}
+  - {text: "Tobias Hollbeck vai deixar o Benfica{}.", kind: exit, from: Benfica, stage: advanced}
+  - {text: "Tobias Hollbeck está a um passo de dizer adeus ao FC Porto{}.", kind: exit, from: Porto, stage: advanced, without: [time]}
+  - {text: "O Sporting encaminha a saída de Tobias Hollbeck{}.", kind: exit, from: Sporting CP, stage: advanced}
+  - {text: "Tobias Hollbeck chegou a acordo com o Braga para sair{}.", kind: exit, from: Braga, stage: agreed}
+  - {text: "Tobias Hollbeck acertou sua saída do Chelsea{}.", kind: exit, from: Chelsea, stage: agreed}
+  - {text: "Tobias Hollbeck já não é jogador do Barcelona{}.", kind: exit, from: Barcelona, stage: done, without: [time]}
+  - {text: "O Benfica oficializou a saída de Tobias Hollbeck{}.", kind: exit, from: Benfica, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck deixou o FC Porto{}.", kind: exit, from: Porto, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck quer ficar no Sporting{}.", kind: stay, club: Sporting CP, stage: interest, without: [time]}
+  - {text: "O Braga pretende segurar Tobias Hollbeck{}.", kind: stay, club: Braga, stage: interest, without: [time]}
+  - {text: "O Chelsea deseja a permanência de Tobias Hollbeck{}.", kind: stay, club: Chelsea, stage: interest, without: [time]}
+  - {text: "O Barcelona negocia a renovação de Tobias Hollbeck{}.", kind: stay, club: Barcelona, stage: talks, without: [time]}
+  - {text: "O Benfica abriu conversas para estender o vínculo de Tobias Hollbeck{}.", kind: stay, club: Benfica, stage: talks, without: [time]}
+  - {text: "O FC Porto apresentou uma proposta de renovação a Tobias Hollbeck{}.", kind: stay, club: Porto, stage: bid, without: [time]}
+  - {text: "O Sporting ofereceu um novo contrato a Tobias Hollbeck{}.", kind: stay, club: Sporting CP, stage: bid, without: [time]}
+  - {text: "Tobias Hollbeck está perto de renovar com o Braga{}.", kind: stay, club: Braga, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck vai continuar no Chelsea{}.", kind: stay, club: Chelsea, stage: advanced, without: [time]}
+  - {text: "Tobias Hollbeck e o Barcelona chegaram a acordo para renovar{}.", kind: stay, club: Barcelona, stage: agreed, without: [time]}
+  - {text: "O Benfica acertou a renovação de Tobias Hollbeck{}.", kind: stay, club: Benfica, stage: agreed, without: [time]}
+  - {text: "Tobias Hollbeck renovou pelo FC Porto{}.", kind: stay, club: Porto, stage: done, without: [time]}
+  - {text: "O Sporting anuncia a prorrogação do contrato de Tobias Hollbeck{}.", kind: stay, club: Sporting CP, stage: done, without: [time]}
+  - {text: "Oficial: Tobias Hollbeck prolonga a ligação ao Braga{}.", kind: stay, club: Braga, stage: done, without: [time]}
+  - {text: "Tobias Hollbeck recusou renovar com o Chelsea{}.", kind: stay, club: Chelsea, stage: rejected, without: [time]}
+  - {text: "Tobias Hollbeck rejeitou a proposta de renovação do Barcelona{}.", kind: stay, club: Barcelona, stage: rejected, without: [time]}
+parts:
+  time:
+    - {text: "já em janeiro", window: 2026-winter}
+    - {text: "no mercado de inverno", window: 2026-winter}
+    - {text: "na janela de janeiro", window: 2026-winter}
+    - {text: "no final da época", window: 2026-summer}
+    - {text: "no próximo verão", window: 2026-summer}
+    - {text: "ao fim da temporada europeia", window: 2026-summer}
+  neutral:
+    - {text: "após semanas de especulação"}
+    - {text: "apesar do arranque irregular"}
+    - {text: "depois da troca de treinador"}
+    - {text: "de forma surpreendente"}
+    - {text: "por razões desportivas"}
+    - {text: "após meses de indefinição"}
+    - {text: "em meio à reformulação do elenco"}
+    - {text: "contra todas as expectativas"}
+    - {text: "para surpresa dos adeptos"}
+    - {text: "apesar das críticas"}
+    - {text: "numa reviravolta inesperada"}
+    - {text: "depois de uma longa novela"}

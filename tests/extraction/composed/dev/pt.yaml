@@ -1,0 +1,85 @@
+frames:
+  - {text: "O Benfica quer contratar Tobias Hollbeck{}.", kind: move, to: Benfica, stage: interest}
+  - {text: "O FC Porto está interessado em garantir o avançado do Feyenoord Tobias Hollbeck{}.", kind: move, to: Porto, from: Feyenoord, stage: interest}
+  - {text: "Tobias Hollbeck pode trocar o Braga pelo Sporting{}.", kind: move, to: Sporting CP, from: Braga, stage: interest}
+  - {text: "O Chelsea estuda a contratação de Tobias Hollbeck{}.", kind: move, to: Chelsea, stage: interest}
+  - {text: "O Arsenal pondera avançar pelo extremo do Benfica Tobias Hollbeck{}.", kind: move, to: Arsenal, from: Benfica, stage: interest}
+  - {text: "O Sporting negoceia com o Ajax a chegada de Tobias Hollbeck{}.", kind: move, to: Sporting CP, from: Ajax, stage: talks}
+  - {text: "O Barcelona abriu conversas para contar com Tobias Hollbeck{}.", kind: move, to: Barcelona, stage: talks}
+  - {text: "O Braga já contactou o Lille para receber Tobias Hollbeck{}.", kind: move, to: Braga, from: Lille, stage: talks}
+  - {text: "A Juventus apresentou uma proposta ao FC Porto para levar Tobias Hollbeck{}.", kind: move, to: Juventus, from: Porto, stage: bid}
+  - {text: "O Fulham fez uma oferta para ter Tobias Hollbeck{}.", kind: move, to: Fulham, stage: bid}
+  - {text: "Tobias Hollbeck está muito perto de reforçar o FC Porto{}.", kind: move, to: Porto, stage: advanced}
+  - {text: "O Real Madrid está prestes a fechar a contratação do atacante do Monaco Tobias Hollbeck{}.", kind: move, to: Real Madrid, from: Monaco, stage: advanced}
+  - {text: "O Benfica chegou a acordo total com a Roma e com o jogador para a vinda de Tobias Hollbeck{}.", kind: move, to: Benfica, from: Roma, stage: agreed}
+  - {text: "Oficial: Tobias Hollbeck deixa o Sporting e ruma ao Everton{}.", kind: move, to: Everton, from: Sporting CP, stage: done}
+  - {text: "O Braga anunciou a contratação de Tobias Hollbeck{}.", kind: move, to: Braga, stage: done, without: [time]}
+  - {text: "O Benfica recusou uma proposta do Liverpool para levar Tobias Hollbeck{}.", kind: move, to: Liverpool, from: Benfica, stage: rejected, without: [neutral]}
+  - {text: "O FC Porto desistiu de contratar Tobias Hollbeck ao Villarreal{}.", kind: move, to: Porto, from: Villarreal, stage: withdrawn, without: [neutral]}
+  - {text: "Tobias Hollbeck pode deixar o Sporting{}.", kind: exit, from: Sporting CP, stage: interest, without: [deal]}
+  - {text: "O Braga admite a saída de Tobias Hollbeck{}.", kind: exit, from: Braga, stage: interest, without: [deal]}
+  - {text: "Tobias Hollbeck está prestes a sair do Benfica{}.", kind: exit, from: Benfica, stage: advanced, without: [deal]}
+parts:
+  deal:
+    - {text: "por empréstimo", deal: loan}
+    - {text: "a título de empréstimo", deal: loan}
+    - {text: "por empréstimo até ao final da época", deal: loan, until: "2026"}
+    - {text: "numa cedência temporária até junho de 2027", deal: loan, until: "2027-06"}
+    - {text: "por empréstimo com opção de compra", deal: loan+option}
+    - {text: "por empréstimo com opção de compra de sete milhões de euros", deal: loan+option, fee: [7000000, 7000000, EUR]}
+    - {text: "por empréstimo com obrigação de compra", deal: loan+obligation}
+    - {text: "a título definitivo", deal: permanent}
+    - {text: "em definitivo", deal: permanent}
+    - {text: "por 12 milhões de euros", deal: permanent, fee: [12000000, 12000000, EUR]}
+    - {text: "a troco de 8,5 milhões de euros", deal: permanent, fee: [8500000, 8500000, EUR]}
+    - {text: "por 20 milhões de euros mais cinco por objetivos", deal: permanent, fee: [20000000, 25000000, EUR]}
+    - {text: "por cerca de 10 milhões de euros (R$ 61 milhões)", deal: permanent, fee: [10000000, 10000000, EUR]}
+    - {text: "por uma verba entre 15 e 18 milhões de euros", deal: permanent, fee: [15000000, 18000000, EUR]}
+    - {text: "por 700 mil euros", deal: permanent, fee: [700000, 700000, EUR]}
+    - {text: "a custo zero", deal: free}
+    - {text: "como jogador livre", deal: free}
+    - {text: "por cinco temporadas"}
+    - {text: "com contrato válido até 2029"}
+    - {text: "com um vínculo de quatro anos"}
+  time:
+    - {text: "em janeiro", window: 2026-winter}
+    - {text: "já em janeiro", window: 2026-winter}
+    - {text: "no mercado de inverno", window: 2026-winter}
+    - {text: "na janela de janeiro", window: 2026-winter}
+    - {text: "na reabertura do mercado em janeiro", window: 2026-winter}
+    - {text: "neste inverno", window: 2026-winter}
+    - {text: "no início de 2026", window: 2026-winter}
+    - {text: "para a segunda metade da época", window: 2026-winter}
+    - {text: "na próxima janela de inverno", window: 2026-winter}
+    - {text: "a partir de janeiro de 2026", window: 2026-winter}
+    - {text: "no começo do ano que vem", window: 2026-winter}
+    - {text: "até ao fim de janeiro", window: 2026-winter}
+    - {text: "no verão", window: 2026-summer}
+    - {text: "no próximo verão", window: 2026-summer}
+    - {text: "no final da época", window: 2026-summer}
+    - {text: "na próxima temporada", window: 2026-summer}
+    - {text: "no mercado de verão", window: 2026-summer}
+    - {text: "em julho", window: 2026-summer}
+    - {text: "ao fim da temporada europeia", window: 2026-summer}
+    - {text: "depois do Mundial", window: 2026-summer}
+    - {text: "no verão de 2026", window: 2026-summer}
+    - {text: "no meio do ano que vem", window: 2026-summer}
+    - {text: "no verão de 2027", window: 2027-summer}
+    - {text: "em julho de 2027", window: 2027-summer}
+  neutral:
+    - {text: "de forma surpreendente"}
+    - {text: "após semanas de especulação"}
+    - {text: "apesar dos problemas físicos"}
+    - {text: "com o aval do treinador"}
+    - {text: "por razões desportivas"}
+    - {text: "no âmbito da remodelação do plantel"}
+    - {text: "depois de um arranque de época difícil"}
+    - {text: "para iniciar um novo ciclo"}
+    - {text: "sem grande alarido"}
+    - {text: "contra todas as expectativas"}
+    - {text: "após muita ponderação"}
+    - {text: "apesar das dúvidas dos adeptos"}
+    - {text: "por opção técnica"}
+    - {text: "numa reviravolta inesperada"}
+    - {text: "na sequência da mudança de sistema"}
+    - {text: "a pensar no futuro"}
