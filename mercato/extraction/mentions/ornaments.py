@@ -1,6 +1,7 @@
 """What only adorns a name is left unread: "£325,000-a-week star", "Ballon d'Or winner", "(Tudela, 1998)".
 
 Read, the wage would be what a club wants, the prize a sign of a match report, and the year that of an old move.
+So are the words of a language's `unread.txt`.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from itertools import pairwise
 from mercato.extraction.grammar.items import NATIONS, Figure, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tokens import LINK, Offsets
+from mercato.extraction.grammar.unread import load_unread
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.mentions.sentences import Sentence
 
@@ -36,6 +38,7 @@ def without_ornaments(text: str, rows: Sequence[Sentence], language: Language) -
             *_flags(text, row),
             *_wages(row.items, language),
             *_births(row.items, language),
+            *load_unread(language.code).spans(text, row.start, row.end, row.items),
         )
     ]
     if not spans:
