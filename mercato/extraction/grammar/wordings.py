@@ -86,6 +86,7 @@ MEANINGS = {
     "offering": Meaning("parts", Trait.AFFIRMS),
     "own_clubs": Meaning("parts"),
     "lenders": Meaning("parts"),
+    "partings": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "players": Meaning("parts"),
     "recallers": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "signatures": Meaning("parts", Trait.AFFIRMS | Trait.NO_STAY),

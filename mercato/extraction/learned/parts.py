@@ -26,6 +26,7 @@ _SURE = 2.0  # log-odds of what the words say outright
 _LIKELY = -0.5  # about where a claim is told
 _BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 _BRIEF = 2  # sentences; in a longer text who goes abroad in one of them is mostly no news
+_COURTING = frozenset({"acquire", "pursue", "interest", "bid", "link", "radar"})
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 
 
@@ -51,7 +52,7 @@ class Parts:
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
-            "offering": self._offering,
+            "offering": self._offering, "partings": self._parting,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -122,6 +123,22 @@ class Parts:
         if is_its and own in self._likely(being, _MOVE):
             self._hand_over(own, leaving)
             self._home[own], self._ruled_out[leaving] = math.inf, _BEYOND_INTEREST
+
+    def _parting(self, wording: Wording) -> None:
+        """Who talks with a club about leaving is its player, where a brief text has no other club or player."""
+        being = wording.sole_player(self._candidates, self._has_step)
+        clubs = {at: one.club for at, one in self._his[being].items() if one.club}
+        leaving = self._find(being, _EXIT)
+        if being is None or leaving is None or len(clubs) != 1 or len(self._trace.sentences) > _BRIEF:
+            return
+        ((own, club),) = clubs.items()
+        sentence = self._trace.sentences[wording.sentence]
+        is_wanted = any(event.frame in _COURTING for event in sentence.events) and wording.first(ClubName) is None
+        if is_wanted or self._is_new_to(being, club) or not self._candidates.is_named_in(club.key, wording.sentence):
+            return
+        if not self._likely(being, _STAY):
+            self._hand_over(own, leaving)
+            self._home[own] = math.inf
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""

@@ -312,7 +312,7 @@
   core: bid
   bare: bid
   preps: {goal: player}
-  patterns: ["{unterbreiten}|{vorlegen}|{machen} ein neues vertragsangebot", "{unterbreiten}|{vorlegen}|{machen} ein vertragsangebot", "vertragsangebot", "{anbieten} .. neuen vertrag|verlängerung|vertragsverlängerung", "{vorlegen} .. neuen vertrag|vertragsverlängerung", "angebot zur verlängerung|vertragsverlängerung", "{unterbreiten} .. neuen vertrag", "{vorlegen} .. angebot zur verlängerung"]
+  patterns: ["{unterbreiten}|{vorlegen}|{machen} ein neues vertragsangebot", "{unterbreiten}|{vorlegen}|{machen} ein vertragsangebot", "vertragsangebot|verlängerungsangebot", "{anbieten} .. neuen vertrag|verlängerung|vertragsverlängerung", "{vorlegen} .. neuen vertrag|vertragsverlängerung", "angebot zur verlängerung|vertragsverlängerung", "{unterbreiten} .. neuen vertrag", "{vorlegen} .. angebot zur verlängerung"]
 - name: renewal_talks
   frame: renew
   core: talks

@@ -220,11 +220,17 @@ parts:
   lenders:
     - "[von] <club> an <club> ausgeliehene|ausgeliehenen|verliehene|verliehenen"
   newcomers:
+    - "neuen jahr|jahres|saison|spielzeit zu? holen|verpflichten"
     - "verpflichtet|holt <person> bis|für"
     - "erneuert|erneuerte sein|ihr interesse|angebot an|für <person>"
     - "als neuzugang vorgestellt|präsentiert|begrüßt|vor|fest"
     - "bindet neuzugang <person>"
     - "stattet neuzugang <person> mit einem"
+  partings:
+    - "darf|dürfe bei|beim <club> .. gehen"
+    - "<person> .. ziehen zu lassen"
+    - "<club> .. zu verlassen"
+    - "mit <club>|<person> .. über|auf seinen|einen|eine abschied|trennung|abgang"
   no_stays:
     - "option auf ein weiteres jahr"
     - "option auf eine weitere saison|spielzeit"

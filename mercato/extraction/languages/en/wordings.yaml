@@ -213,6 +213,7 @@ parts:
     - "rule|rules|ruled out selling <person>"
     - "sale of <person> is out of the question"
   newcomers:
+    - "to sign <person> early? in|ahead_of|for|before the new year|season|campaign"
     - "have|has signed|landed <person> until"
     - "have|has signed|landed <person> on|for a|an? <length>|<money>|loan|free"
     - "renew|renews|renewed their|its? interest|pursuit|contacts|offer|bid in|of|for <person>"
@@ -224,6 +225,12 @@ parts:
     - "<club> .. <person> [aged]? has been recalled from .. loan spell? at|with <club>"
   signatures:
     - "<person> has? signs|signed|pens|penned a|an? <length> contract|deal with|at <club> .|,"
+  partings:
+    - "over|about|on|regarding his|her|a|an|the possible|potential|early? departure|exit"
+    - "talks|discussions|negotiations|spoken .. about|over leaving"
+    - "agreed|agreement with <club> to leave|part"
+    - "asked|told <club> to sell him|her"
+    - "asked <club> to|for_permission_to leave"
   no_stays:
     - "option of|for a|an|one further|extra|additional|more year|season"
     - "option of|for a|an? further|extra|additional|another <length>|year|season"

@@ -237,6 +237,12 @@ parts:
     - "renueva|renovó su ataque|delantera|defensa|portería con <person>"
     - "conoce|conoció|conocido|conocerá a sus nuevos compañeros|jugadores"
     - "con|por <club> , su nuevo club|equipo"
+  partings:
+    - "sobre|para su marcha|adiós|desvinculación"
+    - "oficial|oficializa|anuncia|confirma|comunica la|el marcha|adiós|desvinculación de <person>"
+    - "pactado|pacta|acordado|acuerda con <club> su adiós|marcha|salida"
+    - "pedido|pide|pidió al|a <club> salir|marcharse|irse"
+    - "pie y medio fuera del|de <club>"
   no_stays:
     - "seguir|continuar|quedarse|permanecer en <country>|<competition>|europa"
     - "con opción de renovación|renovar|ampliación"

@@ -217,6 +217,11 @@ parts:
     - "renouvelle|renouvelé son intérêt pour <person>"
     - "poursuivre|poursuivra sa carrière [a] <club> ."
     - "ses nouveaux coéquipiers"
+  partings:
+    - "avec <club> pour partir|s'_en_aller|se_séparer"
+    - "avec <person> d'|sur|pour une séparation|résiliation"
+    - "demandé à|au <club> de partir|le_laisser_partir"
+    - "ses adieux à|au <club>"
   no_stays:
     - "avec|assorti|assortie d'? une option de prolongation"
     - "rester en <country>|<competition>|europe"

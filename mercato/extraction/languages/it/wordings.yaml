@@ -214,6 +214,11 @@ parts:
     - "nuova avventura per <person>"
     - "ingaggia|ingaggiato <person>"
     - "si assicura|aggiudica <person>"
+  partings:
+    - "con <club> per|sull'|dell' l'? addio|andarsene|andare_via|andar_via|separarsi"
+    - "dire addio al|alla|all'|allo <club>"
+    - "chiesto al|alla|all'|allo <club> di partire|andarsene|andare_via|essere_ceduto"
+    - "con <person> per|della|sulla la? separazione|risoluzione"
   no_stays:
     - "opzione di rinnovo|prolungamento"
     - "con rinnovo automatico"

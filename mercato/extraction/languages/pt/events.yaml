@@ -507,7 +507,7 @@
   core: done
   bare: interest
   preps: {of: player, goal: buyer, partner: player}
-  patterns: ["{vender}", "{vender} ao|à|aos|às", "{ceder}", "{ceder} ao|à|aos|às", "{emprestar}", "{emprestar} ao|à|aos|às", "{transferir}", "{dispensar}", "{liberar}|{libertar}", "{liberar} .. saída de|do|da|dos|das", "{negociar} .. saída|venda de|do|da|dos|das", "{deixar} sair|escapar", "{facilitar}", "se? {desfazer} de|do|da|dos|das", "{demitir}", "{despedir}", "{perder}", "{abrir} mão de|do|da|dos|das", "{transferir} .. direitos|passe de|do|da|dos|das", "{alienar}", "{colocar} .. no mercado", "{encaixar}"]
+  patterns: ["{vender}", "{vender} ao|à|aos|às", "{ceder}", "{ceder} ao|à|aos|às", "{emprestar}", "{emprestar} ao|à|aos|às", "{transferir}", "{dispensar}", "{liberar}|{libertar}", "{liberar} .. saída de|do|da|dos|das", "{deixar} sair|escapar", "{facilitar}", "se? {desfazer} de|do|da|dos|das", "{demitir}", "{despedir}", "{perder}", "{abrir} mão de|do|da|dos|das", "{transferir} .. direitos|passe de|do|da|dos|das", "{alienar}", "{colocar} .. no mercado", "{encaixar}"]
 - name: sell_noun
   frame: sell
   core: done

@@ -232,6 +232,11 @@ parts:
     - "prosseguir|prosseguirá a carreira [em] <club>"
     - "dar|dará|dá sequência|continuidade à carreira [em] <club>"
     - "seus|os novos companheiros|colegas"
+  partings:
+    - "pediu|pede ao|à <club> para sair|ser_negociado|ser_vendido|ser_transferido"
+    - "com <club> para sair"
+    - "sobre uma|a_sua|sua possível? saída|rescisão"
+    - "<club> colocou|coloca|pôs|põe <person> no_mercado|à_venda"
   no_stays:
     - "com|e opção|possibilidade de renovação"
     - "com renovação automática"
