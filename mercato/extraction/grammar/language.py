@@ -365,7 +365,7 @@ def load_language(code: str) -> Language:
     words["former"] = frozenset(data["people"].get("former", ()))
     words.update({name: frozenset(data["cues"]["attribution"].get(name, ())) for name in _SOURCE_NOUNS})
     # Looked for in the text itself: as words of the vocabulary they would change how every sentence is read.
-    cautions = {name: frozenset(found) for name, found in data["careers"].get("cautions", {}).items()}
+    apart = data["careers"].get("cautions", {}) | data["extras"].get("durations", {})
     return Language(
         code=code,
         name=language["name"],
@@ -382,5 +382,5 @@ def load_language(code: str) -> Language:
         club_tags=language.get("club_tags", {}),
         verbs=compiler.verbs,
         preposition_roles=_first_roles(language["prepositions"]),
-        words=words | cautions,
+        words=words | {name: frozenset(found) for name, found in apart.items()},
     )

@@ -15,6 +15,7 @@ SEASON_ENDS = 6  # June
 SEPTEMBER = 9
 WINDOW_MONTHS = {1: "winter", 6: "summer", 7: "summer", 8: "summer"}
 _BETWEEN_WINDOWS = (2, 3, 4, 5, 9, 10, 11)
+_OPENING = (1, 6, 7)  # a window opens somewhere: "the next" may be this one or the one behind it
 _NEXT_WINDOW = 6  # months; a shorter wait names no other window than the one ahead
 _PAST = frozenset(
     {
@@ -29,10 +30,13 @@ _PAST = frozenset(
         "winter_closed",
     }
 )
+PARTS = ("start_of", "middle_of", "end_of")
+"""Of phrases around a year or a season in figures."""
 MEANINGS = (
     "summer_this", "summer_coming", "summer_next", "summer_last", "winter_coming", "winter_next", "winter_last",
     "season_end", "season_next", "season_next_end", "season_last", "season_this", "year_last", "month_last",
     "month_next", "ago", "hence", "summer_ahead", "window_last", "deadline", "year_next", "winter_closed",
+    "winter_ahead", "window_next", *PARTS,
 )  # fmt: skip
 
 
@@ -53,6 +57,8 @@ class Time:
     """Whether it names a window only for who goes for nothing, as contracts end in the summer: "next year"."""
     if_over: bool = False
     """Whether it dates nothing that still goes on, as it is mostly told as background: "on deadline day"."""
+    if_arriving: bool = False
+    """Whether it dates nothing but his coming, as its word means both "from" and "since": "da luglio"."""
     means: str = ""
     """Of a phrase that names a window, which of MEANINGS it has."""
 
@@ -114,6 +120,10 @@ def window_meant(means: str, day: date) -> str | None:
             return f"{this - (day.month <= 8)}-summer"
         case "winter_coming":
             return f"{this + (day.month > 1)}-winter"
+        case "winter_ahead" if not 1 < day.month < SEASON_ENDS:  # "for the second half of the season", unless that runs
+            return f"{this + (day.month > 1)}-winter"
+        case "window_next" if day.month not in _OPENING:
+            return f"{this}-summer" if day.month < SEASON_ENDS else f"{this + 1}-winter"
         case "winter_next":
             return f"{this + 1}-winter"
         case "winter_last":
@@ -132,6 +142,18 @@ def window_meant(means: str, day: date) -> str | None:
             return f"{this + 1 + (day.month > SEASON_ENDS)}-summer"
         case _:
             return None
+
+
+def part_of(means: str, written: str, day: date | None, start: int, end: int) -> Time | None:
+    """The window of "early 2026", "mid-2026" or "the end of 2025/26". None of any other date: "early June"."""
+    if means == "end_of" and "/" in written:
+        year = written[:2] + written[-2:]
+    elif means != "end_of" and written.isdigit():
+        year = written
+    else:
+        return None
+    season, last_month = ("winter", "02") if means == "start_of" else ("summer", "08")
+    return Time(start, end, f"{year}-{season}", past=_is_past(f"{year}-{last_month}", day))
 
 
 def window_before(time: Time, day: date) -> str | None:

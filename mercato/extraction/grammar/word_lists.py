@@ -57,3 +57,9 @@ def any_of(phrases: frozenset[str]) -> re.Pattern[str]:
     """Finds any of these phrases as whole words; of none, nothing."""
     choices = one_of(phrases).replace("'", "['’]")
     return re.compile(rf"\b(?:{choices})\b", re.IGNORECASE)
+
+
+@lru_cache(maxsize=32)
+def any_like(phrases: frozenset[str]) -> re.Pattern[str]:
+    """As `any_of`, with "*" for some more letters of a word: "expir*", "*leih*"."""
+    return re.compile(any_of(phrases).pattern.replace(r"\*", r"\w{0,20}"), re.IGNORECASE)

@@ -338,7 +338,7 @@ class Decisions:
         logits |= dict.fromkeys(self._vetoes.deals(candidate.being), -math.inf)
         if candidate.proposed and candidate.proposed.deal:
             logits[candidate.proposed.deal] += self._voice * _sure(candidate)
-        deal = self._vetoes.without_idioms(max(logits, key=logits.__getitem__))
+        deal = self._vetoes.as_worded(max(logits, key=logits.__getitem__))
         return None if deal is Deal.PERMANENT and self._is_sale_by_no_fee(at) else deal
 
     def _is_sale_by_no_fee(self, at: int) -> bool:

@@ -13,6 +13,7 @@ from mercato import settings
 from mercato.errors import DataFileError
 from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Decisions, Record
+from mercato.extraction.learned.expiries import without_new_contracts
 from mercato.extraction.learned.further.answers import with_terms
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TERMS_FILE, TermModel
@@ -73,7 +74,7 @@ class Judge:
                 continue
             told, others, questions = self._decided(document, candidates, *next(scored), least)
             decided = with_terms(told, self.terms.answers(questions), document, trace) if self.terms else told
-            ordered = sorted(decided + others, key=lambda claim: claim.evidence[0].span.start)
+            ordered = sorted(without_new_contracts(decided) + others, key=lambda claim: claim.evidence[0].span.start)
             yield [*ordered, *(claim for claim in claims if claim.kind is ClaimKind.SPELL)]
 
     def asked(self, proposal: Proposal) -> tuple[list[Claim], list[Question]]:

@@ -11,6 +11,7 @@ from mercato.extraction.drafts.draft import Draft, DraftKey, draft_key
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.expiries import only_tells_when
 from mercato.extraction.learned.no_sources import is_seat
 from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention, Trace
@@ -122,13 +123,19 @@ class Vetoes:
         his = [s.marks for at, s in enumerate(self._candidates.trace.sentences) if at not in others]
         return denied_deals(his)
 
-    def without_idioms(self, deal: Deal | None) -> Deal | None:
-        """No deal where its words stand in idioms alone; a loan with an "option to extend" is still a loan."""
+    def as_worded(self, deal: Deal | None) -> Deal | None:
+        """No deal by idioms alone, no loan by a time alone; a loan with an "option to extend" is still a loan."""
+        if deal is Deal.LOAN and self._only_tells_when:
+            return None
         if deal not in self._in_idioms:
             return deal
         marks = (mark for sentence in self._candidates.trace.sentences for mark in sentence.marks)
         is_lent = Deal.LOAN not in self._in_idioms and any(mark.entry.name == Deal.LOAN for mark in marks)
         return Deal.LOAN if deal in LOANS and is_lent else None  # the network's second best would be a mere guess
+
+    @cached_property
+    def _only_tells_when(self) -> bool:
+        return only_tells_when(self._candidates.trace)
 
     def _is_behind_anothers_deal(self, being: Being) -> bool:
         """ "have signed X on loan and want Y": the form of one deal is not that of the next."""

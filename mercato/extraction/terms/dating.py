@@ -211,7 +211,7 @@ class Dating:
     def _for(self, told: TimedStretch, place: int, claim: Claim) -> TimedStretch:
         """A stretch with the times that may be of a claim whose step is told at a `place`."""
         own = (time for time in told.times if claim.until is None or time.date != claim.until)
-        times = [time for time in own if not self._times.describes(time, place)]
+        times = [time for time in own if not (time.if_arriving or self._times.describes(time, place))]
         if claim.kind is ClaimKind.MOVE and claim.stage is Stage.REJECTED:  # "and will try again in June"
             end = next((start for start in told.stretch.sequels if start > place), told.stretch.end)
             times = [time for time in times if time.start < end]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
-from mercato.extraction.grammar.times import Time, dated, figure_in, meant
+from mercato.extraction.grammar.times import PARTS, Time, dated, figure_in, meant, part_of
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
@@ -117,6 +117,7 @@ def times_of(
     """
     found: list[Time] = []
     seasons = [m for m in marks if m.entry.category == "seasons"]
+    parts = [] if behind else [m for m in marks if m.entry.name in PARTS]  # a career keeps its years
     for at, item in enumerate(items):
         if item.kind is not ItemKind.DATE or not isinstance(item.value, Figure):
             continue
@@ -125,7 +126,10 @@ def times_of(
         is_last = any(beside.key in last for beside in items[max(at - 1, 0) : at + 2])
         season = next((m for m in seasons if 0 <= item.start - m.end <= NEAR + 1), None)
         year = item.value.date or ""
-        if season is not None and len(year) == 4:
+        part = next((m for m in parts if m.start < item.start < m.end), None)
+        if part is not None and (time := part_of(part.entry.name, year, day, part.start, part.end)):
+            found.append(time)
+        elif season is not None and len(year) == 4:
             past = day is not None and year < str(day.year)
             found.append(Time(season.start, item.end, f"{year}-{season.entry.name}", past=past))
         elif (time := dated(item.value, day, behind or is_last)) is not None:

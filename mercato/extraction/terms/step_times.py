@@ -29,6 +29,7 @@ AFTERMATH = {2: "winter", SEPTEMBER: "summer"}
 """The months that begin with the big leagues' deadlines, and the windows that these end."""
 
 _BOUND_REACH = 4  # words before a time: "until the end of June"
+_SEASON_REACH = 6  # "hasta el final de la temporada 2027/28"
 _OWNER_REACH = 45  # characters between a time and the contract or the option whose time it is
 _LEAD = 40  # characters before a time in which it is said what it is to the step
 _WORD = re.compile(r"[^\W\d_]+")
@@ -70,7 +71,7 @@ class StepTimes:
         self._read = read
         self._starts = [row.start for row, _ in read]
         self._tenses = tenses_of(language.code)
-        self._bounding = words("until_words") | words("bounding")
+        self._bounding, self._starting = words("until_words") | words("bounding"), words("starting")
         self._expiring, self._upon, self._last = words("expiring"), words("upon"), words("last_of_its_name")
         self._meant_for, self._not_then = words("meant_for"), any_of(words("not_then"))
         self._waiting, self._negations = any_of(words("waiting")), any_of(language.negations)
@@ -115,7 +116,8 @@ class StepTimes:
         """Whether a time stands behind a step, after a comma and words on a career alone: "injured in May"."""
         start = self._document.text.rfind(", ", step, time.start)
         is_set_off = start > 0 and not self._document.text[start - 1].isdigit()  # an age parts nothing
-        return is_set_off and self._is_of_a_career(start, time.start)
+        is_coming_season = time.until is not None and not time.past and self._document.text[time.start].isdigit()
+        return is_set_off and not is_coming_season and self._is_of_a_career(start, time.start)
 
     def is_ruled_out(self, time: Time, told: TimedStretch) -> bool:
         """Whether a time is negated, and a later one of the sentence takes its place: "not in January but in June"."""
@@ -134,9 +136,8 @@ class StepTimes:
 
     def is_point(self, time: Time) -> bool:
         """Whether it tells when, and not from or for when: "in August", "ad agosto", but not "a partire da luglio"."""
-        lead = self._document.text[max(time.start - _LEAD, 0) : time.start].lower().split()[-1:]
         first = self._document.text[time.start : time.end].lower().split()[0]
-        return not self._at_a_time.isdisjoint((*lead, first))
+        return not self._at_a_time.isdisjoint((self._lead(time), first))
 
     def is_plain(self, start: int, end: int) -> bool:
         """Whether some characters of a sentence hold nothing but names and the words that go with any move."""
@@ -175,6 +176,10 @@ class StepTimes:
         thesaurus, words = self._thesaurus, _WORD.findall(self._document.text[start:end].lower())
         return {name for word in words for name in thesaurus.classes(word)} if thesaurus else set()
 
+    def _lead(self, time: Time) -> str:
+        """The word before a time, in small letters."""
+        return "".join(self._document.text[max(time.start - _LEAD, 0) : time.start].lower().split()[-1:])
+
     def _number(self, place: int) -> int:
         return max(bisect_right(self._starts, place) - 1, 0)
 
@@ -189,6 +194,7 @@ class StepTimes:
         in_body = row.kind in (BlockKind.PARAGRAPH, BlockKind.LIST_ITEM)  # "wanted by Leeds" has lost its "is"
         for stretch in self._tenses.stretches(self._document.text, row.start, row.end):
             inside = (time for time in times if stretch.start <= time.start < stretch.end)
+            inside = (replace(time, if_arriving=self._lead(time) in self._starting) for time in inside)
             own = [self._aimed(time) for time in inside if self._may_be_a_steps(time, stretch, row, marks)]
             own = [time for time in own if not self._is_of_no_step(time, stretch)]
             yield TimedStretch(stretch, own, in_body)
@@ -216,8 +222,7 @@ class StepTimes:
 
     def _aimed(self, time: Time) -> Time:
         """ "for the summer" lies ahead beside any tense."""
-        text = self._document.text
-        around = (*text[max(time.start - _LEAD, 0) : time.start].split()[-1:], text[time.start : time.end].split()[0])
+        around = (self._lead(time), self._document.text[time.start : time.end].split()[0])
         return replace(time, two_sided=False) if any(word.lower() in self._meant_for for word in around) else time
 
     def _may_be_a_steps(self, time: Time, stretch: Stretch, row: Sentence, marks: list[Mark]) -> bool:
@@ -229,11 +234,12 @@ class StepTimes:
         if waits and _is_just_before(waits[-1].end(), time, text):
             return self._negations.search(text, max(waits[-1].start() - _LEAD // 2, row.start), time.start) is None
         at = bisect_right(row.items, time.start, key=lambda item: item.start)
-        leading = [item for item in row.items[max(at - 1 - _BOUND_REACH, 0) : at] if item.start >= stretch.start]
+        reach = _SEASON_REACH if time.until and text[time.start].isdigit() else _BOUND_REACH
+        leading = [item for item in row.items[max(at - 1 - reach, 0) : at] if item.start >= stretch.start]
         before = [item.key for item in leading]
         # A name ends a limit's reach: "before joining Leeds in two years' time".
         behind_names = takewhile(lambda item: not isinstance(item.value, ClubName | PersonName), reversed(leading))
-        if any(item.key in self._bounding and item.start < time.start for item in behind_names):
+        if not time.if_arriving and any(one.key in self._bounding and one.start < time.start for one in behind_names):
             return False
         if time.is_year and text[time.start].isdigit() and self._before_years.isdisjoint(before[-2:]):
             return False

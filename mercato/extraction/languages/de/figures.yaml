@@ -77,7 +77,7 @@ loose:
     season: ["pro saison", "je saison", "pro spielzeit"]
 months: {januar: 1, jänner: 1, februar: 2, feber: 2, märz: 3, april: 4, mai: 5, juni: 6, juli: 7, august: 8, september: 9, oktober: 10, november: 11, dezember: 12, jan: 1, feb: 2, aug: 8, sept: 9, okt: 10, nov: 11, dez: 12}
 times:
-  season_end: ["am saisonende", "zum saisonende", "nach der saison", "am ende der saison", "nach saisonende", "nach dieser saison", "am ende der spielzeit", "bis saisonende", "zum ende der saison", "mit ablauf der saison", "bis zum saisonende", "mit dieser saison|spielzeit", "nach dieser spielzeit", "ende der saison|spielzeit", "nach der laufenden saison", "am ende dieser saison|spielzeit", "rest der|dieser saison|spielzeit", "restliche saison|spielzeit"]
+  season_end: ["am saisonende", "zum saisonende", "nach der saison", "am ende der saison", "nach saisonende", "nach dieser saison", "am ende der spielzeit", "bis saisonende", "zum ende der saison", "mit ablauf der saison", "bis zum saisonende", "mit dieser saison|spielzeit", "nach dieser spielzeit", "ende der saison|spielzeit", "nach der laufenden saison", "am|zum ende der laufenden|aktuellen saison|spielzeit", "am ende dieser saison|spielzeit", "rest der|dieser saison|spielzeit", "restliche saison|spielzeit"]
   summer_this: ["in diesem sommer", "diesen sommer", "am ende dieses sommers"]
   summer_coming: ["im sommer", "zum sommer", "bis zum sommer", "bis sommer"]
   summer_ahead: ["im kommenden sommer", "im nächsten sommer", "nächsten sommer"]

@@ -87,9 +87,9 @@ months:
   octubre: 10
   noviembre: 11
   diciembre: 12
-date_links: ["de", "del"]
+date_links: ["de", "del", "del año"]
 times:
-  season_end: ["a final de temporada", "al final de la temporada", "hasta final de temporada", "final de temporada", "al término de la temporada", "a final de curso", "cuando acabe la temporada", "cuando termine la temporada", "al acabar la temporada", "fin de temporada", "final de curso", "final de la presente temporada", "final de la temporada", "con la temporada", "con esta temporada", "al acabar|terminar|finalizar el curso", "al terminar|finalizar la temporada", "final del curso", "final de esta temporada", "lo que resta|queda de|del la? temporada|curso|campaña", "resto de|del la? temporada|curso|campaña", "que acabe|termine|finalice el|la curso|temporada|campaña"]
+  season_end: ["a final de temporada", "al final de la temporada", "hasta final de temporada", "final de temporada", "al término de la temporada", "a final de curso", "cuando acabe la temporada", "cuando termine la temporada", "al acabar la temporada", "fin de temporada", "final de curso", "final de la presente|actual temporada|campaña", "final de la temporada", "con la temporada", "con esta temporada", "al acabar|terminar|finalizar el curso", "al terminar|finalizar la temporada", "final del curso", "final de esta temporada", "lo que resta|queda de|del la? temporada|curso|campaña", "resto de|del la? temporada|curso|campaña", "que acabe|termine|finalice el|la curso|temporada|campaña"]
   summer_this: ["este verano", "este mismo verano"]
   summer_coming: ["en verano", "el verano", "al verano"]
   summer_ahead: ["próximo verano", "el próximo verano", "el verano que viene"]

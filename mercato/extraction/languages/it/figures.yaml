@@ -85,7 +85,7 @@ times:
   summer_coming: ["in estate", "per l' estate", "d' estate", "nella sessione estiva", "la sessione estiva", "nel mercato estivo"]
   summer_ahead: ["l' estate prossima", "la prossima estate", "nella prossima estate"]
   january_coming: ["a gennaio", "nel mercato di gennaio", "nella sessione invernale", "nella finestra invernale", "in inverno", "nel mercato invernale", "per gennaio"]
-  season_next: ["la prossima stagione", "al termine della prossima stagione", "nella prossima stagione"]
+  season_next: ["la prossima stagione", "al termine della prossima stagione", "alla fine della prossima stagione", "nella prossima stagione"]
   year_next: ["l' anno prossimo", "il prossimo anno", "anno prossimo", "prossimo anno"]
   month_next: ["il prossimo mese", "il mese prossimo"]
   month_this: ["questo mese", "a fine mese", "entro fine mese"]

@@ -12,6 +12,8 @@ when:
   season_this: ["dit seizoen"]
   year_last: ["vorig jaar"]
   month_next: ["volgende maand"]
+  winter_next: ["begin volgend jaar"]
+  window_next: ["volgende|komende transferperiode|transferwindow"]
   hence: ["pas over <length>"]
   ago: ["<length> geleden"]
 summers: ["de zomer van", "zomer van"]
@@ -80,3 +82,6 @@ doubting: ["onduidelijk of"]
 open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectievelijk"]
+durations:
+  ending: ["afl*", "loopt", "eindig*", "rest", "terug*"]
+  lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]

@@ -70,7 +70,7 @@ loose:
     year: ["por ano", "ao ano", "anual", "anuais"]
     season: ["por época", "por temporada", "cada época", "cada temporada"]
 months: {janeiro: 1, fevereiro: 2, março: 3, abril: 4, maio: 5, junho: 6, julho: 7, agosto: 8, setembro: 9, outubro: 10, novembro: 11, dezembro: 12}
-date_links: ["de", "do"]
+date_links: ["de", "do", "do ano de"]
 times:
   season_end: ["no final da época", "no fim da época", "final da época", "no final da temporada", "no fim da temporada", "ao fim da temporada", "até final da época", "fim da época", "final da temporada", "fim da temporada", "no término da temporada", "final desta época", "final do campeonato", "final da presente época", "com esta época|temporada", "com a época|temporada", "com a atual temporada|época", "fim desta época|temporada", "final desta temporada", "final da atual temporada|época", "termo|término|resto|restante da temporada|época"]
   summer_this: ["este verão", "neste verão", "neste defeso", "nesta janela", "neste mercado"]
