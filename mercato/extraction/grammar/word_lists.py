@@ -52,7 +52,7 @@ def is_persons_name(name: str) -> bool:
     return bool(others) and fold_name(first) in given_names() and name_words()["outlet"].isdisjoint(others)
 
 
-@lru_cache(maxsize=128)
+@lru_cache(maxsize=1024)  # a language has some forty lists, and a feed mixes all languages
 def any_of(phrases: frozenset[str]) -> re.Pattern[str]:
     """Finds any of these phrases as whole words; of none, nothing."""
     choices = one_of(phrases).replace("'", "['’]")
