@@ -144,10 +144,15 @@ def window_meant(means: str, day: date) -> str | None:
             return None
 
 
+def closing_year(season: str) -> str:
+    """The year in which a season ends: "2026" of "2025/26"."""
+    return season[:2] + season[-2:]
+
+
 def part_of(means: str, written: str, day: date | None, start: int, end: int) -> Time | None:
     """The window of "early 2026", "mid-2026" or "the end of 2025/26". None of any other date: "early June"."""
     if means == "end_of" and "/" in written:
-        year = written[:2] + written[-2:]
+        year = closing_year(written)
     elif means != "end_of" and written.isdigit():
         year = written
     else:
@@ -203,8 +208,8 @@ def dated(figure: Figure, day: date | None, behind: bool = False) -> Time | None
     if written is None:
         return None
     if "/" in written:
-        first, second = written.split("/")
-        return Time(figure.start, figure.end, date=first, past=_is_past(first, day), until=f"{first[:2]}{second}")
+        first = written.partition("/")[0]
+        return Time(figure.start, figure.end, date=first, past=_is_past(first, day), until=closing_year(written))
     if written.startswith("XXXX"):
         if day is None:
             return None

@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.items import Item
-from mercato.extraction.grammar.tokens import Offsets
+from mercato.extraction.grammar.tokens import Offsets, one_of
 from mercato.model.languages import language_folders
 
 _LINE = re.compile(r"(?:([^()<>]+) )?\(([^()<>]+)\)(?: ([^()<>]+))?(?: (<money>|<date>))?")
@@ -52,9 +52,7 @@ class Unread:
 
 def _pattern(words: str | None) -> str:
     """Whole words, each with the space behind it."""
-    choices = (
-        "|".join(map(re.escape, sorted(word.split("|"), key=len, reverse=True))) for word in (words or "").split()
-    )
+    choices = (one_of(word.split("|")) for word in (words or "").split())
     return "".join(rf"(?:{choice})\b ?" for choice in choices).replace("_", " ").replace("'", "['’]")
 
 

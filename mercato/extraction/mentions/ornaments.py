@@ -1,7 +1,7 @@
 """What only adorns a name is left unread: "£325,000-a-week star", "Ballon d'Or winner", "(Tudela, 1998)".
 
 Read, the wage would be what a club wants, the prize a sign of a match report, and the year that of an old move.
-So are the words of a language's `unread.txt`.
+The words of a language's `unread.txt` are left out with them.
 """
 
 from __future__ import annotations

@@ -7,7 +7,7 @@ from datetime import date
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.language import TIME_LEFT, Language
-from mercato.extraction.grammar.times import figure_in
+from mercato.extraction.grammar.times import closing_year, figure_in
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind
 from mercato.extraction.steps.event import Event
@@ -91,7 +91,7 @@ class TermDates:
                 return written[5:7]
             year = self.day.year + (month < self.day.month)
             return f"{year}-{month:02d}"
-        return written[:2] + written[-2:] if "/" in written else written[:7]
+        return closing_year(written) if "/" in written else written[:7]
 
     def near_date(self, nodes: list[Node], at: int) -> tuple[str, Offsets] | None:
         """The nearest date after the node, before the clause ends; else one in the node's own words."""
