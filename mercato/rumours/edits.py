@@ -21,21 +21,23 @@ _MENDED = 0.85  # so much of a sentence is left when a name in it is put right
 _FOLLOWED = timedelta(days=7)  # after a longer pause nobody can say when a page has grown
 
 
-@dataclass(frozen=True, slots=True)
 class Version:
     """One text of an article, with its claims on one person."""
 
-    head: DocumentHead
-    text: str
-    claims: Sequence[Claim]
+    def __init__(self, head: DocumentHead, text: str, claims: Sequence[Claim]) -> None:
+        self.head, self.text, self.claims = head, text, claims
+        self._asides = [one for one in claims if one.kind in _ASIDES]
+        self._by_pair: dict[tuple[ClaimKind, str], list[Claim]] = {}
+        for one in claims:
+            self._by_pair.setdefault(_pair(one), []).append(one)
 
-    def like(self, claim: Claim) -> list[Claim]:
+    def like(self, claim: Claim) -> Sequence[Claim]:
         """Its claims of the same kind and club."""
-        return [one for one in self.claims if _pair(one) == _pair(claim)]
+        return self._by_pair.get(_pair(claim), ())
 
     def gist(self, claim: Claim) -> set[object]:
         """All that it says in the matter of a claim, without the words."""
-        return {_gist(one) for one in self.claims if _pair(one) == _pair(claim) or one.kind in _ASIDES}
+        return set(map(_gist, (*self.like(claim), *self._asides)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +49,13 @@ class Since:
 
     first_text: str | None = None
     added: TimeRange | None = None
+
+
+def all_dated(claims: Sequence[Claim], versions: Sequence[Version]) -> list[tuple[DocumentHead, Since]]:
+    """What `dated` gives for some claims of the first of `versions`; a blog tells one story in many posts."""
+    stories = {_pair(claim): claim for claim in claims}
+    times = {pair: dated(claim, versions[0], versions[1:]) for pair, claim in stories.items()}
+    return [times[_pair(claim)] for claim in claims]
 
 
 def dated(claim: Claim, last: Version, earlier: Sequence[Version]) -> tuple[DocumentHead, Since]:

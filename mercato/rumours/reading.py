@@ -15,7 +15,7 @@ from mercato.ledger.queries import Where, chosen_reading, latest_version, visibl
 from mercato.ledger.rows import HEAD_COLUMNS, document_head
 from mercato.model import Block, Claim
 from mercato.model.folding import fold
-from mercato.rumours.edits import Since, Version, dated
+from mercato.rumours.edits import Since, Version, all_dated
 
 T = TypeVar("T")
 State = tuple[object, ...]
@@ -78,41 +78,43 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
 
 def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]) -> Iterator[ClaimRow]:
     """Those of an edited article with the times since which it has said them."""
-    edited: dict[DocumentHead, list[ClaimRow]] = {}
+    edited: dict[DocumentHead, dict[str, list[ClaimRow]]] = {}
     for row in rows:
         if row.source.version == 1:
             yield row
         else:
-            edited.setdefault(row.source, []).append(row)
-    for head, its in edited.items():
-        history = _history(database, head)
-        claims = _claims_on(database, moment, head.key, {fold(row.claim.person.name) for row in its})
-        for row in its:
-            person = fold(row.claim.person.name)
-            last, *earlier = (Version(one, text, claims.get((one.id, person), ())) for one, text in history)
-            yield ClaimRow(row.number, row.claim, *dated(row.claim, last, earlier))
+            edited.setdefault(row.source, {}).setdefault(fold(row.claim.person.name), []).append(row)
+    for head, people in edited.items():
+        texts = list(dropwhile(lambda one: one[0].id != head.id, history(database, head.key)))
+        bodies = _claims_on(database, moment, head.key, people)
+        for person, his in people.items():
+            # Decoded person by person: all claims of a long blog at once keep the garbage collector busy.
+            versions = [
+                Version(one, text, [*map(_CLAIM.decode, bodies.get((one.id, person), ()))]) for one, text in texts
+            ]
+            for row, times in zip(his, all_dated([row.claim for row in his], versions), strict=True):
+                yield ClaimRow(row.number, row.claim, *times)
 
 
-def _history(database: Database, head: DocumentHead) -> list[tuple[DocumentHead, str]]:
-    """A text and those that its article had before, the newest first."""
+def history(database: Database, article: str) -> list[tuple[DocumentHead, str]]:
+    """The texts that an article has had, the newest first."""
     sql = f"SELECT d.text, {_HEAD} FROM document d WHERE d.key = ?"
-    found = [(document_head(tuple(rest)), str(text)) for text, *rest in database.execute(sql, (head.key,))]
-    found.sort(key=lambda one: (one[0].seen_at, one[0].version), reverse=True)
-    return list(dropwhile(lambda one: one[0].id != head.id, found))
+    found = [(document_head(tuple(rest)), str(text)) for text, *rest in database.execute(sql, (article,))]
+    return sorted(found, key=lambda one: (one[0].seen_at, one[0].version), reverse=True)
 
 
 def _claims_on(
     database: Database, moment: datetime | None, article: str, people: Iterable[str]
-) -> dict[tuple[str, str], list[Claim]]:
-    """What all texts of an article claim of some people, by text and folded name."""
-    found: dict[tuple[str, str], list[Claim]] = {}
+) -> dict[tuple[str, str], list[str]]:
+    """What all texts of an article claim of some people, as JSON, by text and folded name."""
+    found: dict[tuple[str, str], list[str]] = {}
     for part in parts(people):
         # As an expression the name has no index, which would lead through all that was ever said of a star.
         where = Where(["d.key = ?", f"c.person_folded || '' IN ({marks(part)})"], [article, *part])
         chosen_reading(where, moment)
         sql = f"SELECT d.id, c.person_folded, c.body FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
         for id_, person, body in database.execute(sql, where.parameters):
-            found.setdefault((str(id_), str(person)), []).append(_CLAIM.decode(str(body)))
+            found.setdefault((str(id_), str(person)), []).append(str(body))
     return found
 
 

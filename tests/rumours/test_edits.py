@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from unittest.mock import patch
 
 import pytest
 
@@ -10,6 +11,7 @@ from mercato.ledger import Ledger
 from mercato.model import Claim, Evidence, EvidenceRole, Stage
 from mercato.model.rumours import Rumour
 from mercato.register import Register
+from mercato.rumours import edits
 from mercato.sources import document_from_text
 from tests.rumours.made import READER, at, book, move
 
@@ -121,3 +123,10 @@ def test_a_name_that_is_put_right_is_no_new_post(desk: Desk, kept: bool, stage: 
     desk.sees("07-01T09", "Bild", "07-01T07:00Z", OFF)
     desk.sees("07-01T12", "AS", "07-01T06:00Z", BID, similar if kept else "", POSTS)
     assert (desk.rumour().stage, desk.rumour().lead.first) == (stage, (first,))
+
+
+def test_a_story_of_many_posts_is_followed_through_the_versions_once(desk: Desk) -> None:
+    desk.sees("07-01T08", "AS", "07-01T06:00Z", POSTS)
+    with patch.object(edits, "_added", wraps=edits._added) as followed:
+        desk.sees("07-01T12", "AS", "07-01T06:00Z", BID, OFF, AGAIN, POSTS)
+    assert followed.call_count == 1
