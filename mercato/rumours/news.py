@@ -34,6 +34,7 @@ class Heard:
     the stages that it gave, and when it last did; `done` who had it completed, and whether that was surely read;
     `announced` that a club has; `going_on` who has told of bargaining well after that. `ended` is when the deal
     was told to be off, while it is. `refused` are the sums that were, `offered` those told since the last refusal.
+    `turned` is when the stage last changed.
     """
 
     closes: date
@@ -43,6 +44,7 @@ class Heard:
     sums: set[Money] = field(default_factory=set)
     stage: Stage | None = None
     ended: datetime | None = None
+    turned: datetime | None = None
     said: dict[str, dict[Stage, datetime]] = field(default_factory=dict)
     done: set[tuple[str, bool]] = field(default_factory=set)
     announced: bool = False
@@ -170,6 +172,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     heard.said[origin] = said | {stage: at} if stage and is_word else said
     if turns:
         heard.stage, heard.ended = stage, at if stage in UNDOING else None
+        heard.turned = at
         heard.turns.add(report.document_id)
         heard.announced, heard.done, heard.going_on = False, set(), set()  # they hold for the stage that stood
     if stage is Stage.REJECTED and is_word:
@@ -239,10 +242,25 @@ def _is_outbid(report: Sourced, heard: Heard) -> bool:
 
 def _is_answered(report: Sourced, heard: Heard) -> bool:
     """Whether a bid is the one that has just been refused."""
-    if report.stage is not Stage.BID or heard.stage is not Stage.REJECTED or not heard.refused & _fees(report):
+    if report.stage is not Stage.BID or heard.stage is not Stage.REJECTED:
+        return False
+    if not (heard.refused & _fees(report) or _may_be_older(report, heard)):
         return False
     refusals = (said[Stage.REJECTED] for said in heard.said.values() if Stage.REJECTED in said)
     return any(report.when.latest - at <= RETOLD_WITHIN for at in refusals)
+
+
+def _may_be_older(report: Sourced, heard: Heard) -> bool:
+    """Whether a page may have added a bid before the refusal that stands. A higher sum than was told is a new bid."""
+    added = report.entries[0].added
+    if not (added and added.earliest and heard.turned and added.earliest < heard.turned):
+        return False
+    told = [one for one in heard.sums if one.kind is MoneyKind.FEE]
+    return not told or all(any(_is_no_more(fee, one, added.latest.date()) for one in told) for fee in _fees(report))
+
+
+def _is_no_more(fee: Money, other: Money, day: date) -> bool:
+    return (1 - SAME_FEE) * fee.low <= other.high if fee.currency == other.currency else is_conversion(fee, other, day)
 
 
 def _goes_on(report: Sourced, heard: Heard) -> bool:

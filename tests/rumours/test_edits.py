@@ -8,7 +8,7 @@ from unittest.mock import patch
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import Claim, Evidence, EvidenceRole, Stage
+from mercato.model import Claim, Evidence, EvidenceRole, Money, Stage
 from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.rumours import edits
@@ -17,7 +17,9 @@ from tests.rumours.made import READER, at, book, move
 
 BID, AGAIN, OFF = "Arsenal bid for Watkins.", "Arsenal are back with an offer.", "Villa refuse to sell Watkins."
 POSTS = "Nothing has happened yet. " * 50
-STAGES = {BID: "bid", AGAIN: "bid", OFF: "rejected"}
+MORE, TOO_LITTLE = "Arsenal offer £40m.", "Villa refuse £30m."
+STAGES = {BID: "bid", AGAIN: "bid", OFF: "rejected", MORE: "bid", TOO_LITTLE: "rejected"}
+FEES = {MORE: Money(40e6, 40e6, "GBP"), TOO_LITTLE: Money(30e6, 30e6, "GBP")}
 
 
 class Desk:
@@ -33,7 +35,7 @@ class Desk:
             start = text.text.index(line)
             said = Claim(f"{text.id}{start}", text.id, **move("Ollie Watkins", "Arsenal", stage=STAGES[line]))
             words = Evidence(EvidenceRole.STAGE, text.span(start, start + 5))
-            claims.append(replace(said, reader=READER, evidence=(words,)))
+            claims.append(replace(said, reader=READER, evidence=(words,), fee=FEES.get(line)))
         self.ledger.append(text, claims, at(f"2025-{seen}"), READER)
         book(self.ledger, self.register).update()
 
@@ -130,3 +132,21 @@ def test_a_story_of_many_posts_is_followed_through_the_versions_once(desk: Desk)
     with patch.object(edits, "_added", wraps=edits._added) as followed:
         desk.sees("07-01T12", "AS", "07-01T06:00Z", BID, OFF, AGAIN, POSTS)
     assert followed.call_count == 1
+
+
+@pytest.mark.parametrize(
+    ("before", "refusal", "bid", "stage"),
+    [
+        ("08", OFF, BID, "rejected"),
+        ("08", OFF, MORE, "rejected"),
+        ("08", TOO_LITTLE, MORE, "bid"),
+        ("10", OFF, BID, "bid"),
+    ],
+    ids=["may be older", "with the first sum", "a higher sum", "surely later"],
+)
+def test_a_blogs_bid_that_is_read_after_a_refusal(desk: Desk, before: str, refusal: str, bid: str, stage: str) -> None:
+    desk.sees(f"07-01T{before}", "AS", "07-01T06:00Z", POSTS)
+    desk.sees("07-01T11", "Bild", "07-01T09:00Z", refusal)
+    desk.sees("07-01T12", "Marca", "07-01T11:00Z", refusal)
+    desk.sees("07-01T13", "AS", "07-01T06:00Z", bid, POSTS)
+    assert desk.rumour().stage == stage
