@@ -16,6 +16,7 @@ from msgspec import structs
 from mercato.forecasting.identity import People, people_by_day, registered
 from mercato.forecasting.kept import filed
 from mercato.forecasting.outcomes import club_key
+from mercato.forecasting.versions import History, first_told, out_by
 from mercato.ledger import DocumentHead, StoredClaim
 from mercato.model import (
     AT_HAND,
@@ -34,7 +35,7 @@ from mercato.model import (
 from mercato.model.folding import fold
 from mercato.register.seasons import order
 from mercato.rumours.clubs import at_womens_sides, tells_of_a_woman, with_one_name
-from mercato.rumours.entries import Entry, EntryMaker, published
+from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.names import Names, is_plain
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
 from mercato.rumours.verdicts import Judged
@@ -107,10 +108,16 @@ class Report:
         return self.cited[0] if self.cited else self.outlet
 
 
-def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, known_by: KnownBy) -> ReportBook:
+def reports_from(
+    claims: Iterable[StoredClaim], names: Names, judged: Judged, known_by: KnownBy, history: History | None = None
+) -> ReportBook:
     """The claims on players as reports, their people, clubs and sources keyed as in the rumours."""
     maker = EntryMaker(names, judged)
-    entries = [(_known_at(s.source, known_by), maker.entry(n, s.claim, s.source)) for n, s in enumerate(claims)]
+    told = first_told(claims, history)
+    entries = [
+        (_known_at(stored.source, known_by), maker.entry(number, stored.claim, head, since))
+        for number, (stored, head, since, _) in enumerate(told)
+    ]
     entries = _placed(entries, names)
     people = people_by_day(((known.date(), entry) for known, entry in entries), judged)
     named: dict[tuple[str, str], dict[str, bool]] = defaultdict(dict)
@@ -122,7 +129,8 @@ def reports_from(claims: Iterable[StoredClaim], names: Names, judged: Judged, kn
                 club = names.club_key(entry.claim.to)
                 clubs[club] = clubs.get(club, False) or entry.claim.stage in AT_HAND
             found.append((entry, known, clubs))
-    return ReportBook((_report(entry, known, clubs, names) for entry, known, clubs in found), people, names)
+    reports = (_report(entry, told[entry.number].at, known, clubs, names) for entry, known, clubs in found)
+    return ReportBook(reports, people, names)
 
 
 def _placed(entries: Sequence[tuple[datetime, Entry]], names: Names) -> list[tuple[datetime, Entry]]:
@@ -135,33 +143,12 @@ def _placed(entries: Sequence[tuple[datetime, Entry]], names: Names) -> list[tup
     return [(known, placed_in(entry, windows.get(entry.number, entry.window))) for known, entry in entries]
 
 
-def first_told(claims: Iterable[StoredClaim]) -> list[StoredClaim]:
-    """The claims of all versions of articles, without those that an earlier version of the same article had."""
-    claims = list(claims)
-    first: dict[tuple[object, ...], int] = {}
-    for stored in sorted(claims, key=lambda stored: stored.source.version):
-        first.setdefault(_gist(stored), stored.source.version)
-    return [stored for stored in claims if first[_gist(stored)] == stored.source.version]
-
-
-def _gist(stored: StoredClaim) -> tuple[object, ...]:
-    claim = stored.claim
-    who = claim.person.id or claim.person.name
-    return stored.source.key, who, claim.kind, claim.to, claim.club, claim.stage, claim.fee and claim.fee.high
-
-
-def told_at(source: DocumentHead) -> datetime:
-    """By when a text was out. A changed article often keeps its date: its new words are no older than their sight."""
-    latest = published(source).latest
-    return (latest if source.version == 1 else max(latest, source.seen_at)).astimezone(UTC)
-
-
 def _known_at(source: DocumentHead, known_by: KnownBy) -> datetime:
     """From when on a text counts as known, however much later a newer reader has read it again."""
-    return max(told_at(source), source.seen_at).astimezone(UTC) if known_by is KnownBy.SEEN else told_at(source)
+    return max(out_by(source), source.seen_at).astimezone(UTC) if known_by is KnownBy.SEEN else out_by(source)
 
 
-def _report(entry: Entry, known: datetime, clubs: Mapping[str, bool], names: Names) -> Report:
+def _report(entry: Entry, at: datetime, known: datetime, clubs: Mapping[str, bool], names: Names) -> Report:
     """`clubs` are those that the text links the person with, each with whether it has that one near."""
     claim = entry.claim
     cited = [link for link in claim.attribution.chain if link.kind in (LinkKind.OUTLET, LinkKind.JOURNALIST)]
@@ -170,7 +157,7 @@ def _report(entry: Entry, known: datetime, clubs: Mapping[str, bool], names: Nam
         document_id=entry.source.id,
         person=PersonRef(claim.person.name, None if is_plain(entry.node, names.register) else entry.node),
         node=filed(entry.node),
-        published_at=told_at(entry.source),
+        published_at=at,
         known=known,
         kind=claim.kind,
         stage=claim.stage,

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator
 from mercato.forecasting.cases import World
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import OutcomeBook
-from mercato.forecasting.reports import KnownBy, Report, first_told, reports_from
+from mercato.forecasting.reports import KnownBy, Report, reports_from
+from mercato.forecasting.versions import History
 from mercato.ledger import StoredClaim
 from mercato.model import Claim, ClaimKind, Deal, Stage
 from mercato.model.folding import fold
@@ -29,16 +30,17 @@ def build_world(
     register: Register,
     known_by: KnownBy = KnownBy.SEEN,
     judged: Judged | None = None,
+    history: History | None = None,
 ) -> World:
     """Everything that forecasts look things up in; clubs' own announcements among the outcomes.
 
-    `claims` are those of all versions of the articles; `judged` are the verdicts on who is who.
+    `claims` are those of all versions of the articles, `history` has their texts; `judged` are the verdicts on who is who.
     """
-    claims, names = first_told(claims), Names(register)
+    names = Names(register)
     calendar = register.calendar
     countries = {club.id: club.country for club in register.clubs.values() if club.country}
     outcomes = OutcomeBook(calendar, countries, register)
-    reports = reports_from(claims, names, judged or Judged(), known_by)
+    reports = reports_from(claims, names, judged or Judged(), known_by, history)
     outcomes.add([*moves, *announcements(reports.as_first_known(), register)])
     return World(register, calendar, reports, outcomes)
 
@@ -60,7 +62,7 @@ def announcements(reports: Iterable[Report], register: Register) -> list[Move]:
 def _announced(report: Report, register: Register) -> Iterator[Move]:
     claim, window = report.entry.claim, report.filed_under
     club = claim.to if claim.kind is ClaimKind.MOVE else claim.club if claim.kind is ClaimKind.STAY else None
-    if club is None or claim.stage is not Stage.DONE or report.entry.source.published is None:
+    if club is None or claim.stage is not Stage.DONE or report.entry.when.earliest is None:
         return
     if not is_own_site(club, report.outlet.key, register):
         return
@@ -72,7 +74,8 @@ def _announced(report: Report, register: Register) -> Iterator[Move]:
         kind=_kind(claim),
         season=f"{year}/{(year + 1) % 100:02}",
         window=window,
-        day=report.published,
+        # An outcome is known from its day on, and an edit no sooner than it was seen.
+        day=report.published if report.entry.source.version == 1 else report.day,
         said_by=report.outlet.name,
     )
 

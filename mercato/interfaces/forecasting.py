@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -57,11 +58,13 @@ def open_world(ledger: Ledger, store: ForecastStore, *, by_date: bool) -> World:
     from mercato.forecasting.reports import KnownBy
     from mercato.forecasting.worlds import build_world
     from mercato.register import load_register
+    from mercato.rumours.reading import history
     from mercato.rumours.verdicts import judged, verdicts
 
     known_by = KnownBy.PUBLISHED if by_date else KnownBy.SEEN
     claims = ledger.claims(versions="all")
-    return build_world(claims, store.moves(), load_register(), known_by, judged(verdicts(ledger.database)))
+    texts = partial(history, ledger.database)
+    return build_world(claims, store.moves(), load_register(), known_by, judged(verdicts(ledger.database)), texts)
 
 
 def texts_of(view: LedgerView) -> dict[str, str]:

@@ -19,6 +19,7 @@ _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of e
 _TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
 _MENDED = 0.85  # so much of a sentence is left when a name in it is put right
 _FOLLOWED = timedelta(days=7)  # after a longer pause nobody can say when a page has grown
+_AT_ONCE = timedelta(days=2)  # what is put right later may have been put right by events
 
 
 class Version:
@@ -77,6 +78,14 @@ def dated(claim: Claim, last: Version, earlier: Sequence[Version]) -> tuple[Docu
     if added := _added(claim, [last, *earlier]):
         return replace(head, published=None), replace(since, added=added)
     return head, since
+
+
+def may_be_hindsight(claim: Claim, last: Version, earlier: Sequence[Version]) -> bool:
+    """Whether an edit has come late, or has changed a person's step or club: its page's date proves no foresight."""
+    date, stages = last.head.published, {one.stage for one in last.like(claim)}
+    if date is None or last.head.seen_at - date.latest > _AT_ONCE:
+        return True
+    return any(version.claims and {one.stage for one in version.like(claim)} != stages for version in earlier)
 
 
 def _added(claim: Claim, versions: Sequence[Version]) -> TimeRange | None:

@@ -1,0 +1,85 @@
+"""All that articles have ever said, each thing once and dated as in the rumours: what was said stays said."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from datetime import UTC, date, datetime
+from typing import NamedTuple
+
+from mercato.ledger import DocumentHead, StoredClaim
+from mercato.model import Claim
+from mercato.model.folding import fold
+from mercato.rumours.edits import Since, Version, dated, may_be_hindsight
+from mercato.rumours.entries import published
+
+Texts = Sequence[tuple[DocumentHead, str]]
+History = Callable[[str], Texts]
+"""The texts of an article by its key, the newest first."""
+
+
+class Dated(NamedTuple):
+    """A claim with the `head` and `since` that rumours give it; its age counts from `at`."""
+
+    stored: StoredClaim
+    head: DocumentHead
+    since: Since | None
+    at: datetime
+
+
+def first_told(claims: Iterable[StoredClaim], history: History | None) -> list[Dated]:
+    """The claims in their order, without those that an earlier text of the same article had."""
+    claims = list(claims)
+    edited = {stored.source.key for stored in claims if stored.source.version > 1}
+    articles: dict[str, dict[str, dict[int, StoredClaim]]] = defaultdict(lambda: defaultdict(dict))
+    found: dict[int, Dated] = {}
+    for place, stored in enumerate(claims):
+        if stored.source.key in edited:
+            person = stored.claim.person
+            articles[stored.source.key][person.id or fold(person.name)][place] = stored
+        else:
+            found[place] = Dated(stored, stored.source, None, out_by(stored.source))
+    for key, people in articles.items():
+        texts = history(key) if history else _without_words(one for his in people.values() for one in his.values())
+        for his in people.values():
+            found.update(_first_on_a_person(his, texts))
+    return [found[place] for place in sorted(found)]
+
+
+def out_by(source: DocumentHead) -> datetime:
+    """By when a text was surely out. A changed article often keeps its date: then only its sight tells."""
+    latest = published(source).latest
+    return (latest if source.version == 1 else max(latest, source.seen_at)).astimezone(UTC)
+
+
+def _without_words(claims: Iterable[StoredClaim]) -> Texts:
+    return [(head, "") for head in sorted({stored.source for stored in claims}, key=lambda head: -head.version)]
+
+
+def _first_on_a_person(claims: dict[int, StoredClaim], texts: Texts) -> Iterator[tuple[int, Dated]]:
+    """Of one article's claims, by their places. Each is held against the texts before its own: no later one tells."""
+    places: dict[str, list[int]] = defaultdict(list)
+    for place, stored in claims.items():
+        places[stored.source.id].append(place)
+    earlier: list[Version] = []
+    told: dict[object, date | None] = {}
+    for head, text in reversed(texts):
+        last = Version(head, text, [claims[place].claim for place in places[head.id]])
+        day = head.published.day if head.published else None
+        for place, claim in zip(places[head.id], last.claims, strict=True):
+            step = _step(claim)
+            if step not in told or (day and told[step] not in (day, None) and _is_told_anew(claim, last, earlier[0])):
+                source, since = dated(claim, last, earlier)
+                at = out_by(head) if may_be_hindsight(claim, last, earlier) else published(source).latest
+                yield place, Dated(claims[place], source, since, at.astimezone(UTC))
+        told.update(dict.fromkeys(map(_step, last.claims), day))
+        earlier.insert(0, last)
+
+
+def _is_told_anew(claim: Claim, last: Version, before: Version) -> bool:
+    """Whether another date is more than a touch: the next day's column, or a date put right."""
+    return dated(claim, last, [before])[1].first_text is None
+
+
+def _step(claim: Claim) -> object:
+    return claim.kind, claim.to, claim.club, claim.stage, claim.fee and claim.fee.high
