@@ -162,6 +162,21 @@ def check_covers(paths: Sequence[Path], covers: Iterable[str]) -> None:
         raise Misused(f"--covers {league!r}: no row of {', '.join(map(str, paths))} has that league. {advice}.")
 
 
+def loses_coverage(dropped: Iterable[Move], moves: Sequence[Move]) -> bool:
+    """Whether a corrected list covers no club any more, or still names one that only its `dropped` rows covered."""
+    before, now = _sides(dropped, covered=True), _sides(moves, covered=True)
+    return bool((before - now) & _sides(moves, covered=False) if now else before)
+
+
+def _sides(moves: Iterable[Move], *, covered: bool) -> set[tuple[ClubRef, str]]:
+    return {
+        (club, move.last_window)
+        for move in moves
+        for club, is_covered in ((move.to, move.buyer_covered), (move.from_, move.seller_covered))
+        if club and is_covered == covered
+    }
+
+
 def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tuple[int, dict[str, str]]]:
     """Each row's line, and its cells by meaning."""
     try:

@@ -43,10 +43,11 @@ class ForecastStore:
             self.keep(CORRECTION, dict.fromkeys(sorted(back), True))
         return len(rows), new + len(back)
 
-    def dropped_from(self, moves: Sequence[Move]) -> list[str]:
-        """The ids of the moves that were taken from the same list as these, and are not among them."""
+    def dropped_from(self, moves: Sequence[Move]) -> dict[str, Move]:
+        """By their ids, the moves that were taken from the same list as these, and are not among them."""
         lists, ids = {move.said_by for move in moves}, {move.id for move in moves}
-        return [str(id_) for id_, name in self._standing("id, said_by") if name in lists and id_ not in ids]
+        rows = (row for row in self._standing("id, said_by, body") if row[1] in lists and row[0] not in ids)
+        return {str(id_): move_from_json(_decode(body)) for id_, _, body in rows}
 
     def withdraw(self, ids: Iterable[str]) -> None:
         """Let moves count no longer. Their rows stay, for whoever asks what was known before."""

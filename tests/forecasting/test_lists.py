@@ -138,3 +138,12 @@ def test_a_name_of_several_clubs_is_not_the_one_on_the_other_side_of_the_row(des
     desk.link(told)
     desk.take("Sporting")
     assert desk.verdict() == verdict
+
+
+@pytest.mark.parametrize(("leagues", "warns"), [("", True), ("A", True), ("AB", False)])
+def test_a_correction_says_when_it_covers_less(desk, leagues, warns):
+    for club, covers in (("Roma", "AB"), ("Como", leagues)):
+        rows = f"player,to,date,league\nAl Bo,{club},2025-07-15,A\nCy Do,Bari,2025-07-15,B"
+        desk.list.write_text(rows, encoding="utf-8")
+        desk.run("outcomes", "import", desk.list, "--replace", *(f"--covers={one}" for one in covers))
+    assert ("no longer covers" in desk.talk) is warns

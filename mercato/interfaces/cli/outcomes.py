@@ -57,7 +57,7 @@ def import_(
 
     Only with --covers (or a column `seen`) does a missing row mean that nobody moved.
     """
-    from mercato.forecasting.moves import check_covers, read_moves
+    from mercato.forecasting.moves import check_covers, loses_coverage, read_moves
     from mercato.register import load_register
 
     if replace and len({path.name for path in files}) < len(files):
@@ -71,6 +71,11 @@ def import_(
             dropped = store.dropped_from(moves)
             if dropped and replace:
                 store.withdraw(dropped)
+                if loses_coverage(dropped.values(), moves):
+                    say(
+                        f"{path.name} no longer covers all clubs that it did: for those a missing row now means "
+                        "unknown. If it has all their moves, import it again with --replace and --covers LEAGUE."
+                    )
             elif dropped:
                 say(
                     f"Still counted: {counted(len(dropped), 'other row')} of an earlier {path.name}. "
