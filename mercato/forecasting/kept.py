@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from mercato.forecasting.chances import ON_LOAN, Chance
-from mercato.forecasting.moves import from_json
+from mercato.forecasting.moves import folded_names, from_json
 from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
@@ -95,7 +95,8 @@ class Kept:
         sql = 'SELECT body, rowid FROM move WHERE "window" = ? AND rowid <= ?'
         for body, number in self._rows(sql, (window, last)):
             for name in filter(None, msgspec.json.decode(str(body))["person"].values()):
-                found.setdefault(fold(name), []).append(int(str(number)))
+                for folded in folded_names(name):
+                    found.setdefault(folded, []).append(int(str(number)))
         return found
 
     def history(self, person: str, window: str, until: datetime | None = None) -> list[KeptForecast]:

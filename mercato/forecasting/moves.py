@@ -262,6 +262,12 @@ def _move(path: Path, line: int, cells: dict[str, str], covers: frozenset[str], 
     )
 
 
+def folded_names(listed: str) -> set[str]:
+    """What a list's name is found by: "Varga, Nico" is Nico Varga, and "Neymar, Jr." stays as it is too."""
+    surname, _, given = listed.partition(",")
+    return {fold(listed), fold(f"{given} {surname}".strip())}
+
+
 def _club(cells: Mapping[str, str], side: str) -> ClubRef | None:
     name = cells.get(side, "")
     return None if name.casefold() in _NOBODY else ClubRef(name, cells.get(f"{side}_id") or None)

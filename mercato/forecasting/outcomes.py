@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 
-from mercato.forecasting.moves import Move, MoveKind, changes_club
+from mercato.forecasting.moves import Move, MoveKind, changes_club, folded_names
 from mercato.model import ClubRef
 from mercato.model.folding import fold
 from mercato.register import Register
@@ -88,7 +88,7 @@ class OutcomeBook:
         for move in [*changes_club(moves), *(m for m in moves if m.kind is MoveKind.RENEWAL)]:
             if move.window and move.kind in (MoveKind.PERMANENT, MoveKind.LOAN):
                 self._business[move.window].append(move)
-            for name in {fold(move.person.name), move.person.id or ""} - {""}:
+            for name in {*folded_names(move.person.name), move.person.id or ""} - {""}:
                 self._by_name[name].append(move)
 
     def covers(self, club: ClubRef | None, window: str, as_of: date | None = None) -> bool:

@@ -147,3 +147,10 @@ def test_a_correction_says_when_it_covers_less(desk, leagues, warns):
         desk.list.write_text(rows, encoding="utf-8")
         desk.run("outcomes", "import", desk.list, "--replace", *(f"--covers={one}" for one in covers))
     assert ("no longer covers" in desk.talk) is warns
+
+
+def test_a_list_may_have_the_surname_first(desk):
+    desk.link("Everton")
+    desk.list.write_text('player,from,to,date,seen\n"Arden, Gus",Fulham,Everton,2025-07-15,out', encoding="utf-8")
+    desk.run("outcomes", "import", desk.list)
+    assert desk.verdict() == ("done", 1)
