@@ -17,6 +17,7 @@ from mercato.forecasting.talk import Listener, Story, Subject, as_heard, with_lo
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, PersonRef, Stage, rung
 from mercato.register import Person, Register, WindowKind
 from mercato.register.seasons import Calendar, SeasonWindow, order
+from mercato.rumours.entries import born_about
 from mercato.rumours.names import Names, is_own_site
 from mercato.rumours.outcomes import Seeker, registered_names
 from mercato.rumours.paths import RETOLD_WITHIN
@@ -206,8 +207,7 @@ def seeker(world: World, person: PersonRef, reports: Sequence[Report]) -> Seeker
     record = world.register.people.get(person.id or "")
     names = {report.person.name for report in reports} | registered_names(person.id or "", world.register)
     clubs = {club_key(club) for report in reports for club in (report.to, report.from_, report.club) if club}
-    told = (str(report.published.year - report.age) for report in reversed(reports) if report.age is not None)
-    born = (record.born if record else "") or next(told, "")
+    born = (record.born if record else "") or born_about([report.entry for report in reports])
     return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports))
 
 

@@ -194,6 +194,7 @@ class Rumour:
     later ones have him at its club, that move and what it has ended are `inferred_from` the first such rumour.
     `loan_return`: a text tells it as a return from loan, and none as a purchase.
     `contract_borrowed`: its `contract` is of an earlier window, by a text that tells of this one too.
+    `born_about` is the person's year of birth by the ages in this window's texts.
     """
 
     id: str
@@ -243,6 +244,7 @@ class Rumour:
     confidence: float | None = None
     loan_return: bool = False
     contract_borrowed: bool = False
+    born_about: str = ""
 
     @property
     def home(self) -> str:

@@ -15,7 +15,7 @@ from mercato.rumours import conflicts, echoes
 from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
 from mercato.rumours.directions import with_directions
-from mercato.rumours.entries import Entry
+from mercato.rumours.entries import Entry, born_about
 from mercato.rumours.ids import rumour_id, with_aliases
 from mercato.rumours.names import Names, name_words
 from mercato.rumours.news import certainty_of, facts_of, is_announced, news_of
@@ -122,8 +122,8 @@ def build_file(
         found.append(with_aliases(rumour, (as_said[entry.number] for entry in group), names))
     if facts.contract is None and (borrowed := conflicts.borrowed_contract(entries, lasts, facts.origins)):
         found = [replace(_with_contract(rumour, borrowed, entries, names), contract_borrowed=True) for rumour in found]
-    position = names.position(person) or _position_said(ordered)
-    found = with_one_signing([replace(rumour, position=position) for rumour in found])
+    position, born = names.position(person) or _position_said(ordered), born_about(ordered)
+    found = with_one_signing([replace(rumour, position=position, born_about=born) for rumour in found])
     return [with_rivals(rumour, found, lasts) for rumour in found]
 
 

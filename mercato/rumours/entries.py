@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cache
+from statistics import mode
 
 from mercato.ledger import DocumentHead
 from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, Deal, Role, Stage
@@ -86,6 +88,13 @@ def _day(source: DocumentHead, since: Since | None) -> date:
     if since and since.added and since.added.earliest:
         return since.added.earliest.date()
     return source.published.day if source.published else source.seen_at.date()
+
+
+def born_about(entries: Sequence[Entry]) -> str:
+    """The year of birth that most ages in a person's entries give, of equals the last; it may be a year too late."""
+    told = ((entry.when.latest.year, entry.claim.person_facts) for entry in reversed(entries))
+    years = [year - facts.age for year, facts in told if facts and facts.age is not None]
+    return str(mode(years)) if years else ""
 
 
 def named_outlet(outlet: str | None) -> str | None:

@@ -148,4 +148,5 @@ def _seeker(rumour: Rumour, names: Names) -> Seeker:
     known = names.register.people.get(rumour.person)
     rivals = (names.club_key(ClubRef(rival.club_name)) for rival in rumour.rivals)
     clubs = frozenset((rumour.club, *rumour.from_keys, *rivals))
-    return Seeker(PersonRef(rumour.person_name, rumour.person), born=known.born if known else "", clubs=clubs)
+    born = (known.born if known else "") or rumour.born_about
+    return Seeker(PersonRef(rumour.person_name, rumour.person), born=born, clubs=clubs)

@@ -9,6 +9,7 @@ import pytest
 from mercato.forecasting.kept import Kept
 from mercato.forecasting.tables import store_place
 from mercato.ledger import Ledger
+from mercato.model import PersonFacts
 from tests.forecasting.test_commands import run
 from tests.rumours.made import move, say
 
@@ -154,3 +155,14 @@ def test_a_list_may_have_the_surname_first(desk):
     desk.list.write_text('player,from,to,date,seen\n"Arden, Gus",Fulham,Everton,2025-07-15,out', encoding="utf-8")
     desk.run("outcomes", "import", desk.list)
     assert desk.verdict() == ("done", 1)
+
+
+@pytest.mark.parametrize(("ages", "verdict"), [([34], ("window closed", 0)), ([22, 22, 34], ("done", 1))])
+def test_the_age_in_most_texts_tells_a_namesakes_row(desk, ages, verdict):
+    with Ledger.open(desk.ledger, create=True) as ledger:
+        for day, age in enumerate(ages, 1):
+            told = move("Gus Arden", "Everton", "Fulham", person_facts=PersonFacts(age=age))
+            say(ledger, f"2025-07-0{day}", "Marca", told)
+    desk.list.write_text("player,age,to,date,seen\nGus Arden,22,Everton,2025-07-15,in", encoding="utf-8")
+    desk.run("outcomes", "import", desk.list)
+    assert desk.verdict() == verdict
