@@ -39,6 +39,8 @@ class ClubView:
     contracts: tuple[ContractSituation, ...]
     sought: tuple[Sought, ...]
     cut: tuple[str, ...] = ()
+    open_only: bool = True
+    """Whether what is over is left out."""
 
     @property
     def is_empty(self) -> bool:
@@ -50,10 +52,11 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     """A club's business in a window or in all, at most MOST of each, the latest news first.
 
     `open_only` leaves out what is over, but for this week's refusals, and a window's signings until a week after it.
-    Raises Misused where `window` is none.
+    Who asks for a past window asks for what is over. Raises Misused where `window` is none.
     """
     if window is not None:
         check_name(window)
+        open_only = open_only and book.now.date() <= book.register.calendar.window(window).closes
     earliest = earliest_open(book.now) if open_only else None
     ins: list[Rumour] = []
     outs: list[Rumour] = []
@@ -71,7 +74,7 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
     del ins[MOST:], outs[MOST:], stays[MOST:]
     return ClubView(
         tuple(ins), tuple(outs), tuple(stays), tuple(contracts_at(book, name, seen, window, open_only)),
-        tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]),
+        tuple(_sought(book, name, ins, window, earliest)), tuple(part for part in more if more[part]), open_only,
     )  # fmt: skip
 
 

@@ -78,3 +78,9 @@ def test_a_listed_move_to_a_club_of_no_rumour_ends_the_old_contract(
     with closing(Kept(tmp_path / "moves.sqlite")) as kept:
         view = club_view(RumourBook(ledger, register, load_rates(), listed=kept), "Juventus", open_only=False)
     assert [contract.until for contract in view.contracts] == ends
+
+
+def test_a_clubs_view_of_a_past_window_has_what_is_over(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2025-06-10", "Tuttosport", LEAVES)
+    held = RumourBook(ledger, register, load_rates())
+    assert [len(club_view(held, "Juventus", window).outs) for window in (None, "2025-summer")] == [0, 1]

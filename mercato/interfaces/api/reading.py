@@ -121,7 +121,7 @@ def club(
     desk: AtDesk,
     as_of: AsOf,
     window: Name | None = None,
-    over: Annotated[bool, Query(description="Also what is over.")] = False,
+    over: Annotated[bool, Query(description="Also what is over; a past `window` implies it.")] = False,
 ) -> Response:
     """A club's ins, outs, stays, contracts and the positions it looks for, newest claims. `name` is an id or a name.
 

@@ -46,11 +46,8 @@ def club(
 def show(book: RumourBook, name: str, window: str | None, everything: bool, as_json: bool) -> None:
     """Print a club's business as tables, or as one JSON line."""
     from mercato.interfaces.wording.rumours import record
-    from mercato.register.seasons import is_name
     from mercato.rumours.club_view import club_view
 
-    if window and is_name(window) and book.names.register.calendar.window(window).closes < book.now.date():
-        everything = True  # who asks for a past window asks for what is over
     view = club_view(book, name, window, open_only=not everything)
     parts = (("in", view.ins), ("out", view.outs), ("stay", view.stays))
     for doubt in doubts_about(book, name, (*view.ins, *view.outs, *view.stays)):
@@ -65,7 +62,7 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
         )
         return
     for part, found in parts:
-        _show_part(book, part, found, everything)
+        _show_part(book, part, found, everything=not view.open_only)
     if view.contracts:
         print_lines(["contracts"])
         print_table(("person", "until", "said by", "conflict"), [c.row for c in view.contracts])
@@ -73,7 +70,7 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
         print_lines(["looked for"])
         print_table(("position", "names"), [(s.position, ", ".join(s.people)) for s in view.sought])
     if view.is_empty:
-        more = "." if everything else " that is current; --all also shows what is over."
+        more = " that is current; --all also shows what is over." if view.open_only else "."
         say(f"Nothing is said of anybody joining, leaving or staying at {name!r}{more}")
 
 
