@@ -21,6 +21,7 @@ from mercato.register.seasons import around, order
 from mercato.rumours.chain_parts import Chain
 from mercato.rumours.chains import chains
 from mercato.rumours.closing import is_candidate, with_appointments
+from mercato.rumours.dropped import why_gone
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
@@ -141,7 +142,9 @@ class RumourBook:
         """The rumour of an id, a former one too, or of its beginning. Raises NotFound, and Misused for several."""
         found = self._beginning(prefix) if prefix else []
         if not found:
-            raise NotFound(f"No rumour has an id that begins with {prefix!r}; `mercato rumours` lists them.")
+            why = prefix and self.moment is None and self._store.is_usable and why_gone(self.ledger.database, prefix)
+            advice = why or "`mercato rumours` lists them"
+            raise NotFound(f"No rumour has an id that begins with {prefix!r}; {advice}.")
         if len(found) > 1:
             ids = ", ".join(r.id for r in found[:_SHOWN])
             raise Misused(f"{len(found)} rumours have an id that begins with {prefix!r}: {ids}. Give more of the id.")

@@ -76,6 +76,23 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
         yield from _dated(database, None, map(_row, database.execute(sql, part)))
 
 
+def claims_dropped(database: Database, articles: Sequence[str]) -> Iterator[ClaimRow]:
+    """Of each story that one of some articles had, and has no longer, its first claim."""
+    last = Where()
+    latest_version(last, None)
+    tables = "document d JOIN claim c ON c.document_id = d.id"
+    edited = f"SELECT DISTINCT key FROM document WHERE key IN ({marks(articles)}) AND version > 1"
+    for (article,) in database.execute(edited, articles):
+        where = Where(["d.key = ?"], [article])
+        chosen_reading(where, None)
+        firsts = (
+            f"SELECT min(c.number) FROM {tables}{where.sql} GROUP BY c.person_folded, c.kind, c.to_folded "
+            f"HAVING count(CASE WHEN {last.conditions[0]} THEN 1 END) = 0"
+        )
+        sql = f"SELECT c.number, c.body, {_HEAD} FROM {tables} WHERE c.number IN ({firsts})"
+        yield from map(_row, database.execute(sql, where.parameters))
+
+
 def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]) -> Iterator[ClaimRow]:
     """Those of an edited article with the times since which it has said them."""
     edited: dict[DocumentHead, dict[str, list[ClaimRow]]] = {}

@@ -25,6 +25,8 @@ TABLES = {
         PRIMARY KEY (block, node))""",
     "rumour_file": """CREATE TABLE rumour_file (person TEXT NOT NULL, window_label TEXT NOT NULL,
         documents TEXT NOT NULL, copies TEXT NOT NULL, PRIMARY KEY (person, window_label))""",
+    "rumour_dropped": """CREATE TABLE rumour_dropped (article TEXT NOT NULL, claim INTEGER NOT NULL,
+        rumour TEXT NOT NULL, PRIMARY KEY (article, claim))""",
     "rumour_print": "CREATE TABLE rumour_print (document_id TEXT PRIMARY KEY, print TEXT NOT NULL)",
     "rumour": """CREATE TABLE rumour (id TEXT PRIMARY KEY, person TEXT NOT NULL, window_label TEXT NOT NULL,
         window_order INTEGER NOT NULL, kind TEXT NOT NULL, club TEXT NOT NULL, stage TEXT, origins INTEGER NOT NULL,
@@ -34,6 +36,7 @@ TABLES = {
         window_order INTEGER NOT NULL, PRIMARY KEY (key, dated, rumour, window_order)) WITHOUT ROWID""",
 }
 INDEXES = (
+    "CREATE INDEX rumour_dropped_rumour ON rumour_dropped (rumour)",
     "CREATE INDEX rumour_entry_article ON rumour_entry (article)",
     "CREATE INDEX rumour_entry_block ON rumour_entry (block, node)",
     "CREATE INDEX rumour_person_person ON rumour_person (person)",

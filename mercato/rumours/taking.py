@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from mercato.ledger.dialect import Database
+from mercato.rumours.dropped import note_dropped
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filing import Filing
 from mercato.rumours.joining import add_mention
@@ -37,6 +38,7 @@ class Taking:
             rows = self._database.execute(f"SELECT block, node, window_label {old}", part)
             touched.update((str(block), str(node), str(window)) for block, node, window in rows)
             self._database.execute(f"DELETE {old}", part)
+            note_dropped(self._database, part, self._maker.names)
         entries = [self._maker.entry(*row) for row in claims_in_force(self._database, None, articles)]
         new = [entry_row(entry, self._maker.names) for entry in entries]
         self._database.execute_many(f"INSERT INTO rumour_entry VALUES ({marks(range(11))})", new)

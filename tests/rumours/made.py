@@ -89,5 +89,5 @@ def book(ledger: Ledger, register: Register, moment: str | None = None) -> Rumou
 
 def tables(ledger: Ledger) -> dict[str, list[tuple[object, ...]]]:
     """All derived rows that must not depend on how they came about; prints are a cache of single documents."""
-    names = ("rumour", "rumour_entry", "rumour_person", "rumour_file")
+    names = ("rumour", "rumour_entry", "rumour_person", "rumour_file", "rumour_dropped")
     return {name: sorted(ledger.database.execute(f"SELECT * FROM {name}"), key=str) for name in names}

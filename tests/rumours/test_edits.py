@@ -7,6 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
+from mercato.errors import NotFound
 from mercato.ledger import Ledger
 from mercato.model import Claim, Evidence, EvidenceRole, Money, Stage
 from mercato.model.rumours import Rumour
@@ -150,3 +151,15 @@ def test_a_blogs_bid_that_is_read_after_a_refusal(desk: Desk, before: str, refus
     desk.sees("07-01T12", "Marca", "07-01T11:00Z", refusal)
     desk.sees("07-01T13", "AS", "07-01T06:00Z", bid, POSTS)
     assert desk.rumour().stage == stage
+
+
+def test_the_id_of_a_rumour_that_is_edited_away_leads_to_its_words(desk: Desk) -> None:
+    desk.sees("07-01T08", "AS", "07-01T06:00Z", BID)
+    was, held = desk.rumour(), book(desk.ledger, desk.register)
+    desk.sees("07-01T12", "AS", "07-01T06:00Z", "Sorry.")
+    with pytest.raises(NotFound, match=f"Ollie Watkins, but AS has changed.*explain {was.reports[0].claims[0]}"):
+        held.rumour(was.id[:8])
+    with pytest.raises(NotFound, match="lists them"):
+        book(desk.ledger, desk.register, "2025-06-30").rumour(was.id)
+    desk.sees("07-01T15", "AS", "07-01T06:00Z", BID)
+    assert held.rumour(was.id) == was
