@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
-from itertools import dropwhile, islice
+from itertools import islice
 from typing import NamedTuple, TypeVar, cast
 
 import msgspec
@@ -78,19 +78,18 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
 
 def claims_dropped(database: Database, articles: Sequence[str]) -> Iterator[ClaimRow]:
     """Of each story that one of some articles had, and has no longer, its first claim."""
-    last = Where()
-    latest_version(last, None)
     tables = "document d JOIN claim c ON c.document_id = d.id"
-    edited = f"SELECT DISTINCT key FROM document WHERE key IN ({marks(articles)}) AND version > 1"
-    for (article,) in database.execute(edited, articles):
+    last = Where([f"d.key IN (SELECT key FROM document WHERE key IN ({marks(articles)}) AND version > 1)"], [*articles])
+    latest_version(last, None)
+    for article, text in database.execute(f"SELECT d.key, d.id FROM document d{last.sql}", last.parameters):
         where = Where(["d.key = ?"], [article])
         chosen_reading(where, None)
         firsts = (
             f"SELECT min(c.number) FROM {tables}{where.sql} GROUP BY c.person_folded, c.kind, c.to_folded "
-            f"HAVING count(CASE WHEN {last.conditions[0]} THEN 1 END) = 0"
+            "HAVING count(CASE WHEN d.id = ? THEN 1 END) = 0"
         )
         sql = f"SELECT c.number, c.body, {_HEAD} FROM {tables} WHERE c.number IN ({firsts})"
-        yield from map(_row, database.execute(sql, where.parameters))
+        yield from map(_row, database.execute(sql, [*where.parameters, text]))
 
 
 def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]) -> Iterator[ClaimRow]:
@@ -102,7 +101,8 @@ def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]
         else:
             edited.setdefault(row.source, {}).setdefault(fold(row.claim.person.name), []).append(row)
     for head, people in edited.items():
-        texts = list(dropwhile(lambda one: one[0].id != head.id, history(database, head.key)))
+        texts = history(database, head.key)
+        del texts[: [one.id for one, _ in texts].index(head.id)]
         bodies = _claims_on(database, moment, head.key, people)
         for person, his in people.items():
             # Decoded person by person: all claims of a long blog at once keep the garbage collector busy.

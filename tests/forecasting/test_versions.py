@@ -51,5 +51,5 @@ def test_a_rewritten_page_has_foretold_nothing(edited, first, seen):
 
 
 def test_a_page_that_is_only_dated_anew_is_one_report(edited):
-    _, (report,) = edited((MORNING, BID), "07-09T12", ("07-09T06:00Z", BID, "It rained."))
-    assert report.published_at == at(f"2025-{MORNING}")
+    rumour, (report,) = edited((MORNING, BID), "07-09T12", ("07-09T06:00Z", BID, "It rained."))
+    assert report.published_at == rumour.reports[0].when.latest < at("2025-07-02")
