@@ -105,7 +105,7 @@ def _dated(database: Database, moment: datetime | None, rows: Iterable[ClaimRow]
         del texts[: [one.id for one, _ in texts].index(head.id)]
         bodies = _claims_on(database, moment, head.key, people)
         for person, his in people.items():
-            # Decoded person by person: all claims of a long blog at once keep the garbage collector busy.
+            # Decoded person by person: the versions of a long blog hold tens of thousands of claims.
             versions = [
                 Version(one, text, [*map(_CLAIM.decode, bodies.get((one.id, person), ()))]) for one, text in texts
             ]
