@@ -34,7 +34,7 @@ def build_world(
 ) -> World:
     """Everything that forecasts look things up in; clubs' own announcements among the outcomes.
 
-    `claims` are those of all versions of the articles, `history` has their texts; `judged` are the verdicts on who is who.
+    `claims` are of all versions of the articles, `history` has their texts; `judged` are the verdicts on who is who.
     """
     names = Names(register)
     calendar = register.calendar
