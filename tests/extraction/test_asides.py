@@ -140,3 +140,9 @@ def test_a_tournament_is_no_seller() -> None:
 def test_a_spell_that_is_over(language: str, text: str, years: tuple[str | None, str | None]) -> None:
     (spell,) = (claim.spell for claim in read(text, DAY, language) if claim.spell)
     assert (spell.start, spell.end, spell.ended) == (*years, True)
+
+
+def test_the_next_summer_window_is_not_the_next_window() -> None:
+    when = move("es", "El Sevilla quiere fichar a Tom Harkin en la próxima ventana de verano.", "2025-11-12").when
+    assert when is not None
+    assert when.window == "2026-summer"

@@ -152,3 +152,16 @@ def test_a_bare_signature_is_a_move_of_whom_the_register_has_elsewhere(who: str,
 
 def test_who_has_been_there_since_his_youth_renews() -> None:
     assert [claim.kind for claim in steps("Bukayo Saka signs four-year deal with Arsenal", DAY)] == ["stay"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Leeds rejected Tom Harkin's transfer request in 2019.",
+        "Reports that Leeds have rejected Tom Harkin's transfer request are false.",
+        "Leeds rejected Tom Harkin's transfer request. Now they have sold him.",
+    ],
+)
+def test_a_refused_request_that_is_not_all_the_news_settles_nothing(text: str) -> None:
+    assert "exit_refused" in entries(text)
+    assert "exit from Leeds United rejected" not in map(in_short, steps(text, DAY))

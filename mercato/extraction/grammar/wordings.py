@@ -44,12 +44,18 @@ class Meaning(NamedTuple):
     group: str
     traits: Trait = Trait.NONE
     qualifier: Qualifier | None = None
+    at_home: tuple[ClaimKind, Stage] | None = None
+    """What the words tell of somebody and his own club."""
 
 
 def _qualifying(
     kinds: tuple[ClaimKind, ...], wrong: tuple[Stage, ...], right: tuple[Stage, ...], traits: Trait = Trait.NONE
 ) -> Meaning:
     return Meaning("qualifiers", traits, Qualifier(kinds, wrong, right))
+
+
+def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
+    return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
 _S = Stage
@@ -78,6 +84,10 @@ MEANINGS = {
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "buyers": Meaning("parts"),
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
+    "exit_off": _at_home(ClaimKind.EXIT, _S.WITHDRAWN),
+    "exit_refused": _at_home(ClaimKind.EXIT, _S.REJECTED),
+    "signed_on": _at_home(ClaimKind.STAY, _S.DONE),
+    "sporting": Meaning("parts"),
     "former_clubs": Meaning("parts"),
     "kept": Meaning("parts", Trait.AFFIRMS),
     "newcomers": Meaning("parts", Trait.NO_STAY),

@@ -13,7 +13,8 @@ from collections.abc import Collection, Sequence
 import numpy as np
 
 from mercato.extraction.grammar.frames import STAYING
-from mercato.extraction.grammar.wordings import Trait
+from mercato.extraction.grammar.items import ItemKind
+from mercato.extraction.grammar.wordings import MEANINGS, Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.wordings import Wording
@@ -52,11 +53,14 @@ class Parts:
             "kept": self._kept, "signed": self._no_stay, "team_mates": self._team_mate, "abroad": self._abroad,
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
-            "offering": self._offering, "partings": self._parting,
+            "offering": self._offering, "partings": self._parting, "sporting": self._sporting,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
                 correct(wording)
+        for wording in wordings:
+            if step := MEANINGS[wording.name].at_home:
+                self._at_home(wording, *step)
         for sentence in self._trace.sentences:
             for draft in sentence.drafts:
                 if draft.kind is _STAY and _rules_out_parting(sentence.events):
@@ -127,18 +131,51 @@ class Parts:
     def _parting(self, wording: Wording) -> None:
         """Who talks with a club about leaving is its player, where a brief text has no other club or player."""
         being = wording.sole_player(self._candidates, self._has_step)
-        clubs = {at: one.club for at, one in self._his[being].items() if one.club}
-        leaving = self._find(being, _EXIT)
-        if being is None or leaving is None or len(clubs) != 1 or len(self._trace.sentences) > _BRIEF:
-            return
-        ((own, club),) = clubs.items()
-        sentence = self._trace.sentences[wording.sentence]
-        is_wanted = any(event.frame in _COURTING for event in sentence.events) and wording.first(ClubName) is None
-        if is_wanted or self._is_new_to(being, club) or not self._candidates.is_named_in(club.key, wording.sentence):
-            return
-        if not self._likely(being, _STAY):
+        own, leaving = self._only_club(being, wording), self._find(being, _EXIT)
+        if own is not None and leaving is not None and not self._likely(being, _STAY):
             self._hand_over(own, leaving)
             self._home[own] = math.inf
+
+    def _at_home(self, wording: Wording, kind: ClaimKind, stage: Stage) -> None:
+        """A step between somebody and the only club of a brief text, which the words name as his."""
+        being = wording.sole_player(self._candidates, self._has_step)
+        own, told = self._only_club(being, wording), self._find(being, kind)
+        if own is None or told is None or not self._is_all_the_news(wording):
+            return
+        for wrong in (own, *self._likely(being, _STAY if kind is _EXIT else _EXIT)):  # who may not go is heard to stay
+            self._hand_over(wrong, told)
+        self._claimed[told], self._home[own] = max(self._claimed[told], _SURE), math.inf
+        self._ruled_out[told] = set(Stage) - {stage}
+
+    def _sporting(self, wording: Wording) -> None:
+        """A goal is "signed" and an ankle "monitored": no move of one who is named for nothing else."""
+        being, events = wording.last(Being), (event for sentence in self._trace.sentences for event in sentence.events)
+        is_all = self._is_named_once(being) and all(_meets(*event.span, [wording]) for event in events)
+        if is_all and len(self._candidates.clubs) == 1:  # a club that watches another's player is a suitor
+            for move in self._likely(being, _MOVE):
+                self._claimed[move] = -math.inf
+
+    def _only_club(self, being: Being | None, wording: Wording) -> int | None:
+        """The move to the one club of a brief text, if that stands beside the words and may be his own."""
+        clubs = {at: one.club for at, one in self._his[being].items() if one.club}
+        if being is None or len(clubs) != 1 or len(self._trace.sentences) > _BRIEF:
+            return None
+        ((own, club),) = clubs.items()
+        events = self._trace.sentences[wording.sentence].events
+        is_wanted = any(event.frame in _COURTING for event in events) and wording.first(ClubName) is None
+        is_beside = self._candidates.is_named_in(club.key, wording.sentence)
+        return own if is_beside and not (is_wanted or self._is_new_to(being, club)) else None
+
+    def _is_all_the_news(self, wording: Wording) -> bool:
+        """Whether words are the one step of a text's last sentence, with no question, time, deal or "but" beside."""
+        sentence = self._trace.sentences[wording.sentence]
+        if sentence is not self._trace.sentences[-1] or sentence.row.is_question:
+            return False
+        if any(mark.entry.category in ("when", "deal") for mark in sentence.marks):
+            return False
+        behind = (node for node in sentence.nodes if node.start >= wording.end)
+        turns = any(node.has("contrasts") or node.tag is ItemKind.DATE for node in behind)
+        return not turns and all(_meets(*event.span, [wording]) for event in sentence.events)
 
     def _buyer(self, wording: Wording) -> None:
         """Buyer and seller change places where the network has the buyer for his club."""

@@ -200,6 +200,13 @@ parts:
     - "seine wahl fiel .. auf <club>"
     - "rennen machte|macht [aber]|[jetzt]? [aber]? <club>"
     - "den zuschlag erhielt|bekam [aber]|[jetzt]? [aber]? <club>"
+  exit_refused:
+    - "<club> verweigert|verweigerte|verwehrt|verwehrte <person> die freigabe .|,"
+    - "verweigert|verweigerte|verwehrt|verwehrte <club> <person> die freigabe .|,"
+    - "<club> lehnt|lehnte den? wechselwunsch|transferwunsch von <person> ab"
+  signed_on:
+    - "unterschreibt|unterschrieb für ein_weiteres_jahr|eine_weitere_saison [bei] <club>"
+    - "für ein_weiteres_jahr|eine_weitere_saison [bei] <club> unterschrieben"
   former_clubs:
     - "ausgebildet [bei] <club>"
     - "ausgebildet wurde .. [bei] <club>"

@@ -198,6 +198,15 @@ parts:
     - "but .. ended up joining|at <club>"
     - "before|until <club> hijacked|swooped"
     - "been|were beaten|pipped to .. <person> [aged]? by <club>"
+  exit_refused:
+    - "<club> have|has? reject|rejects|rejected|refuse|refuses|refused|turn_down|turned_down|knocked_back a|his|her|<person>_'s? formal|written? transfer_request|request_to_leave|request_for_a_move"
+  exit_off:
+    - "departure|exit from <club> has? collapsed|fallen_through|fell_through|broken_down"
+  signed_on:
+    - "has signed on|up? for another|a_further|one_more season|year at|with <club>"
+  sporting:
+    - "monitor|monitoring|assess|assessing the fitness of <person>"
+    - "monitor|monitoring|assess|assessing <person> 's fitness|injury|ankle|knee|hamstring|calf|groin"
   former_clubs:
     - "on loan at|with <club> [back]"
     - "[back] on loan at|with <club>"

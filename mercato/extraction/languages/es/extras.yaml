@@ -2,7 +2,7 @@
 when:
   summer_this: ["este verano", "este mismo verano"]
   summer_coming: ["en verano", "en el mercado de verano", "en el mercado estival", "a mitad de año", "para|al el? mercado de verano", "al verano", "en la ventana estival", "en la ventana de verano"]
-  summer_ahead: ["el próximo verano", "próximo verano", "el verano que viene", "próxima ventana estival", "próximo mercado de fichajes estival|de_verano"]
+  summer_ahead: ["el próximo verano", "próximo verano", "el verano que viene", "próxima ventana estival|de_verano", "próximo mercado de fichajes estival|de_verano"]
   summer_next: ["el verano siguiente", "mediados|mitad del próximo_año|año_que_viene"]
   winter_next: ["a principios|comienzos del próximo año", "a principios|comienzos del año que viene", "principios|comienzos|inicios|inicio del próximo_año|año_que_viene|año_próximo"]
   window_last: ["pasado|último mercado"]

@@ -213,6 +213,16 @@ parts:
     - "pero [él]? [al_final]? [elegido] ir|irse|marcharse al|a <club>"
     - "pero [al_final]? se lo llevó|quedó <club>"
     - "rechaza|rechazó al|a <club> por <club>"
+  exit_refused:
+    - "<club> rechaza|rechazó|ha_rechazado|deniega|denegó|ha_denegado la|el|su petición|solicitud|pedido de salida|traspaso"
+    - "<club> le niega|negó la salida|carta_de_libertad a <person>"
+  exit_off:
+    - "se frustra|frustró|cae|cayó|ha_frustrado|ha_caído la salida de <person> del|de <club>"
+  signed_on:
+    - "<person> firma|firmó|ha_firmado por otra_temporada|otro_año|<length>_más con <club>"
+  sporting:
+    - "gol|tanto|doblete|triplete firmado por <person>"
+    - "sigue|vigila de_cerca? la|el lesión|tobillo|rodilla|estado_físico de <person>"
   former_clubs:
     - "formado|formada en <club>"
     - "formado|formada|formó|criado|surgido|surgió en|de [cantera] de|del <club>"

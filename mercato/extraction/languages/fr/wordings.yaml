@@ -196,6 +196,14 @@ parts:
     - "s' est fait chiper|souffler|piquer <person> par <club>"
     - "<club> a été pris de vitesse par <club> pour <person>"
     - "<club> a été pris de vitesse par <club> dans le dossier"
+  exit_refused:
+    - "<club> refuse|a_refusé un|son|tout bon de sortie"
+    - "<club> rejette|a_rejeté|refuse|a_refusé la|sa demande de départ|transfert"
+  signed_on:
+    - "a signé pour <length>|une_saison|un_an de_plus|supplémentaire|supplémentaires à|au|avec <club>"
+  sporting:
+    - "but|doublé|triplé signé par? <person>"
+    - "surveille de_près? la|le|l' cheville|genou|cuisse|état_de_santé de|d' <person>"
   former_clubs:
     - "prêté|prêt [a] <club> [passee]"
     - "prêté [passee] [a] <club>"

@@ -185,6 +185,15 @@ parts:
     - "rifiuta|rifiutato|snobba <club> per <club>"
     - "si è fatto|fatta|visto|vista soffiare|sfilare|scippare <person> [da] <club>"
     - "si è fatto|fatta|visto|vista portare via <person> [da] <club>"
+  exit_refused:
+    - "<club> respinge|rifiuta|ha_respinto|ha_rifiutato|ha_bocciato la richiesta di cessione"
+  exit_off:
+    - "salta|saltata|sfuma|sfumata la risoluzione|rescissione tra|con|col <club>"
+  signed_on:
+    - "ha firmato per un_altro_anno|un'_altra_stagione con|col <club>"
+  sporting:
+    - "gol|rete|doppietta|tripletta firmato|firmata da? <person>"
+    - "monitora|monitorano|monitorando le condizioni fisiche? di <person>"
   former_clubs:
     - "cresciuto|formatosi [in] <club> ."
     - "cresciuto|formatosi [in] <club> , <person>|è|ha|arriva|firmerà"

@@ -206,6 +206,14 @@ parts:
     - "mas foi ultrapassado|ultrapassada pelo|pela <club> .|,"
     - "foi batido|superado pelo|pela <club> na corrida|disputa por"
     - "perde|perdeu para <club> a corrida|disputa por"
+  exit_refused:
+    - "<club> rejeitou|rejeita|recusou|recusa|negou o? pedido de saída|rescisão"
+    - "<club> rejeitou|rejeita|recusou|recusa|negou o? pedido de <person> para sair|ser_negociado .|,"
+  signed_on:
+    - "assina|assinou por mais <length>|uma_temporada|uma_época|um_ano com|pelo|pela <club>"
+  sporting:
+    - "golo|gol|bis assinado por <person>"
+    - "monitora|monitoriza|acompanha o|a tornozelo|joelho|lesão|condição_física de <person>"
   former_clubs:
     - "revelado|revelada|lançado|lançada pelo|pela <club> ,|e|.|que"
     - "formado|formada [em]|pelo|pela <club> .|que"
