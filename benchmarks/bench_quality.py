@@ -44,6 +44,7 @@ SETS = {
     "held_out/lists": "corpus, lists",
     "held_out/tickers": "corpus, tickers",
     "held_out/deals": "corpus, deals",
+    "held_out/leads": "corpus, leads",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",
