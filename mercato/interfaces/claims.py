@@ -16,6 +16,7 @@ from mercato.model.languages import is_foreign, language_codes
 from mercato.rumours.contracts import NEWEST_CONTRACTS, Held, contracts_of
 from mercato.rumours.entries import EntryMaker, with_sides
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.meant import other_names
 from mercato.rumours.reading import parts
 from mercato.rumours.verdicts import judged, verdicts
 
@@ -55,7 +56,7 @@ def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | 
     ask = partial(_of_any_side, book, publishers=publishers)
     found = _without_namesakes(book, asked.person, ask, asked) if asked.person in book.register.people else ask(asked)
     if asked.person:
-        names, is_his = book.other_names(asked.person)
+        names, is_his = other_names(book, asked.person)
         for name in names:
             found += _those(is_his, ask, replace(asked, person=name))
     return _newest(found, asked.limit)

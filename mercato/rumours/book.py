@@ -11,7 +11,7 @@ from itertools import islice
 from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
-from mercato.ledger import ClaimFilter, Ledger, LedgerView, StoredClaim
+from mercato.ledger import ClaimFilter, Ledger, LedgerView
 from mercato.model import ClaimKind, ClubRef, Deal, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
@@ -27,7 +27,7 @@ from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
 from mercato.rumours.ids import rumour_id
 from mercato.rumours.joining import join
-from mercato.rumours.names import PLAIN, block_of, is_plain
+from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
@@ -100,6 +100,11 @@ class RumourBook:
         """The ledger as it stood at the book's moment."""
         return self.ledger.as_of(self.moment) if self.moment else self.ledger
 
+    @property
+    def has_tables(self) -> bool:
+        """Whether the derived tables can be asked as they are: they are of today, and may be behind."""
+        return self.moment is None and self._store.is_usable
+
     def due(self) -> Due:
         """What of the ledger the derived tables have yet to take in."""
         return self._store.due()
@@ -148,7 +153,7 @@ class RumourBook:
         """The rumour of an id, a former one too, or of its beginning. Raises NotFound, and Misused for several."""
         found = self._beginning(prefix) if prefix else []
         if not found:
-            why = prefix and self.moment is None and self._store.is_usable and why_gone(self.ledger.database, prefix)
+            why = prefix and self.has_tables and why_gone(self.ledger.database, prefix)
             advice = why or "`mercato rumours` lists them"
             raise NotFound(f"No rumour has an id that begins with {prefix!r}; {advice}.")
         if len(found) > 1:
@@ -256,29 +261,6 @@ class RumourBook:
         had = (key for key in keys if rumour_id(key, rumour.kind, rumour.club, rumour.window) in rumour.aliases)
         return [rumour.person, *had]
 
-    def other_names(self, name: str) -> tuple[list[str], Callable[[StoredClaim], bool]]:
-        """The ids and names under which further claims on a person may stand, and whether a claim is on that person.
-
-        Nothing is joined for it. Spellings that only joining finds to be one count as far as the store has them.
-        """
-        known = judged(verdicts(self.ledger.database, self.moment), self.names)
-        called = [person.id for person in self.register.people_called(name)]
-        is_key = name in self.register.people or name.startswith(PLAIN)
-        nodes = {known.key(key) for key in ([name] if is_key else called or [PLAIN + fold(name)])}
-        if self.moment is None and self._store.is_usable:
-            his = "SELECT person FROM rumour_person WHERE block = ? AND node = ?"
-            sql = f"SELECT node FROM rumour_person WHERE person IN (SELECT CAST(? AS TEXT) UNION {his})"
-            rows = [row for node in nodes for row in self.ledger.database.execute(sql, (node, block_of(name), node))]
-            nodes |= {str(node) for (node,) in rows}
-        keys = nodes | {key for key, person in known.same.items() if person in nodes}
-        names = {key.removeprefix(PLAIN).partition("@")[0] if is_plain(key, self.register) else key for key in keys}
-        for person in filter(None, map(self.register.people.get, keys)):
-            names |= {fold(one) for one in (person.name, *(other.text for other in person.names))}
-        # Who asks for some words finds all names that hold them.
-        further = [one for one in names if not any(f" {part} " in f" {one} " for part in names - {one} | {fold(name)})]
-        maker = EntryMaker(self.names, known)
-        return sorted({*further} - {name, ""}), lambda stored: maker.entry(0, stored.claim, stored.source).node in nodes
-
     def _beginning(self, prefix: str) -> list[Rumour]:
         """The rumours whose ids begin so; where there is none, those that once had such an id."""
         if self.moment is None and self._is_stored():
@@ -366,6 +348,10 @@ class RumourBook:
             made = join(rows, maker, known, self._store.prints)
             self._made = sorted(made, key=lambda r: (r.last_news.when.latest, r.id), reverse=True)
         return self._made
+
+    def fits(self, rumour: Rumour, asked: RumourFilter) -> bool:
+        """Whether a filter lets a rumour through, whatever its status; it need not be one of the book's."""
+        return self._sieve.fits(rumour, asked)
 
     def is_club(self, name: str, key: str, said: str) -> bool:
         """Whether a name or id means the club of a key that was called so."""

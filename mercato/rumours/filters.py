@@ -103,7 +103,7 @@ class Sieve:
 
     def _is_part_of_known(self, name: str) -> bool:
         """Whether the words stand in the name of a club of the register."""
-        return _has_words((fold(club.name) for club in self._register.clubs.values()), name)
+        return has_words((fold(club.name) for club in self._register.clubs.values()), name)
 
     def fits(self, rumour: Rumour, asked: RumourFilter) -> bool:
         """Whether a filter lets a rumour through; its status, which depends on the day, is not looked at."""
@@ -112,7 +112,7 @@ class Sieve:
             goal, source = [], [*goal, *source]
         # Each is worked out only where it is asked for: a club's page looks at hundreds of rumours.
         checks: Sequence[tuple[object, Callable[[], bool]]] = (
-            (asked.person, lambda: rumour.person == asked.person or _has_words(words_of(rumour), asked.person or "")),
+            (asked.person, lambda: rumour.person == asked.person or has_words(words_of(rumour), asked.person or "")),
             (asked.people, lambda: rumour.person in asked.people),
             (asked.to, lambda: self.is_one(asked.to, goal) and rumour.kind is ClaimKind.MOVE),
             (asked.from_, lambda: self.is_one(asked.from_, source)),
@@ -134,7 +134,7 @@ class Sieve:
         key = self.club_key(name)
         if not is_plain(key, self._register):
             return any(club == key for club, _ in clubs)
-        return _has_words((fold(said) for _, said in clubs), name)
+        return has_words((fold(said) for _, said in clubs), name)
 
 
 def longest_word(name: str) -> str:
@@ -148,5 +148,6 @@ def words_pattern(name: str) -> str:
     return f"% {escaped} %"
 
 
-def _has_words(texts: Iterable[str], words: str) -> bool:
+def has_words(texts: Iterable[str], words: str) -> bool:
+    """Whether some words stand whole in one of some folded texts."""
     return any(f" {fold(words)} " in f" {text} " for text in texts)

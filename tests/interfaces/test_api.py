@@ -309,16 +309,17 @@ def test_a_body_of_no_announced_length_is_limited_too(own_client: TestClient) ->
     assert response.status_code == 413
 
 
-def test_a_verdict_joins_two_names(own_client: TestClient) -> None:
+@pytest.mark.parametrize("called", ["Jon Doename", "Doename"])
+def test_a_verdict_joins_two_names(own_client: TestClient, called: str) -> None:
     for name in ("Jon Doename", "Giovanni Unlikename"):
         text = f"Juventus are in talks to sign goalkeeper {name}."
         own_client.post(f"{API}/documents", json=DOCUMENT | {"text": text}, headers=BEARER)
     assert len(data(own_client, "/rumours")) == 2
-    verdict = {"one": "Jon Doename", "other": "Giovanni Unlikename", "same": True, "author": "me"}
+    verdict = {"one": called, "other": "Giovanni Unlikename", "same": True, "author": "me"}
     given = own_client.post(f"{API}/verdicts", json=verdict, headers=BEARER)
     assert given.status_code == 201, given.text
     assert len(data(own_client, "/rumours")) == 1
-    twice = own_client.post(f"{API}/verdicts", json=verdict | {"other": "Jon Doename"}, headers=BEARER)
+    twice = own_client.post(f"{API}/verdicts", json=verdict | {"other": called}, headers=BEARER)
     assert twice.status_code == 400
 
 

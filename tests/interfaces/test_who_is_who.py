@@ -141,3 +141,18 @@ def test_a_source_is_found_by_the_names_that_the_api_takes(at_home, asked):
     at_home.say(DAY, "Daily Mail", move(VARNEK, "Arsenal", "Ajax"))
     assert at_home.rows("source", asked)[0]["name"] == "Daily Mail"
     assert "Daily Mail" in at_home.page(f"/api/v1/records?source={asked}")
+
+
+def test_a_journalist_is_found_by_his_surname(at_home):
+    at_home.say(DAY, "Fabrizio Romano", move(VARNEK, "Arsenal", "Ajax"))
+    at_home.say(DAY, "Football Italia", move(BRAZDA, "Arsenal", "Ajax"))
+    assert at_home.rows("source", "Romano")[0]["name"] == "Fabrizio Romano"
+    assert "Fabrizio Romano" in at_home.page("/api/v1/records?source=Romano")
+    assert "Football Italia" not in at_home.page("/api/v1/records?source=Italia")
+
+
+@pytest.mark.parametrize("surname", ["Varnek", "Brazda"])
+def test_claims_on_a_surname_follow_a_merge(at_home, surname):
+    at_home.say(DAY, "Marca", move(VARNEK, "Arsenal"), move(BRAZDA, "Chelsea"), move(ZUBEK, "Everton"))
+    at_home.run("merge", VARNEK, BRAZDA)
+    assert {row["person"] for row in at_home.rows("claims", "--person", surname)} == {VARNEK, BRAZDA}

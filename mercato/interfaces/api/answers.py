@@ -26,7 +26,7 @@ from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name, is_name
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
-from mercato.rumours.spellings import Spellings
+from mercato.rumours.meant import sources_meant
 
 NEWEST_CLAIMS = 50
 """Claims shown of a source, a person or a club; `/claims` has them all."""
@@ -194,10 +194,8 @@ def newest_claims(
 
 def records_of_source(publishers: Publishers, records: list[dict[str, Any]], name: str) -> list[dict[str, Any]]:
     """Of the kept records that of a source, by any of its names."""
-    key = publishers.key(name)
-    spellings = Spellings(publishers.names.register, (record["source"] for record in records))
-    keys = {key, spellings.first(key), fold(name), fold(publishers.names.source_name(key, name))}
-    return [record for record in records if record["source"] in keys or fold(record["name"]) in keys]
+    keys = sources_meant(publishers.names, {record["source"]: record["name"] for record in records}, name)
+    return [record for record in records if record["source"] in keys]
 
 
 def kept_forecasts_of(

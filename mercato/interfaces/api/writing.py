@@ -131,10 +131,11 @@ def add_outcome(sent: NewOutcome, desk: AtDesk) -> Response:
 @router.post("/verdicts", response_model=Answer[VerdictGiven], status_code=201, tags=["people"])
 def add_verdict(sent: NewVerdict, desk: AtDesk) -> Response:
     """Say that two names are one person, or are not. The last word on a pair holds."""
+    from mercato.rumours.meant import person_meant
     from mercato.rumours.verdicts import VerdictKind, give
 
     with desk.book() as book:
-        one, other = book.person_key(sent.one), book.person_key(sent.other)
+        one, other = (person_meant(book, person).key for person in (sent.one, sent.other))
         number = give(
             book.ledger, book.names, VerdictKind.SAME if sent.same else VerdictKind.APART, one, other, sent.author
         )

@@ -80,21 +80,11 @@ def _judge(
 
 def _key(book: RumourBook, person: str) -> str:
     """The key for what a user calls somebody. Says so where a verdict on it would change nothing so far."""
-    from mercato.model.folding import fold
-    from mercato.rumours.filters import RumourFilter
+    from mercato.rumours.meant import person_meant
 
-    key = book.person_key(person)
-    if key in book.register.people or book.rumours(RumourFilter(people=frozenset([key]), limit=1)):
-        return key
-    name, _, club = (part.strip() for part in person.partition("@"))
-    found = book.rumours(RumourFilter(person=name, club=club or None))
-    names = sorted({said for rumour in found for said in rumour.names})
-    if not found:
+    key, is_known = person_meant(book, person)
+    if not is_known:
         say(f"Neither the register nor any rumour has {person!r} so far. Is it spelt as the texts do?")
-    elif fold(name) not in map(fold, names):
-        if len({rumour.person for rumour in found}) > 1:
-            raise Misused(f"{name!r} may be any of {', '.join(names)}. Give the whole name.")
-        return book.person_key(f"{found[0].person_name} @ {club}") if club else found[0].person
     return key
 
 

@@ -73,16 +73,14 @@ def source(
 
     from mercato.model.folding import fold
     from mercato.register import load_register
+    from mercato.rumours.meant import sources_meant
     from mercato.rumours.names import Names
-    from mercato.rumours.spellings import Spellings
 
     found = _all(ledger_file, by_date, since, until)
-    by_name = {fold(key): record for record in found for key in (record.source, record.name)}
-    register = load_register()
-    spellings = Spellings(register, (record.source for record in found))
-    keys = map(fold, (name, spellings.first(name), Names(register).outlet_key(name, None)))
-    record = next((by_name[key] for key in keys if key in by_name), None)
+    keys = sources_meant(Names(load_register()), {record.source: record.name for record in found}, name)
+    record = next((one for one in found if one.source in keys), None)
     if record is None:
+        by_name = {fold(key): one for one in found for key in (one.source, one.name)}
         near = difflib.get_close_matches(fold(name), by_name, n=3)
         raise NotFound(f"No source {name!r} has told a rumour here.", tuple(by_name[key].name for key in near))
     if as_json:
