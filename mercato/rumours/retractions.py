@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
@@ -18,6 +19,9 @@ from mercato.rumours.reading import ClaimRow
 from mercato.rumours.slips import is_meant
 from mercato.rumours.verdicts import Judged
 
+_BREAKS_OFF = " .…[]()"
+_GOES_ON = re.compile(r"(?<=[\w,]),? ?\w")
+
 _Stories = dict[tuple[object, ...], list[str]]
 """The ids of a text's claims by person, kind and destination, as it calls them."""
 
@@ -26,17 +30,20 @@ def all_changes(book: RumourBook, since: datetime, count: int | None = None) -> 
     """The reports with news and the retractions since a moment, the latest first; all of them, or so many."""
     found = book.latest_changes(since, count) if count else book.changes(since)
     since = found[-1].at if len(found) == count else since
-    # Derived tables are of today, and stay behind for good in a ledger that may only be read.
-    has_tables = book.moment is None and book.ledger.database.has_table("rumour_dropped")
-    is_stored = has_tables and (book.lags or not book.due().articles)
+    return sorted([*found, *retractions(book, since)], key=lambda change: change.at, reverse=True)[:count]
+
+
+def retractions(book: RumourBook, since: datetime) -> Iterator[Change]:
+    """The reports that were edited away since a moment and not told again, article by article."""
+    # The tables stay behind for good in a ledger that may only be read.
+    is_stored = book.has_tables and (book.lags or not book.due().articles)
     edited = "SELECT article FROM rumour_dropped" if is_stored else "SELECT key FROM document WHERE version > 1"
     sql = f"SELECT DISTINCT key FROM sighting WHERE key IN ({edited}) AND seen_at >= ? ORDER BY key"
     for (article,) in book.ledger.database.execute(sql, (stamp(since),)):
-        found += _retractions(book, str(article), since)
-    return sorted(found, key=lambda change: change.at, reverse=True)[:count]
+        yield from _lost_by(book, str(article), since)
 
 
-def _retractions(book: RumourBook, article: str, since: datetime) -> Iterator[Change]:
+def _lost_by(book: RumourBook, article: str, since: datetime) -> Iterator[Change]:
     """What an article has lost since a moment and not told again, each report as its last text alone gives it."""
     maker = EntryMaker(book.names)
     later: _Stories = {}
@@ -73,12 +80,20 @@ def _taken_back(book: RumourBook, maker: EntryMaker, ids: set[str], old: str, ne
     if not all(any(_is_one_person(entry, one) for one in before) for entry in after if entry.is_rumour):
         return  # it goes on to other people: the next day's column, a ticker whose old posts fall off
     was, text = (book.view.document(id_).document.text for id_ in (old, new))
+    if _is_cut_short(was, text):
+        return
     for entry in (entry for entry in before if entry.claim.id in ids):
         his = {(one.claim.kind, one.club) for one in after if _is_one_person(entry, one)}
         is_told = (entry.claim.kind, entry.club) in his or any(is_meant(entry, one, book.register) for one in after)
         sentences = Version(entry.source, was, [entry.claim]).sentences(entry.claim)
         if not is_told and not all(one in text for one in sentences):
             yield entry
+
+
+def _is_cut_short(was: str, text: str) -> bool:
+    """Whether only a beginning is left, as of a teaser or a broken download: under half, or up to mid-sentence."""
+    left = text.rstrip(_BREAKS_OFF)
+    return was.startswith(left) and (2 * len(left) < len(was) or _GOES_ON.match(was, len(left)) is not None)
 
 
 def _is_one_person(one: Entry, other: Entry) -> bool:

@@ -25,6 +25,7 @@ from mercato.sources.post import NotDelivered
 from tests.interfaces.test_alerts import LONG_AGO, NOW, alert, delivery, hook, mail_server
 
 BID = "Arsenal have made a £40m bid for Aston Villa striker Ollie Watkins."
+REMOVED = "This article has been taken down."
 
 
 class Fan:
@@ -33,9 +34,9 @@ class Fan:
     def __init__(self, home: Path, capsys: pytest.CaptureFixture[str]) -> None:
         self.home, self.capsys = home, capsys
 
-    def wants(self, *options: str) -> str:
+    def wants(self, *options: str, name: str = "mine") -> str:
         self.capsys.readouterr()
-        assert main(["alerts", "add", "mine", *options, "--to", f"command:tee -a {self.home / 'told'}"]) == 0
+        assert main(["alerts", "add", name, *options, "--to", f"command:tee -a {self.home / 'told'}"]) == 0
         return self.capsys.readouterr().err
 
     def reads(self, text: str, site: str = "thesun.co.uk", days_ago: int = 0, page: str = "watkins-1") -> None:
@@ -55,6 +56,30 @@ class Fan:
 def fan(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Fan:
     monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
     return Fan(tmp_path, capsys)
+
+
+def test_a_report_and_its_retraction_are_each_told_once(fan: Fan) -> None:
+    fan.wants("--club", "Aston Villa", "--on", "news", "--on", "retraction")
+    fan.reads(BID)
+    (news,) = fan.told()
+    fan.reads(REMOVED)
+    (gone,) = fan.told()
+    assert (gone["event"], gone["title"], gone["words"]) == ("retraction", f"Edited away: {news['title']}", BID)
+    fan.reads(f"{REMOVED} We are sorry.")
+    assert fan.told() == []
+
+
+@pytest.mark.parametrize(
+    ("option", "fitting", "other"),
+    [("club", "Arsenal", "Chelsea"), ("stage", "talks", "agreed"), ("outlet", "Sun", "Marca")],
+)
+def test_retractions_are_narrowed_as_news_are(fan: Fan, option: str, fitting: str, other: str) -> None:
+    fan.wants("--on", "retraction", f"--{option}", fitting)
+    fan.wants("--on", "retraction", f"--{option}", other, name="other")
+    fan.wants(f"--{option}", fitting, name="only news")
+    fan.reads(BID)
+    fan.reads(REMOVED)
+    assert [one["rule"] for one in fan.told()] == ["mine"]
 
 
 def test_an_edited_article_is_told_again_only_where_it_says_more(fan: Fan) -> None:

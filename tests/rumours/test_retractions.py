@@ -10,6 +10,8 @@ from mercato.rumours.retractions import all_changes
 from tests.rumours.made import at, book
 from tests.rumours.pages import WANTED, sees
 
+RAIN = "It has rained on the training ground all week."
+
 
 @pytest.mark.parametrize(
     ("texts", "days"),
@@ -23,9 +25,15 @@ from tests.rumours.pages import WANTED, sees
         (["Tottenham want Ollie Watkins.", "Tottenham Hotspur want Ollie Watkins."], []),
         ([WANTED, f"{WANTED} It rains."], []),
         ([WANTED, "Chelsea want Gus Watkins."], []),
+        ([f"It rains.\n\n{WANTED}", "It rains."], []),
+        ([f"{RAIN}\n\n{WANTED}", f"{RAIN}\n\nArsenal wa…"], []),
+        ([f"{RAIN}\n\n{WANTED}", RAIN], [2]),
     ],
-    ids=["gone", "another club", "put back", "twice", "slip", "fuller name", "club's name", "not read", "moves on"],
-)
+    ids=[
+        "gone", "another club", "put back", "twice", "slip", "fuller name", "club's name", "not read", "moves on",
+        "a teaser is left", "broken off", "last line gone",
+    ],
+)  # fmt: skip
 def test_when_a_report_is_retracted(ledger: Ledger, register: Register, texts: list[str], days: list[int]) -> None:
     def retracted(since: str, moment: str | None = None) -> list[int]:
         found = all_changes(book(ledger, register, moment), at(since))

@@ -21,7 +21,8 @@ from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Rumour
 from mercato.rumours.book import RumourBook
 from mercato.rumours.entries import EntryMaker
-from mercato.rumours.filters import RumourFilter
+from mercato.rumours.filters import RumourFilter, has_words
+from mercato.rumours.retractions import retractions
 
 if TYPE_CHECKING:
     from mercato.forecasting.forecasts import Forecast
@@ -49,7 +50,7 @@ class Alert:
 
 def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Alert]:
     """The alerts of a rule on reports that became known since a moment, the oldest first."""
-    if not set(rule.events) - {Event.PROBABILITY}:
+    if not set(rule.events) - {Event.PROBABILITY, Event.RETRACTION}:
         return
     asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds, changed_since=since)
     found = [
@@ -68,6 +69,21 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
             alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
             # With another stage or other facts an article is news again, but no further origin.
             yield replace(alert, key=_key(*about), other_key=key) if _is_only_origin(rule, rumour, report) else alert
+
+
+def from_retractions(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Alert]:
+    """The alerts of a rule on reports that were edited away since a moment, the oldest first."""
+    if Event.RETRACTION not in rule.events:
+        return
+    asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
+    for change in sorted(retractions(book, since), key=lambda change: change.at):
+        rumour, report = change.rumour, change.report
+        if book.fits(rumour, asked) and _reaches(rumour, report, rule) and _is_from(book, rule.outlet, report):
+            article = book.view.document(report.document_id).document.key
+            key = _key(rule.name, Event.RETRACTION, article, *_about(book, rumour, report))
+            alert = _alert(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
+            body = alert.body | {"retracted_at": change.at.isoformat()}
+            yield replace(alert, title=f"Edited away: {alert.title}", body=body)
 
 
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report, text: str) -> bool:
@@ -95,7 +111,7 @@ def _about(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
 
 def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
     """The first of a rule's events that a report is. An end is no step, so no least stage holds it back."""
-    fits = rule.stage is None or _reaches(rumour, report, rule)
+    fits = _reaches(rumour, report, rule)
     for event in rule.events:
         if _happened(event, rumour, report) and (fits or (event is Event.DENIAL and rule.stage not in ENDS)):
             return event
@@ -108,7 +124,7 @@ def _is_from(book: RumourBook, outlet: str | None, report: Report) -> bool:
         return True
     known = book.names.source_name(Publishers(book.names).key(outlet), "")
     names = (report.outlet, *report.path)
-    return known in names if known else any(_has_words(name, outlet) for name in names)
+    return known in names if known else has_words(map(fold, names), outlet)
 
 
 def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, words: str) -> Alert:
@@ -150,7 +166,7 @@ def _reaches(rumour: Rumour, report: Report, rule: Rule) -> bool:
     stage = report.stage or rumour.stage
     if rule.stage in ENDS:
         return stage is rule.stage
-    return rung(stage) >= rung(rule.stage) >= 0
+    return rule.stage is None or rung(stage) >= rung(rule.stage) >= 0
 
 
 def from_forecasts(
@@ -166,7 +182,7 @@ def from_forecasts(
     own = _own_people(book, rule.club) if rule.club else set()
     named = {filed(rumour.person) for rumour in book.rumours(RumourFilter(person=rule.person))} if rule.person else ()
     for last, said in _newer(forecasts, since):
-        if rule.person and said.person_key not in named and not _has_words(said.person, rule.person):
+        if rule.person and said.person_key not in named and not has_words([fold(said.person)], rule.person):
             continue
         for chance in said.chances:
             old = last.of(chance.outcome) if last else float(chance.outcome == STAY)
@@ -215,10 +231,6 @@ def _crossing(rule: str, figure: float, said: Forecast, chance: Chance, old: flo
         "moment": said.moment.isoformat(),
     }
     return Alert(_key(rule, said.id, chance.outcome), rule, Event.PROBABILITY, title, body)
-
-
-def _has_words(name: str, words: str) -> bool:
-    return f" {fold(words)} " in f" {fold(name)} "
 
 
 def _key(*parts: str) -> str:

@@ -7,7 +7,7 @@ it arrived: it stays as `unsure`, is shown, and is sent again only when a person
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -19,6 +19,7 @@ import apsw
 
 from mercato.errors import LedgerError
 from mercato.interfaces.alerts.finding import Alert
+from mercato.interfaces.alerts.rules import Event
 
 MOST_TRIES = 12
 _OVERLAP = timedelta(hours=1)
@@ -143,14 +144,14 @@ class Outbox:
         return new
 
     def _reports_found(self, rule: str, since: datetime) -> set[tuple[object, ...]]:
-        """Rumour, text and stage of what a rule has found since a moment."""
+        """Rumour, text and step of what a rule has found since a moment."""
         rows = self._db.execute("SELECT body FROM alert WHERE rule = ? AND found_at >= ?", (rule, _text(since)))
         bodies = (json.loads(body) for (body,) in rows)
-        return {(body["rumour"], body["document"], body["stage"]) for body in bodies if "document" in body}
+        return {(body["rumour"], body["document"], _step(body)) for body in bodies if "document" in body}
 
     def _was_told(self, alert: Alert, before: set[tuple[object, ...]]) -> bool:
         """Whether it is known under another key: an upgrade, an import or a new reader changes what keys hold."""
-        reports = ((*ids, alert.body["stage"]) for ids in alert.known_as)
+        reports = ((*ids, _step(alert.body)) for ids in alert.known_as)
         return not before.isdisjoint(reports) or bool(self._value("SELECT 1 FROM alert WHERE key = ?", alert.other_key))
 
     def due(self, now: datetime) -> list[Delivery]:
@@ -236,6 +237,11 @@ class Outbox:
             self._db.execute("COMMIT")
         except apsw.Error as error:
             raise LedgerError(f"{self.path} could not be written: {error}.") from None
+
+
+def _step(body: Mapping[str, object]) -> object:
+    """A report's stage, or that it was edited away: that is told though the report has been."""
+    return Event.RETRACTION if body.get("event") == Event.RETRACTION else body["stage"]
 
 
 def _text(moment: datetime) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from mercato.interfaces.alerts.finding import Alert, from_forecasts, from_rumours
+from mercato.interfaces.alerts.finding import Alert, from_forecasts, from_retractions, from_rumours
 from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
 from mercato.interfaces.alerts.rules import Rule
 from mercato.interfaces.alerts.sending import Send, send
@@ -33,7 +33,8 @@ def find(
     book: RumourBook, rule: Rule, since: datetime, forecasts: Sequence[tuple[datetime, Forecast]] = ()
 ) -> list[Alert]:
     """What a rule finds since a moment."""
-    return [*from_rumours(book, rule, since), *from_forecasts(book, forecasts, rule, since)]
+    on_reports = *from_rumours(book, rule, since), *from_retractions(book, rule, since)
+    return [*on_reports, *from_forecasts(book, forecasts, rule, since)]
 
 
 def take_in(

@@ -25,6 +25,7 @@ class Event(StrEnum):
     NEWS = "news"
     ORIGIN = "origin"
     DENIAL = "denial"
+    RETRACTION = "retraction"
     PROBABILITY = "probability"
 
     @property
@@ -37,6 +38,7 @@ _MEANINGS = {
     Event.NEWS: "a report that brought a new fact, stage or source",
     Event.ORIGIN: "a new independent origin",
     Event.DENIAL: "a denial, a refusal or a withdrawal",
+    Event.RETRACTION: "a report that its outlet has edited away",
     Event.PROBABILITY: "a kept forecast that rose above, or fell below, the figure of `probability`",
 }
 
