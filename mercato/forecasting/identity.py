@@ -68,6 +68,6 @@ def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged) -> Peop
 def _take(mentions: dict[str, Mention], entry: Entry) -> bool:
     """Take an entry into its block; whether it told anything new of its node."""
     mention = mentions.setdefault(entry.node, Mention(entry.node, pinned=entry.pinned))
-    before = (len(mention.names), len(mention.clubs), mention.first)
-    add_mention(mention, entry.claim.person.name, entry.clubs, first_seen(entry))
-    return (len(mention.names), len(mention.clubs), mention.first) != before
+    before = (len(mention.names), len(mention.clubs), len(mention.homes), mention.first)
+    add_mention(mention, entry.claim.person.name, entry.clubs, first_seen(entry), entry.home)
+    return (len(mention.names), len(mention.clubs), len(mention.homes), mention.first) != before

@@ -62,7 +62,7 @@ def people_of(entries: Iterable[Entry], judged: Judged) -> dict[tuple[str, str],
     }
 
 
-def add_mention(mention: Mention, name: str, clubs: Iterable[str], first: str, home: str = "") -> None:
+def add_mention(mention: Mention, name: str, clubs: Iterable[str], first: str, home: str) -> None:
     """Take one more entry into what is known of a node."""
     mention.names.add(fold(name))
     mention.clubs.update(clubs)

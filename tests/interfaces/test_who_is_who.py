@@ -156,3 +156,9 @@ def test_claims_on_a_surname_follow_a_merge(at_home, surname):
     at_home.say(DAY, "Marca", move(VARNEK, "Arsenal"), move(BRAZDA, "Chelsea"), move(ZUBEK, "Everton"))
     at_home.run("merge", VARNEK, BRAZDA)
     assert {row["person"] for row in at_home.rows("claims", "--person", surname)} == {VARNEK, BRAZDA}
+
+
+@pytest.mark.parametrize(("other", "home", "count"), [("Thomas Varnek", "Benfica", 2), ("Jan Tomas Varnek", "Ajax", 1)])
+def test_forecasts_are_on_the_people_of_the_rumours(at_home, other, home, count):
+    at_home.say(DAY, "Marca", move(VARNEK, "Arsenal", "Ajax"), move(other, "Arsenal", home))
+    assert len(at_home.rows("forecast", "--as-of", "2025-07-03")) == len(people(at_home)) == count
