@@ -185,8 +185,8 @@ def _report(entry: Entry, at: datetime, known: datetime, clubs: Mapping[str, boo
 
 
 def with_id(club: ClubRef | None, names: Names) -> ClubRef | None:
-    """A club with the id that its name alone gives it in the rumours."""
-    if club is None or club.id or is_plain(key := names.club_key(club), names.register):
+    """A club with the id that it has in the rumours, also where it was read with none or an outdated one."""
+    if club is None or is_plain(key := names.club_key(club), names.register):
         return club
     return ClubRef(club.name, key)
 

@@ -157,8 +157,9 @@ def _add_names(where: Where, asked: ClaimFilter) -> None:
         where.add(f"(c.person_id = ? OR {_has_words('c.person_folded')})", asked.person, words)
     if asked.club is not None:
         words, names = as_words(fold(asked.club)), [fold(name) for name in asked.club_names]
-        either = [_is_club(f"c.{role}", len(names)) for role in ("to", "from", "club")]
-        where.add(f"({' OR '.join(either)})", *(asked.club, words, *names) * len(either))
+        void = ("", *asked.void_ids) if names else ()
+        either = [_is_club(f"c.{role}", len(names), len(void)) for role in ("to", "from", "club")]
+        where.add(f"({' OR '.join(either)})", *(asked.club, words, *names, *void) * len(either))
     if asked.outlet is not None:
         words = as_words(fold_outlet(asked.outlet))
         cited = (
@@ -168,9 +169,10 @@ def _add_names(where: Where, asked: ClaimFilter) -> None:
         where.add(f"({_has_words('d.outlet_folded')} OR {cited})", words, asked.outlet, words)
 
 
-def _is_club(column: str, names: int) -> str:
-    """By its id, by words of its name, or, without an id, by one of so many whole names."""
-    called = f" OR ({column}_id IS NULL AND {column}_folded IN ({', '.join('?' * names)}))" if names else ""
+def _is_club(column: str, names: int, void: int) -> str:
+    """By its id, by words of its name, or by one of so many whole names where its id is one of the `void`."""
+    has_none = f"COALESCE({column}_id, '') IN ({', '.join('?' * void)})"
+    called = f" OR ({column}_folded IN ({', '.join('?' * names)}) AND {has_none})" if names else ""
     return f"{column}_id = ? OR {_has_words(f'{column}_folded')}{called}"
 
 

@@ -93,6 +93,7 @@ class ClaimFilter:
     - `language`: the ISO 639 code of the texts they are in, "it".
     - `club_names`: whole names that stand for `club` too, in claims that have no id for it.
     - `dated_by`: the moment at which the list begins; what stands above it is left out.
+    - `void_ids`: ids of clubs that count as none for `club_names`.
     """
 
     person: str | None = None
@@ -108,3 +109,4 @@ class ClaimFilter:
     language: str | None = None
     club_names: tuple[str, ...] = ()
     dated_by: datetime | None = None
+    void_ids: tuple[str, ...] = ()

@@ -44,6 +44,12 @@ def name_numbers(database: Database, role: NameRole, texts: Sequence[str]) -> di
     return {str(text): int(str(number)) for text, number in database.execute(sql, (role.value, *texts))}
 
 
+def ids_begun(database: Database, role: NameRole, prefix: str) -> list[str]:
+    """The ids in claims that begin with a prefix."""
+    sql = "SELECT text FROM name WHERE role = ? AND text >= ? AND text < ?"
+    return [str(text) for (text,) in database.execute(sql, (role.value, prefix, prefix + "\U0010ffff"))]
+
+
 def as_written(database: Database, role: NameRole, name: int, text: str, moment: datetime | None) -> str | None:
     """A name, given by number and text, as the newest document of the moment writes it; None where none has it."""
     where = Where(["nd.name = ?"], [name])

@@ -12,6 +12,8 @@ from threading import Lock
 
 from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import ClaimFilter, Ledger, LedgerView
+from mercato.ledger.names import NameRole
+from mercato.ledger.search import ids_begun
 from mercato.model import ClaimKind, ClubRef, Deal, Stage
 from mercato.model.folding import fold
 from mercato.model.reports import Report
@@ -367,7 +369,10 @@ class RumourBook:
         if club is None:
             return asked
         names = {club.name, club.official, *(name.text for name in club.names)} - {""}
-        return replace(asked, club=club.id, club_names=tuple(sorted(n for n in names if self.club_key(n) == club.id)))
+        own = tuple(sorted(name for name in names if self.club_key(name) == club.id))
+        made = ids_begun(self.ledger.database, NameRole.CLUB, PLAIN)
+        gone = tuple(id_ for id_ in made if id_ not in self.register.clubs)  # their rows were corrected
+        return replace(asked, club=club.id, club_names=own, void_ids=gone)
 
     def called(self, name: str) -> str:
         """The register's name for a person's id, or for a club's id or other name; else the name as it is."""

@@ -162,3 +162,14 @@ def test_claims_on_a_surname_follow_a_merge(at_home, surname):
 def test_forecasts_are_on_the_people_of_the_rumours(at_home, other, home, count):
     at_home.say(DAY, "Marca", move(VARNEK, "Arsenal", "Ajax"), move(other, "Arsenal", home))
     assert len(at_home.rows("forecast", "--as-of", "2025-07-03")) == len(people(at_home)) == count
+
+
+def test_a_corrected_club_keeps_its_claims_and_is_one_destination(at_home, listed):
+    for country in ("esp", "por"):
+        listed("name,country", f"Zzyzx,{country}", "Arsenal,arg")
+        at_home.say(DAY, "Marca", move(VARNEK, None) | {"to": ClubRef("Zzyzx", f"n:zzyzx-{country}")})
+    (said,) = at_home.rows("forecast", "--as-of", "2025-07-03")
+    destinations = [chance for chance in said["chances"] if chance["name"] == "Zzyzx"]
+    assert (len(at_home.rows("claims", "--club", "Zzyzx")), len(destinations)) == (2, 1)
+    at_home.say(DAY, "Bild", move(ZUBEK, None) | {"to": ClubRef("Arsenal", "n:arsenal-arg")})
+    assert not at_home.rows("claims", "--club", "Arsenal")
