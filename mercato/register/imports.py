@@ -18,6 +18,7 @@ from mercato.register.matching import (
     ClubMatcher,
     Matcher,
     PeopleMatcher,
+    births_differ,
     club_conflicts,
     name_key,
     person_conflicts,
@@ -102,7 +103,18 @@ def _import_people(path: Path, content: bytes, store: RegisterStore, licence: st
     clubs = _known(shipped.clubs, store.clubs())
     rows = PeopleRows(shipped, ClubMatcher(clubs.values()).named)
     work: _Import[Person] = _Import(source, rows, PeopleMatcher(known.values(), store.apart()), known, person_conflicts)
-    return work.run(Sheet(path, content, rows.columns), store, step)
+    namesakes = _namesakes(store.people_with_made_ids(source.number), known.values())
+    return work.run(Sheet(path, content, rows.columns), store, step, namesakes)
+
+
+def _namesakes(own: list[Person], others: Iterable[Person]) -> list[tuple[str, str]]:
+    """The id of each of a file's people with that of everybody of the same name and another birth."""
+    called: dict[bytes, list[Person]] = {}
+    for person in own:
+        called.setdefault(name_key(person.name), []).append(person)
+    everybody = (*own, *others) if own else ()
+    pairs = ((one, other) for other in everybody for one in called.get(name_key(other.name), ()))
+    return [(one.id, other.id) for one, other in pairs if births_differ(one.born, other.born)]
 
 
 def _import_clubs(path: Path, content: bytes, store: RegisterStore, licence: str, step: Step | None) -> ImportReport:
@@ -192,13 +204,18 @@ class _Import(Generic[R]):
         self.conflicts: list[Conflict] = []
         self.lines: dict[str, int] = {}
 
-    def run(self, sheet: Sheet, store: RegisterStore, step: Step | None) -> ImportReport:
-        """Read, compare and write; the account of it."""
+    def run(
+        self, sheet: Sheet, store: RegisterStore, step: Step | None, namesakes: Iterable[tuple[str, str]] = ()
+    ) -> ImportReport:
+        """Read, compare and write; the account of it. `namesakes` are those of the file's earlier rows."""
         with collecting_paused():
             found = [self._placed(record, line) for line, record in self._read(sheet, step)]
         count = len(found) + len(self.faults)
         _refuse_unreadable(sheet.path, self.faults, count)
-        changes = store.replace(replace(self.source, rows=count), found)
+        # An id that is gone is followed by its name. That may lead to a namesake only where the row has become his.
+        targets = {row.target for row in found}
+        apart = [(one, other) for one, other in namesakes if one not in self.lines and other not in targets]
+        changes = store.replace(replace(self.source, rows=count), found, apart)
         merged = sum(1 for row in found if row.target and row.record.id in changes.written)
         return ImportReport(
             file=str(sheet.path),

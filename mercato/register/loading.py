@@ -64,7 +64,7 @@ def with_store(shipped: Register, store: RegisterStore) -> Register:
     own = {window.id: window for window in store.windows()}
     windows = (*(window for window in shipped.windows if window.id not in own), *own.values())
     imported = tuple(source.digest for source in store.sources())
-    return replace(shipped, clubs=clubs.records, people=people.records, windows=windows, imported=imported)
+    return replace(shipped, clubs=clubs.records, people=people.records, windows=windows, imported=imported, apart=apart)
 
 
 class _Merger(Generic[R]):

@@ -39,6 +39,8 @@ class Register:
     shared_names: tuple[SharedName, ...] = ()
     imported: tuple[str, ...] = ()
     """The digests of the user's lists."""
+    apart: frozenset[frozenset[str]] = frozenset()
+    """Pairs of ids that are known to be two, though one of them may be gone."""
 
     @cached_property
     def index(self) -> NameIndex:

@@ -132,6 +132,11 @@ class RegisterStore:
         """The people of all imported files, or of all but one of them."""
         return self._records("people", but, _PEOPLE)
 
+    def people_with_made_ids(self, source: int) -> list[Person]:
+        """Those whom a file has added under an id that is made of their name."""
+        rows = self._rows("SELECT data FROM people WHERE source = ? AND target = '' AND id GLOB 'n:*'", (source,))
+        return self._decoded([data for (data,) in rows], _PEOPLE)
+
     def clubs(self, but: int | None = None) -> Iterator[Row[Club]]:
         """The clubs of all imported files, or of all but one of them."""
         return self._records("clubs", but, _CLUBS)
@@ -149,8 +154,11 @@ class RegisterStore:
         )
         return rows[0][0] if rows else None
 
-    def replace(self, source: Source, rows: Iterable[Row[Any]]) -> Changes:
-        """Put the rows of a source in the place of its earlier ones; all of it or, if anything fails, nothing."""
+    def replace(self, source: Source, rows: Iterable[Row[Any]], apart: Iterable[tuple[str, str]] = ()) -> Changes:
+        """Put the rows of a source in the place of its earlier ones; all of it or, if anything fails, nothing.
+
+        `apart` are pairs of ids that the source has shown to be two: they are kept as its verdicts.
+        """
         kind = source.kind
         new = {row.record.id: (row.target, _packed(row.record)) for row in rows}
         with self._explained(), self._db:
@@ -173,6 +181,8 @@ class RegisterStore:
                 f"INSERT OR REPLACE INTO {kind} VALUES (?,?,?,?)",
                 ((source.number, id_, *new[id_]) for id_ in new if id_ in written),
             )
+            for one, other in apart:
+                self.judge(one, other, False, source.path)
         return Changes(frozenset(written), len(new) - len(written), len(removed))
 
     def next_number(self) -> int:
@@ -241,11 +251,14 @@ class RegisterStore:
                 f"SELECT target, data FROM {kind} WHERE source IS NOT ? ORDER BY source, id", (but,)
             )
             while chunk := list(islice(cursor, _CHUNK)):
-                try:
-                    records = decoder.decode(b"[" + b",".join([data for _, data in chunk]) + b"]")
-                except (msgspec.MsgspecError, UnicodeDecodeError) as fault:
-                    raise DataFileError(f"{self.path}: a stored record can't be read ({fault}). {_AGAIN}") from None
+                records = self._decoded([data for _, data in chunk], decoder)
                 yield from map(Row, records, [target for target, _ in chunk])
+
+    def _decoded(self, packed: list[bytes], decoder: msgspec.json.Decoder[list[R]]) -> list[R]:
+        try:
+            return decoder.decode(b"[" + b",".join(packed) + b"]")
+        except (msgspec.MsgspecError, UnicodeDecodeError) as fault:
+            raise DataFileError(f"{self.path}: a stored record can't be read ({fault}). {_AGAIN}") from None
 
     def _rows(self, sql: str, parameters: tuple[object, ...] = ()) -> list[tuple[Any, ...]]:
         with self._explained():

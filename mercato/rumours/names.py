@@ -119,6 +119,7 @@ class Names:
         name, _, club = key.removeprefix(PLAIN).partition("@")
         called = self.register.people_called(name.rstrip("-0123456789"))
         found = [person.id for person in called if not club or club in self.person_clubs(person.id)]
+        found = [id_ for id_ in found if frozenset((key, id_)) not in self.register.apart]
         return found[0] if len(found) == 1 else key
 
     def link_key(self, link: Link) -> str:

@@ -173,3 +173,13 @@ def test_a_corrected_club_keeps_its_claims_and_is_one_destination(at_home, liste
     assert (len(at_home.rows("claims", "--club", "Zzyzx")), len(destinations)) == (2, 1)
     at_home.say(DAY, "Bild", move(ZUBEK, None) | {"to": ClubRef("Arsenal", "n:arsenal-arg")})
     assert not at_home.rows("claims", "--club", "Arsenal")
+
+
+@pytest.mark.parametrize(("instead", "his"), [((), 2003), ((f"{VARNEK},2007-01-01,Benfica",), 2007)])
+def test_a_namesake_inherits_no_verdict_of_one_who_is_corrected_or_taken_off(at_home, listed, instead, his):
+    elder = f"{VARNEK},1999-01-01,Ajax"
+    listed(PEOPLE, elder, f"{VARNEK},2003-01-01,Benfica")
+    at_home.say(DAY, "Marca", move(BRAZDA, "Everton"))
+    at_home.run("merge", "n:tomas-varnek-2003", BRAZDA)
+    listed(PEOPLE, elder, *instead)
+    assert people(at_home) == [f"n:tomas-varnek-{his}"]
