@@ -14,7 +14,7 @@ from mercato.forecasting.kept import filed
 from mercato.register import Person, Register
 from mercato.rumours.entries import Entry
 from mercato.rumours.joining import add_mention, first_seen
-from mercato.rumours.names import PLAIN
+from mercato.rumours.names import PLAIN, Names
 from mercato.rumours.people import Mention, settle
 from mercato.rumours.verdicts import Judged
 
@@ -47,13 +47,15 @@ def registered(key: str, register: Register) -> Person | None:
     return register.people.get(key) or register.people.get(PLAIN + key)
 
 
-def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged) -> People:
+def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged, names: Names) -> People:
     """Settle each block of names anew on every day that adds to it; entries come with the day they became known."""
     blocks: dict[str, list[tuple[date, Entry]]] = defaultdict(list)
     for day, entry in sorted(entries, key=_DAY):
         blocks[entry.block].append((day, entry))
-    # A forecast may have been kept under a key that a verdict has since given up.
-    changes = {filed(key): [(date.min, filed(person))] for key, person in judged.same.items()}
+    # A forecast may have been kept under a key that a verdict or a corrected list has since given up.
+    read = {entry.claim.person.id for block in blocks.values() for _, entry in block}
+    former = {id_: judged.key(now) for id_ in read if id_ and (now := names.person_now(id_)) != id_}
+    changes = {filed(key): [(date.min, filed(person))] for key, person in (former | judged.same).items()}
     people = People(changes)
     for block in blocks.values():
         mentions: dict[str, Mention] = {}

@@ -121,7 +121,7 @@ def reports_from(
     made = [maker.entry(number, stored.claim, head, since) for number, (stored, head, since, _) in enumerate(told)]
     entries = [(_known_at(told[entry.number].stored.source, known_by), entry) for entry in without_moved(made, names)]
     entries = _placed(entries, names)
-    people = people_by_day(((known.date(), entry) for known, entry in entries), judged)
+    people = people_by_day(((known.date(), entry) for known, entry in entries), judged, names)
     named: dict[tuple[str, str], dict[str, bool]] = defaultdict(dict)
     found = []
     for known, entry in entries:

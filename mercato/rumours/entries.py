@@ -162,7 +162,7 @@ class EntryMaker:
         plain = person_plain(claim.person)
         is_split = plain in self._judged.shared_names  # then the register's one of that name may be the other
         if claim.person.id and not is_split and not self._judged.are_apart(plain, claim.person.id):
-            return claim.person.id
+            return self.names.person_now(claim.person.id)
         known = [person.id for person in self.names.register.people_called(claim.person.name)]
         if len(known) == 1 and not is_split and not self._is_namesake(claim, known[0], clubs):
             return known[0]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from enum import StrEnum
 from functools import cached_property
@@ -93,6 +93,15 @@ def judged(verdicts: Iterable[Verdict], names: Names) -> Judged:
 def _last_words(verdicts: Iterable[Verdict], names: Names) -> list[Verdict]:
     """Of the verdicts on one pair the latest."""
     return list({frozenset(_pair_now(v, names)): v for v in sorted(verdicts, key=lambda v: v.number)}.values())
+
+
+def with_ids_now(verdict: Verdict, names: Names) -> Verdict:
+    """The verdict on the two for whom it holds since the last import."""
+    one, other = _pair_now(verdict, names)
+    # A name at a club stays: the club is what tells the namesakes apart.
+    return replace(
+        verdict, one=verdict.one if "@" in verdict.one else one, other=verdict.other if "@" in verdict.other else other
+    )
 
 
 def _pair_now(verdict: Verdict, names: Names) -> tuple[str, str]:

@@ -183,3 +183,18 @@ def test_a_namesake_inherits_no_verdict_of_one_who_is_corrected_or_taken_off(at_
     at_home.run("merge", "n:tomas-varnek-2003", BRAZDA)
     listed(PEOPLE, elder, *instead)
     assert people(at_home) == [f"n:tomas-varnek-{his}"]
+
+
+def test_rumours_verdicts_and_kept_forecasts_follow_a_corrected_birth_at_once(at_home, listed, tmp_path):
+    listed(PEOPLE, f"{VARNEK},1998-01-01,Ajax")
+    at_home.say(DAY, "Marca", move(VARNEK, "Arsenal", "Ajax", id="n:tomas-varnek-1998"))
+    at_home.run("split", VARNEK, BRAZDA)
+    at_home.run("forecast", "--as-of", "2025-07-03")
+    (before,) = at_home.rows("rumours")
+    listed(PEOPLE, f"{VARNEK},1999-01-01,Ajax")
+    (rumour,), (verdict,) = at_home.rows("rumour", before["id"]), at_home.rows("merge", "--list")
+    assert {rumour["person"], verdict["one"]} == {"n:tomas-varnek-1999"}
+    assert len(at_home.rows("claims", "--person", "n:tomas-varnek-1999")) == 1
+    (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{VARNEK},Ajax,Arsenal,2025-07-14\n")
+    at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
+    assert at_home.rows("score")[0]["happened"] == rumour["club"]

@@ -115,16 +115,18 @@ def _list(ledger_file: Path | str | None, as_json: bool) -> None:
     import msgspec
 
     from mercato.register import load_register
-    from mercato.rumours.verdicts import verdicts
+    from mercato.rumours.names import Names
+    from mercato.rumours.verdicts import verdicts, with_ids_now
 
+    names = Names(load_register())
     with open_ledger(ledger_file) as ledger:
-        found = verdicts(ledger.database)
+        found = [with_ids_now(verdict, names) for verdict in verdicts(ledger.database)]
     if as_json:
         for verdict in found:
             print_json(msgspec.to_builtins(verdict))
     elif found:
         columns = ("number", "verdict", "one", "other", "author", "when")
-        called = partial(_called, load_register())
+        called = partial(_called, names.register)
         rows = ((v.number, v.kind.value, called(v.one), called(v.other), v.author, v.decided_at.date()) for v in found)
         print_table(columns, rows)
     else:
