@@ -46,6 +46,8 @@ class Entry:
     """See `EntryMaker.is_pinned`."""
     since: Since | None = None
     """Of a claim of an edited article."""
+    club_read: str = ""
+    """What `club` was before the player was known to be a woman."""
 
     @property
     def when(self) -> TimeRange:
@@ -102,10 +104,10 @@ def named_outlet(outlet: str | None) -> str | None:
     return outlet if outlet and outlet.replace(".", "").strip() else None
 
 
-def with_sides(claim: Claim, names: Names) -> Claim:
+def with_sides(claim: Claim, names: Names, person: str = "") -> Claim:
     """News of women's football mostly says "Arsenal" for Arsenal Women: the player or the other club tells."""
     clubs = claim.to, claim.from_, claim.club
-    keys = (claim.person.id or "", *(names.club_key(club) for club in clubs if club))
+    keys = (person or claim.person.id or "", *(names.club_key(club) for club in clubs if club))
     if claim.role is not Role.PLAYER or not any(map(names.is_womens, keys)):
         return claim
     to, from_, own = (club and names.womens_side(club) for club in clubs)
@@ -122,20 +124,22 @@ class EntryMaker:
 
     def entry(self, number: int, claim: Claim, source: DocumentHead, since: Since | None = None) -> Entry:
         """The entry of a claim."""
-        claim = with_sides(claim, self.names)
+        read = with_sides(claim, self.names)
+        node = self._judged.key(self._node(read))
+        claim = read if node == read.person.id else with_sides(read, self.names, node)  # imported or merged since
         if source.outlet and not named_outlet(source.outlet):
             source = replace(source, outlet=None)
-        named = [(ref, self.names.club_key(ref)) for ref in (claim.to, claim.from_, claim.club) if ref]
-        clubs = frozenset(key for _, key in named)
-        goal = claim.goal
-        club = self.names.club_key(goal) if goal else ""
-        node = self._judged.key(self._node(claim, clubs))
+        clubs = self._clubs(claim)
+        club, club_read = (self.names.club_key(goal) if goal else "" for goal in (claim.goal, read.goal))
         day = _day(source, since)
         window = self.window(claim, day)
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
         block, pinned = block_of(claim.person.name), self.is_pinned(node)
-        return Entry(number, claim, source, node, block, club, window, clubs, home, runs_to, pinned=pinned, since=since)
+        return Entry(
+            number, claim, source, node, block, club, window, clubs, home, runs_to,
+            pinned=pinned, since=since, club_read=club_read,
+        )  # fmt: skip
 
     def common_window(self, entry: Entry) -> str:
         """An entry's window by most countries' deadline, where that of its own country is only assumed."""
@@ -157,12 +161,16 @@ class EntryMaker:
         early = 0.5 if self.names.country(club) in self._calendar.by_calendar_year else 0
         return str(max(day.year, int(start + length - early)))
 
-    def _node(self, claim: Claim, clubs: frozenset[str]) -> str:
+    def _clubs(self, claim: Claim) -> frozenset[str]:
+        return frozenset(self.names.club_key(club) for club in (claim.to, claim.from_, claim.club) if club)
+
+    def _node(self, claim: Claim) -> str:
         """The person's key as this one claim gives it; a name of several people is told apart by its club."""
         plain = person_plain(claim.person)
         is_split = plain in self._judged.shared_names  # then the register's one of that name may be the other
         if claim.person.id and not is_split and not self._judged.are_apart(plain, claim.person.id):
             return self.names.person_now(claim.person.id)
+        clubs = self._clubs(claim)
         known = [person.id for person in self.names.register.people_called(claim.person.name)]
         if len(known) == 1 and not is_split and not self._is_namesake(claim, known[0], clubs):
             return known[0]

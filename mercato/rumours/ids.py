@@ -27,7 +27,7 @@ def with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumo
         person, goal = entry.claim.person, entry.claim.goal
         plain = () if names.is_shipped(person.id) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
         unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal.id) else ()
-        clubs = {rumour.club, entry.club, (goal and goal.id) or entry.club, *unlisted}
+        clubs = {rumour.club, entry.club, entry.club_read or entry.club, (goal and goal.id) or entry.club, *unlisted}
         people = {rumour.person, entry.node, person.id or entry.node, *plain}
         windows = {rumour.window, entry.moved_from or rumour.window, maker.common_window(entry)}
         ids.update(rumour_id(one, entry.claim.kind, *rest) for one in people for rest in product(clubs, windows))

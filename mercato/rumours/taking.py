@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from mercato.ledger.dialect import Database
 from mercato.rumours.dropped import note_dropped
-from mercato.rumours.entries import EntryMaker
+from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.filing import Filing
 from mercato.rumours.joining import add_mention
 from mercato.rumours.kept_prints import KeptPrints
@@ -40,8 +40,7 @@ class Taking:
             self._database.execute(f"DELETE {old}", part)
             note_dropped(self._database, part, self._maker.names)
         entries = [self._maker.entry(*row) for row in claims_taken(self._database, articles)]
-        new = [entry_row(entry, self._maker.names) for entry in entries]
-        self._database.execute_many(f"INSERT INTO rumour_entry VALUES ({marks(range(11))})", new)
+        self._insert(entries)
         touched.update((e.block, e.node, e.window) for e in entries)
         self._filing.entries = {entry.number: entry for entry in entries}
         self._filing.build(self._settled({block for block, _, _ in touched}, touched))
@@ -62,10 +61,16 @@ class Taking:
             moved = []
             for entry in (self._maker.entry(*row) for row in claims_numbered(self._database, sorted(held))):
                 if entry.node != held[entry.number][1]:
-                    moved.append((entry.node, entry.number))
-                    touched.update((held[entry.number], (entry.block, entry.node, held[entry.number][2])))
-            self._database.execute_many("UPDATE rumour_entry SET node = ? WHERE claim = ?", moved)
+                    moved.append(entry)
+                    touched.update((held[entry.number], (entry.block, entry.node, entry.window)))
+            # The whole row: who turns out to be a woman is at other teams, too.
+            self._database.execute_many("DELETE FROM rumour_entry WHERE claim = ?", [(e.number,) for e in moved])
+            self._insert(moved)
         self._filing.build(self._settled(blocks, touched))
+
+    def _insert(self, entries: Iterable[Entry]) -> None:
+        rows = [entry_row(entry, self._maker.names) for entry in entries]
+        self._database.execute_many(f"INSERT INTO rumour_entry VALUES ({marks(range(11))})", rows)
 
     def _blocks_with(self, people: Collection[str]) -> set[str]:
         """The blocks in which some people have names. A key that is not made of the name is the person's in each."""

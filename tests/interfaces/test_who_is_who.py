@@ -198,3 +198,11 @@ def test_rumours_verdicts_and_kept_forecasts_follow_a_corrected_birth_at_once(at
     (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{VARNEK},Ajax,Arsenal,2025-07-14\n")
     at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
     assert at_home.rows("score")[0]["happened"] == rumour["club"]
+
+
+@pytest.mark.parametrize("home", ["Chelsea", "Chelsea Women"])
+def test_a_woman_who_is_imported_later_is_at_the_womens_teams(at_home, listed, home):
+    at_home.say(DAY, "Marca", move("Anna Varnek", "Arsenal", home), move("Anna Varnek", "Everton"))
+    before = [row["id"] for row in at_home.rows("rumours")]
+    listed("name,date_of_birth,gender", "Anna Varnek,1999-01-01,w")
+    assert {at_home.rows("rumour", id_)[0]["club_name"] for id_ in before} == {"Arsenal Women", "Everton Women"}
