@@ -8,11 +8,11 @@ from typing import NamedTuple
 
 from mercato.forecasting.cases import Case, CaseMaker, Destination
 from mercato.forecasting.outcomes import club_key, same_club
-from mercato.forecasting.reports import with_id
 from mercato.forecasting.talk import Listener
 from mercato.model import STEP_KINDS, ClaimKind, ClubRef, Condition, PersonRef, Stage
 from mercato.model.folding import fold
 from mercato.rumours.conditions import Awaited, awaited, stay_holds
+from mercato.rumours.entries import with_id
 from mercato.rumours.names import Names
 
 _DONE = {ClaimKind.MOVE: "have joined", ClaimKind.EXIT: "have left", ClaimKind.STAY: "be staying with"}

@@ -35,7 +35,7 @@ from mercato.model import (
 from mercato.model.folding import fold
 from mercato.register.seasons import order
 from mercato.rumours.clubs import are_alike, at_womens_sides, tells_of_a_woman, with_one_name
-from mercato.rumours.entries import Entry, EntryMaker
+from mercato.rumours.entries import Entry, EntryMaker, with_id
 from mercato.rumours.moved import without_moved
 from mercato.rumours.names import Names, is_plain
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
@@ -182,13 +182,6 @@ def _report(entry: Entry, at: datetime, known: datetime, clubs: Mapping[str, boo
         entry=entry,
         age=claim.person_facts.age if claim.person_facts else None,
     )
-
-
-def with_id(club: ClubRef | None, names: Names) -> ClubRef | None:
-    """A club with the id that it has in the rumours, also where it was read with none or an outdated one."""
-    if club is None or is_plain(key := names.club_key(club), names.register):
-        return club
-    return ClubRef(club.name, key)
 
 
 def publisher(head: DocumentHead, names: Names) -> Source:

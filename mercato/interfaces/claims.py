@@ -14,7 +14,7 @@ from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.ledger.search import document_numbers
 from mercato.model.languages import is_foreign, language_codes
 from mercato.rumours.contracts import NEWEST_CONTRACTS, Held, contracts_of
-from mercato.rumours.entries import EntryMaker, with_sides
+from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.meant import other_names
 from mercato.rumours.reading import parts
@@ -24,7 +24,6 @@ if TYPE_CHECKING:
     from mercato.ledger import ClaimFilter, StoredClaim
     from mercato.model.rumours import Rumour
     from mercato.rumours.book import RumourBook
-    from mercato.rumours.names import Names
 
 _LOOKED_AT = 200
 """Documents of a publisher that are looked at together."""
@@ -41,10 +40,15 @@ def checked(asked: ClaimFilter) -> ClaimFilter:
     return asked
 
 
-def as_meant(names: Names, stored: StoredClaim) -> StoredClaim:
-    """The claim with its publisher's name as the outlet, and the women's teams where its player or a club tells."""
-    source = replace(stored.source, outlet=publisher_name(names, stored.source.outlet, stored.source.address))
-    return replace(stored, claim=with_sides(stored.claim, names), source=source)
+def as_meant(book: RumourBook, claims: Iterable[StoredClaim]) -> list[StoredClaim]:
+    """Claims with their publisher's name as the outlet, and with the ids and the women's teams of their rumours."""
+    maker = EntryMaker(book.names, judged(verdicts(book.ledger.database, book.moment), book.names))
+
+    def meant(stored: StoredClaim) -> StoredClaim:
+        source = replace(stored.source, outlet=publisher_name(book.names, stored.source.outlet, stored.source.address))
+        return replace(stored, claim=maker.with_ids(stored.claim), source=source)
+
+    return list(map(meant, claims))
 
 
 def claims_asked(book: RumourBook, asked: ClaimFilter, publishers: Publishers | None = None) -> list[StoredClaim]:
@@ -107,14 +111,14 @@ def _of_any_side(book: RumourBook, asked: ClaimFilter, publishers: Publishers) -
     if asked.outlet is not None:
         found = claims_of_source(book, publishers, asked.outlet, asked)[1]
     else:
-        found = [as_meant(book.names, stored) for stored in book.view.claims(book.with_club_meant(asked))]
+        found = as_meant(book, book.view.claims(book.with_club_meant(asked)))
     if not needs_rumours(book, asked):
         return found
     reports = [report for rumour in book.rumours(RumourFilter(club=asked.club)) for report in rumour.reports]
     told = {claim for report in reports for claim in report.claims}
     for part in parts(sorted({report.document_id for report in reports})):
         there = book.view.claims_in(document_numbers(book.ledger.database, part), replace(asked, club=None))
-        found += [as_meant(book.names, stored) for stored in there if stored.claim.id in told]
+        found += as_meant(book, (stored for stored in there if stored.claim.id in told))
     return _newest(found, asked.limit)
 
 
@@ -140,7 +144,7 @@ def claims_of_source(
     once = {(stored.claim.id, stored.claim.reader): stored for stored in found}
     # Claims of one moment stand in one order, so that a list can be read page by page.
     newest = sorted(once.values(), key=lambda stored: (dated(stored), stored.claim.id), reverse=True)
-    return own, [as_meant(book.names, stored) for stored in newest[: asked.limit]]
+    return own, as_meant(book, newest[: asked.limit])
 
 
 def _published(book: RumourBook, numbers: Sequence[int], asked: ClaimFilter) -> list[StoredClaim]:

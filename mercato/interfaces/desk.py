@@ -16,7 +16,7 @@ from mercato.errors import LedgerBusy, MercatoError
 from mercato.forecasting.kept import Kept
 from mercato.forecasting.tables import store_place
 from mercato.interfaces.publishers import Publishers
-from mercato.ledger import Ledger, LedgerView
+from mercato.ledger import Ledger
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.register import Register, load_register
 from mercato.register.renewal import Renewal
@@ -89,12 +89,6 @@ class Desk:
         book, lock = self._of_day(moment, state)
         with lock:
             yield book
-
-    @contextmanager
-    def view(self, moment: datetime | None = None) -> Iterator[LedgerView]:
-        """The ledger, or the ledger as it stood at a moment."""
-        with self.book() as book:
-            yield book.ledger.as_of(moment) if moment else book.ledger
 
     def read(self, document: Document) -> tuple[list[Claim], ReaderVersion]:
         """The claims of a text by the rule reader, one text at a time. A reader that fails costs this text alone."""

@@ -9,13 +9,13 @@ from functools import cache
 from statistics import mode
 
 from mercato.ledger import DocumentHead
-from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, Deal, Role, Stage
+from mercato.model import LOANS, SETTLED, STEP_KINDS, Claim, ClaimKind, ClubRef, Deal, Role, Stage
 from mercato.model.folding import fold
 from mercato.model.languages import listed_given_names
 from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.edits import Since
-from mercato.rumours.names import Names, block_of, name_words, person_plain
+from mercato.rumours.names import Names, block_of, is_plain, name_words, person_plain
 from mercato.rumours.verdicts import Judged
 
 _FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
@@ -114,6 +114,13 @@ def with_sides(claim: Claim, names: Names, person: str = "") -> Claim:
     return replace(claim, to=to, from_=from_, club=own)
 
 
+def with_id(club: ClubRef | None, names: Names) -> ClubRef | None:
+    """A club with the id that it has in the rumours, also where it was read with none or an outdated one."""
+    if club is None or is_plain(key := names.club_key(club), names.register):
+        return club
+    return ClubRef(club.name, key)
+
+
 class EntryMaker:
     """Makes entries of claims, with the register's help."""
 
@@ -140,6 +147,19 @@ class EntryMaker:
             number, claim, source, node, block, club, window, clubs, home, runs_to,
             pinned=pinned, since=since, club_read=club_read,
         )  # fmt: skip
+
+    def with_ids(self, claim: Claim) -> Claim:
+        """The claim with the ids and the women's teams that the register and the verdicts give it."""
+        claim = with_sides(claim, self.names)
+        node, id_ = self._judged.key(self._node(claim)), claim.person.id
+        if node != id_:
+            claim = with_sides(claim, self.names, node)
+            if not is_plain(node, self.names.register):
+                id_ = node
+            elif "@" in node and any(node in pair for pair in self._judged.apart):
+                id_ = None  # the reader knew of one person of that name
+        to, from_, own = (with_id(club, self.names) for club in (claim.to, claim.from_, claim.club))
+        return replace(claim, person=replace(claim.person, id=id_), to=to, from_=from_, club=own)
 
     def common_window(self, entry: Entry) -> str:
         """An entry's window by most countries' deadline, where that of its own country is only assumed."""

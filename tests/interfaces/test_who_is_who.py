@@ -1,5 +1,8 @@
 """An editor looks after who is who: lists are imported and corrected, names are merged and split."""
 
+import csv
+import json
+
 import pytest
 
 from mercato.model import ClubRef
@@ -206,3 +209,30 @@ def test_a_woman_who_is_imported_later_is_at_the_womens_teams(at_home, listed, h
     before = [row["id"] for row in at_home.rows("rumours")]
     listed("name,date_of_birth,gender", "Anna Varnek,1999-01-01,w")
     assert {at_home.rows("rumour", id_)[0]["club_name"] for id_ in before} == {"Arsenal Women", "Everton Women"}
+
+
+def exported(at_home, table, *columns, options=()):
+    rows = csv.DictReader(at_home.run("export", table, *options).out.splitlines())
+    return {tuple(row[column] for column in columns) for row in rows}
+
+
+def test_exported_claims_on_a_namesake_lose_the_id_from_the_split_on(at_home):
+    name, id_ = "Declan Rice", "Q30007142"
+    at_home.say(DAY, "Marca", move(name, "Everton", None, id=id_), move(name, "Burnley", "Walsall", id=id_))
+    at_home.run("split", name, f"{name} @ Walsall")
+    assert exported(at_home, "claims", "to", "person_id") == {("Everton", id_), ("Burnley", "")}
+    assert exported(at_home, "claims", "person_id", options=("--as-of", "2025-07-03")) == {(id_,)}
+    (claim,) = at_home.rows("claims", "--club", "Burnley")
+    assert at_home.rows("show", claim["id"]) == [claim]
+    assert id_ not in at_home.page(f"/api/v1/claims/{claim['id']}") + str(at_home.rows("explain", claim["id"]))
+
+
+def test_exported_claims_join_their_rumours_after_an_import_and_a_merge(at_home, listed):
+    at_home.say(DAY, "Marca", move(BRAZDA, "Zzyzx"), move(VARNEK, "Zzyzx"))
+    listed(f"id,tm_id,{PEOPLE}", f"Q999000001,999000002,{VARNEK},1999-01-01,")
+    listed("name,country", "Zzyzx,esp", file="clubs.csv")
+    at_home.run("merge", VARNEK, BRAZDA)
+    for table, club in (("rumours", "club_id"), ("claims", "to_id")):
+        assert exported(at_home, table, "person_transfermarkt", club) == {("999000002", "n:zzyzx-esp")}
+    graph = json.loads(at_home.run("export", "claims", "--format", "jsonld").out)["@graph"]
+    assert [node["name"] for node in graph if node["@type"] == "Person"] == [VARNEK]

@@ -93,7 +93,7 @@ def document_of(view: LedgerView, id_: str) -> StoredDocument:
 
 def claims_of_document(book: RumourBook, stored: StoredDocument) -> list[StoredClaim]:
     """The claims of one text at the book's moment, by its last reading."""
-    return [as_meant(book.names, claim) for claim in book.view.claims_of(stored.document.id)]
+    return as_meant(book, book.view.claims_of(stored.document.id))
 
 
 def document_record(book: RumourBook, stored: StoredDocument) -> dict[str, Any]:

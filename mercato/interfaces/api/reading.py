@@ -201,9 +201,9 @@ def claims(
 @router.get("/claims/{claim_id}", response_model=Answer[ClaimRecord], tags=["claims"])
 def claim(claim_id: Part, desk: AtDesk, as_of: AsOf) -> Response:
     """One claim with its words, by its id or the beginning of it."""
-    with desk.view(as_of) as view:
-        stored, _ = view.claim(claim_id)
-        return answer(claim_record(as_meant(desk.publishers.names, stored)))
+    with desk.book(as_of) as book:
+        stored, _ = book.view.claim(claim_id)
+        return answer(claim_record(as_meant(book, [stored])[0]))
 
 
 @router.get("/documents/{document_id}", response_model=Answer[DocumentRecord], tags=["documents"])

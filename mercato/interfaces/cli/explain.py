@@ -9,7 +9,7 @@ import click
 
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_marked, print_table
-from mercato.interfaces.opening import open_ledger
+from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
 
 if TYPE_CHECKING:
@@ -27,10 +27,9 @@ def explain(claim_id: str, ledger_file: Path | str | None, as_json: bool) -> Non
     if as_json:
         from mercato.interfaces.claims import as_meant
         from mercato.interfaces.wording.claims import as_record
-        from mercato.register import load_register
-        from mercato.rumours.names import Names
 
-        print_json(as_record(as_meant(Names(load_register()), stored)) | {"text": source.document.text})
+        with book_of(ledger_file) as book:
+            print_json(as_record(as_meant(book, [stored])[0]) | {"text": source.document.text})
     else:
         _show(stored, source)
 

@@ -10,7 +10,7 @@ import click
 from mercato.errors import Misused, NotFound
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
-from mercato.interfaces.opening import open_ledger
+from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
 
 if TYPE_CHECKING:
@@ -42,12 +42,10 @@ def show(what: str, language: str, ledger_file: Path | str | None, as_json: bool
     if as_json:
         from mercato.interfaces.claims import as_meant
         from mercato.interfaces.wording.claims import as_record
-        from mercato.register import load_register
-        from mercato.rumours.names import Names
 
-        names = Names(load_register())
-        for stored in claims:
-            print_json(as_record(as_meant(names, stored)))
+        with book_of(ledger_file) as book:
+            for stored in as_meant(book, claims):
+                print_json(as_record(stored))
         return
     _show(claims, source, _language(language, source))
 

@@ -128,7 +128,8 @@ def _fee(stored: StoredClaim) -> dict[str, Any] | None:
 
 
 def _person(register: Register, person: PersonRef) -> dict[str, Any]:
-    return _named(register, "person", "Person", person.name, person.id)
+    known = register.people.get(person.id or "")  # one node stands for all his merged names
+    return _named(register, "person", "Person", (known or person).name, person.id)
 
 
 def _club(register: Register, club: ClubRef) -> dict[str, Any]:
