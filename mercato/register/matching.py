@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Protocol, TypeVar
 
 from mercato.register.index import fold_name, spellings
-from mercato.register.records import Club, Name, Person
+from mercato.register.records import Club, Name, Person, wikidata_id
 
 R_contra = TypeVar("R_contra", Person, Club, contravariant=True)
 
@@ -191,6 +191,10 @@ def _further(known: Iterable[str], names: Iterable[Name]) -> tuple[Name, ...]:
     return tuple(found)
 
 
+def _added_wikidata(known: Person | Club, other: Person | Club) -> str:
+    return known.wikidata if wikidata_id(known.id, known) else wikidata_id(other.id, other)
+
+
 def merge_people(known: Person, other: Person) -> Person:
     """The known person with what the other record adds; the later club wins."""
     full_name = known.full_name or other.full_name
@@ -214,6 +218,7 @@ def merge_people(known: Person, other: Person) -> Person:
         spells=known.spells or other.spells,
         contract=known.contract or other.contract,
         tm_id=known.tm_id or other.tm_id,
+        wikidata=_added_wikidata(known, other),
     )
 
 
@@ -232,6 +237,7 @@ def merge_clubs(known: Club, other: Club) -> Club:
         nicknames=known.nicknames + _further(texts, other.nicknames),
         codes=known.codes or other.codes,
         tm_id=known.tm_id or other.tm_id,
+        wikidata=_added_wikidata(known, other),
     )
 
 

@@ -53,6 +53,8 @@ class Club:
     tm_id: str = ""
     national: bool = False
     shipped: bool = True
+    wikidata: str = ""
+    """That of a row which was merged into it; see `wikidata_id`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +101,8 @@ class Person:
     contract: str = ""
     tm_id: str = ""
     shipped: bool = True
+    wikidata: str = ""
+    """That of a row which was merged into it; see `wikidata_id`."""
 
     def age_on(self, day: date) -> tuple[int, int] | None:
         """The youngest and oldest age in whole years that the known part of the date of birth allows on `day`."""
@@ -194,3 +198,10 @@ class Country:
     names: tuple[Name, ...] = ()
     demonyms: tuple[Name, ...] = ()
     iso: str = ""
+
+
+def wikidata_id(id_: str, record: object) -> str:
+    """The id itself where it is Wikidata's, else the one that a list has added to its record, else empty."""
+    if id_[:1] == "Q" and id_[1:].isdigit():
+        return id_
+    return record.wikidata if isinstance(record, Person | Club) else ""

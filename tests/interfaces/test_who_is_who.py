@@ -236,3 +236,13 @@ def test_exported_claims_join_their_rumours_after_an_import_and_a_merge(at_home,
         assert exported(at_home, table, "person_transfermarkt", club) == {("999000002", "n:zzyzx-esp")}
     graph = json.loads(at_home.run("export", "claims", "--format", "jsonld").out)["@graph"]
     assert [node["name"] for node in graph if node["@type"] == "Person"] == [VARNEK]
+
+
+def test_an_imported_wikidata_id_is_exported_for_whom_the_package_has_without_one(at_home, listed):
+    name, id_ = "Khvicha Kvaratskhelia", "tm:502670"
+    at_home.say(DAY, "Marca", move(name, "Zzyzx", id=id_))
+    listed(f"id,tm_id,{PEOPLE}", f"Q999000001,502670,{name},,")
+    listed("name,country,tm_id", "Zzyzx,esp,502670", file="clubs.csv")  # clubs are numbered apart from people
+    for table, club in (("rumours", "club_wikidata"), ("claims", "to_wikidata")):
+        assert exported(at_home, table, "person_id", "person_wikidata", club) == {(id_, "Q999000001", "")}
+    assert "Q999000001" in at_home.run("register", "show", name).out

@@ -10,6 +10,7 @@ from typing import Any
 from mercato.register import Club, Competition, Country, Journalist, Name, Outlet, Person, Register
 from mercato.register.index import fold_name
 from mercato.register.lookup import LANGUAGE_NAMES, Meaning, Record
+from mercato.register.records import wikidata_id
 
 _WIDTH = 14
 _TRANSFERMARKT = "https://www.transfermarkt.com/-"
@@ -171,8 +172,8 @@ def _club_name(id_: str, register: Register) -> str:
 
 def _links(record: Record) -> Iterator[str]:
     """Where the record's ids lead."""
-    if record.id[:1] == "Q" and record.id[1:].isdigit():
-        yield f"https://www.wikidata.org/wiki/{record.id}"
+    if wikidata := wikidata_id(record.id, record):
+        yield f"https://www.wikidata.org/wiki/{wikidata}"
     if isinstance(record, Club) and record.tm_id:
         yield f"{_TRANSFERMARKT}/startseite/verein/{record.tm_id}"
     if isinstance(record, Person) and record.tm_id:

@@ -137,7 +137,7 @@ def _club(register: Register, club: ClubRef) -> dict[str, Any]:
 
 
 def _named(register: Register, kind: str, type_: str, name: str, key: str | None) -> dict[str, Any]:
-    ids = ids_of(register, key)
+    ids = ids_of(register, key, of_person=kind == "person")
     links = [*ids.links, *([_TRANSFERMARKT[kind] + ids.transfermarkt] if ids.transfermarkt else [])]
     id_ = ids.links[0] if ids.wikidata else f"urn:mercato:{kind}:{quote(key or name)}"
     node: dict[str, Any] = {"@id": id_, "@type": type_, "name": name}

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from mercato.errors import Misused
 from mercato.interfaces.claims import claims_asked
 from mercato.ledger import ClaimFilter
+from mercato.register.records import wikidata_id
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import is_plain
 
@@ -100,16 +101,15 @@ class Ids:
         return [f"http://www.wikidata.org/entity/{self.wikidata}"] if self.wikidata else []
 
 
-def ids_of(register: Register, key: str | None) -> Ids:
-    """The ids of a register's key; nothing for somebody who is known by a name alone."""
+def ids_of(register: Register, key: str | None, *, of_person: bool = False) -> Ids:
+    """The ids of a club's key, or a person's; nothing for somebody who is known by a name alone."""
     if not key or is_plain(key, register):
         return Ids()
-    record = register.people.get(key) or register.clubs.get(key)
+    record = register.people.get(key) if of_person else register.clubs.get(key)  # "tm:631" may be both
     number = record.tm_id if record else ""
     if key.startswith("tm:"):
         number = number or key.removeprefix("tm:")
-    wikidata = key if key[:1] == "Q" and key[1:].isdigit() else None
-    return Ids(key, wikidata, number or None)
+    return Ids(key, wikidata_id(key, record) or None, number or None)
 
 
 def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
@@ -120,7 +120,7 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "id": rumour.id,
         "kind": rumour.kind.value,
         "person": rumour.person_name,
-        **ids_of(register, rumour.person).columns("person"),
+        **ids_of(register, rumour.person, of_person=True).columns("person"),
         "club": rumour.club_name,
         **ids_of(register, rumour.club).columns("club"),
         "from": rumour.from_names[0] if rumour.from_names else None,
@@ -189,7 +189,8 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
     row: Row = {"id": claim.id, "kind": claim.kind.value}
     parts = (("person", claim.person), ("to", claim.to), ("from", claim.from_), ("club", claim.club))
     for name, said in parts:
-        row |= {name: said.name if said else None, **ids_of(register, said.id if said else None).columns(name)}
+        ids = ids_of(register, said.id if said else None, of_person=name == "person")
+        row |= {name: said.name if said else None, **ids.columns(name)}
     return row | {
         "role": claim.role.value,
         "stage": claim.stage.value if claim.stage else None,
