@@ -246,3 +246,9 @@ def test_an_imported_wikidata_id_is_exported_for_whom_the_package_has_without_on
     for table, club in (("rumours", "club_wikidata"), ("claims", "to_wikidata")):
         assert exported(at_home, table, "person_id", "person_wikidata", club) == {(id_, "Q999000001", "")}
     assert "Q999000001" in at_home.run("register", "show", name).out
+
+
+def test_a_coach_is_linked_to_the_same_page_as_in_the_export(at_home):
+    at_home.say(DAY, "Marca", move("Xabi Alonso", "Arsenal"))
+    (link,) = at_home.rows("register", "show", "Xabi Alonso")[0]["links"]
+    assert link in at_home.run("export", "claims", "--format", "jsonld").out

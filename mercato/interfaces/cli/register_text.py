@@ -177,6 +177,6 @@ def _links(record: Record) -> Iterator[str]:
     if isinstance(record, Club) and record.tm_id:
         yield f"{_TRANSFERMARKT}/startseite/verein/{record.tm_id}"
     if isinstance(record, Person) and record.tm_id:
-        yield f"{_TRANSFERMARKT}/profil/{'trainer' if record.role == 'coach' else 'spieler'}/{record.tm_id}"
+        yield f"{_TRANSFERMARKT}/profil/spieler/{record.tm_id}"  # of a coach, too, it is his number as a player
     if isinstance(record, Outlet):
         yield from (f"https://{domain}" for domain in record.domains[:1])
