@@ -217,10 +217,18 @@ def judge(kept: Sequence[tuple[datetime, Forecast]], maker: CaseMaker, as_of: da
         if case is not None and case.settled is not None:
             continue
         label = maker.label(case, as_of) if case else None
-        named = {chance.outcome for chance in said.chances}
-        happened = label if label is None or label in named else ELSEWHERE
+        happened = _as_named(label, said, case) if case and label else None
         found.append(Judgement(said, said_at, happened, None if happened is None else said.of(happened)))
     return found
+
+
+def _as_named(label: str, said: Forecast, case: Case) -> str:
+    """The outcome under the key that the forecast had for it: an import may have given its club another since."""
+    if any(chance.outcome == label for chance in said.chances):
+        return label
+    now = {destination.key: destination.reports for destination in case.destinations}
+    called = {report.to.name for report in now.get(label, ()) if report.to}
+    return next((one.outcome for one in said.chances if one.outcome not in now and one.name in called), ELSEWHERE)
 
 
 def as_json(forecast_: Forecast) -> dict[str, Any]:

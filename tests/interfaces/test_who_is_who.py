@@ -252,3 +252,13 @@ def test_a_coach_is_linked_to_the_same_page_as_in_the_export(at_home):
     at_home.say(DAY, "Marca", move("Xabi Alonso", "Arsenal"))
     (link,) = at_home.rows("register", "show", "Xabi Alonso")[0]["links"]
     assert link in at_home.run("export", "claims", "--format", "jsonld").out
+
+
+def test_a_kept_forecast_is_scored_on_its_club_though_that_is_imported_later(at_home, listed, tmp_path):
+    at_home.say(DAY, "Marca", move(VARNEK, "Zzyzx", "Ajax"))
+    (said,) = at_home.rows("forecast", "--as-of", "2025-07-03")
+    (chance,) = (chance for chance in said["chances"] if chance["name"] == "Zzyzx")
+    listed("name,country", "Zzyzx,esp")
+    (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{VARNEK},Ajax,Zzyzx,2025-07-14\n")
+    at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
+    assert at_home.rows("score")[0]["happened"] == chance["outcome"]
