@@ -151,6 +151,8 @@ class EntryMaker:
     def with_ids(self, claim: Claim) -> Claim:
         """The claim with the ids and the women's teams that the register and the verdicts give it."""
         claim = with_sides(claim, self.names)
+        if not (self.names.register.imported or self._judged.same or self._judged.apart):
+            return claim  # the reader knew all there is, and looking everybody up slows a large export
         node, id_ = self._judged.key(self._node(claim)), claim.person.id
         if node != id_:
             claim = with_sides(claim, self.names, node)
