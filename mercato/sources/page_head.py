@@ -21,6 +21,9 @@ _DATE_METAS = (
 )  # fmt: skip
 # Types of schema.org that a page's own text has (NewsArticle, LiveBlogPosting), and those of the page around it.
 _OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
+# Meta names that hold the site's name where neither Open Graph nor structured data does.
+_SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publisher")
+_LONGEST_NAME = 200
 _Node = dict[str, Any]
 
 
@@ -50,10 +53,11 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     found = extract_metadata(tree, address, dict(DATE_OPTIONS))
     nodes = _linked_data(tree)
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
-    outlet = _site_name(_clean(found.sitename), found.hostname)
+    outlet = _outlet(tree, own, nodes, found.hostname)
+    title = _without_site(_clean(found.title), _site_name(_clean(found.sitename), found.hostname))
     published = _published(tree, own)
     return PageHead(
-        title=_without_site(_clean(found.title), outlet),
+        title=_without_site(title, outlet),
         author=_authors(own, nodes) or _clean(found.author),
         address=_clean(found.url),
         outlet=outlet,
@@ -80,6 +84,24 @@ def _without_site(title: str | None, site: str | None) -> str | None:
     return re.sub(rf" (?:[-–—|·»]|::) {re.escape(site)}$", "", title, flags=re.IGNORECASE)
 
 
+def _outlet(tree: Any, own: list[_Node], nodes: list[_Node], host: str | None) -> str | None:
+    """The site's name, before that of its publisher, who may have many sites.
+
+    Not the library's guess: that may be the headline, a copyright notice or the address of a profile.
+    """
+    metas = _metas(tree)
+    named = {str(node["@id"]): node.get("name") for node in nodes if "@id" in node}
+    publishers = [one for node in own for one in _nodes(node.get("publisher"))]
+    said = (
+        metas.get("og:site_name"),
+        *(node.get("name") for node in nodes if node.get("@type") == "WebSite"),
+        *(one.get("name") or named.get(str(one.get("@id"))) for one in publishers),
+        *map(metas.get, _SITE_METAS),
+    )
+    names = (_clean(normalise(html.unescape(name))) for name in said if isinstance(name, str) and "://" not in name)
+    return next((name for name in names if name and len(name) <= _LONGEST_NAME and _site_name(name, host)), None)
+
+
 def _site_name(name: str | None, host: str | None) -> str | None:
     """The name a site gives itself; a mere host name is worked out from the address that is kept."""
     bare = (name or "").casefold().removeprefix("www.")
@@ -97,13 +119,18 @@ def _published(tree: Any, own: list[_Node]) -> Moment | None:
 
 def _declared_dates(tree: Any, own: list[_Node]) -> list[str]:
     dates = [node["datePublished"] for node in own if isinstance(node.get("datePublished"), str)]
+    metas = _metas(tree)
+    dates += [metas[name] for name in _DATE_METAS if name in metas]
+    return dates + [time.get("datetime") for time in tree.iter("time") if _is_publication(time)]
+
+
+def _metas(tree: Any) -> dict[str, str]:
     metas: dict[str, str] = {}
     for meta in tree.iter("meta"):
         name = (meta.get("property") or meta.get("name") or meta.get("itemprop") or "").lower()
         if name and meta.get("content"):
             metas.setdefault(name, meta.get("content"))
-    dates += [metas[name] for name in _DATE_METAS if name in metas]
-    return dates + [time.get("datetime") for time in tree.iter("time") if _is_publication(time)]
+    return metas
 
 
 def _is_publication(time: Any) -> bool:
