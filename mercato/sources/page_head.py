@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from mercato.model import Moment
+from mercato.sources.canonical import host_of, leads_away
 from mercato.sources.dates import believed, parse_moment
 from mercato.sources.entries import entry_address
 from mercato.sources.normalise import normalise
@@ -50,6 +51,7 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     from trafilatura.metadata import extract_metadata
 
     _resolve_own_address(tree, address)
+    _drop_other_addresses(tree, address)
     found = extract_metadata(tree, address, dict(DATE_OPTIONS))
     nodes = _linked_data(tree)
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
@@ -75,6 +77,23 @@ def _resolve_own_address(tree: Any, address: str | None) -> None:
         is_relative = named.startswith(("/", "../")) and not named.startswith("//")
         if address and is_relative and named.rstrip("/").rpartition("/")[2] in re.split(r"[/?]", address):
             link.set("href", entry_address(named, address) or "")
+
+
+def _drop_other_addresses(tree: Any, address: str | None) -> None:
+    """Take out what the library would take for the page's address: articles that share it would replace each other.
+
+    Open Graph's gives way to the canonical link, as templates fill it with whatever was asked for.
+    """
+    for link in tree.xpath("//base[@href] | //link[@rel='alternate'][@hreflang][@href]"):
+        if address:
+            link.set("href", "")
+        elif link.tag == "base" and link.get("href").endswith("/"):  # of a saved page it still tells the site
+            link.set("href", entry_address("/", link.get("href")) or "")
+    canonical = tree.xpath("string(//head//link[@rel='canonical']/@href)").strip()
+    for meta in tree.iterfind(".//meta[@property='og:url'][@content]"):
+        shared = meta.get("content")
+        if host_of(canonical) == host_of(shared) and not leads_away(shared, canonical):
+            meta.set("content", canonical)
 
 
 def _without_site(title: str | None, site: str | None) -> str | None:

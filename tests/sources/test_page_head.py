@@ -40,3 +40,26 @@ def linked(kind: str = "NewsArticle", around: str = "{}", **fields: object) -> s
 )
 def test_the_outlet_is_what_the_site_calls_itself(head: str, outlet: str) -> None:
     assert read(head).outlet == outlet
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        '<base href="https://desk.example/static/">',
+        '<link rel="alternate" hreflang="x-default" href="https://desk.example/en/latest">',
+        f'<meta property="og:url" content="{ADDRESS}?m=1"><link rel="canonical" href="{ADDRESS}">',
+    ],
+)
+def test_other_addresses_in_the_head_are_not_the_articles(head: str) -> None:
+    assert read(head).key == ADDRESS
+
+
+@pytest.mark.parametrize("canonical", ["https://desk.example/", "https://agency.example/perin-to-milan"])
+def test_open_graph_stands_in_for_a_canonical_link_that_leads_away(canonical: str) -> None:
+    head = f'<meta property="og:url" content="{ADDRESS}"><link rel="canonical" href="{canonical}">'
+    assert read(head, None).key == ADDRESS
+
+
+def test_saved_pages_with_one_base_stay_apart() -> None:
+    document = read('<base href="https://desk.example/news/">', None)
+    assert (document.key, document.outlet) == ("/saved.html", "desk.example")
