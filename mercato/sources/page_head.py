@@ -25,6 +25,7 @@ _OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
 # Meta names that hold the site's name where neither Open Graph nor structured data does.
 _SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publisher")
 _LONGEST_NAME = 200
+_AROUND_JSON = "/* \t\r\n"
 _Node = dict[str, Any]
 
 
@@ -132,8 +133,14 @@ def _clean(value: str | None) -> str | None:
 
 
 def _published(tree: Any, own: list[_Node]) -> Moment | None:
-    """The moment of publication in structured data, meta elements or a marked time element."""
-    return next(filter(believed, map(parse_moment, _declared_dates(tree, own))), None)
+    """The moment of publication in structured data, meta elements or a marked time element.
+
+    Where another spells the surest one out, with its time or zone, that counts; midnight is only a day filled up.
+    """
+    dates = {date.replace(" ", "T"): at for date in _declared_dates(tree, own) if (at := believed(parse_moment(date)))}
+    surest = next(iter(dates), "")
+    fuller = (date for date in dates if date.startswith(surest) and "T00:00" not in date)
+    return dates.get(max(fuller, key=len, default=surest))
 
 
 def _declared_dates(tree: Any, own: list[_Node]) -> list[str]:
@@ -165,12 +172,18 @@ def _linked_data(tree: Any) -> list[_Node]:
     for script in tree.iter("script"):
         if (script.get("type") or "").lower() == "application/ld+json" and script.text:
             try:
-                outer = _nodes(json.loads(script.text, strict=False))  # templates leave line ends in strings
+                outer = _nodes(_json_in(script.text))
             except (ValueError, RecursionError):
                 continue
             outer += [inner for node in outer for inner in _nodes(node.get("@graph"))]
             found += outer + [inner for node in outer for inner in _nodes(node.get("mainEntity"))]
     return found
+
+
+def _json_in(script: str) -> Any:
+    """Templates wrap it in CDATA, end it with a semicolon, and leave line ends in its strings."""
+    bare = script.lstrip(_AROUND_JSON).removeprefix("<![CDATA[").lstrip(_AROUND_JSON)
+    return json.JSONDecoder(strict=False).raw_decode(bare)[0]
 
 
 def _nodes(value: Any) -> list[_Node]:

@@ -63,3 +63,23 @@ def test_open_graph_stands_in_for_a_canonical_link_that_leads_away(canonical: st
 def test_saved_pages_with_one_base_stay_apart() -> None:
     document = read('<base href="https://desk.example/news/">', None)
     assert (document.key, document.outlet) == ("/saved.html", "desk.example")
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "published"),
+    [
+        ("2025-06-09T10:00:00", "2025-06-09T10:00:00+02:00", "2025-06-09T08:00:00Z"),
+        ("2025-06-09 10:00", "2025-06-09T10:00:00+02:00", "2025-06-09T08:00:00Z"),
+        ("2025-06-09", "2025-06-09T10:00:00+02:00", "2025-06-09T08:00:00Z"),
+        ("2025-06-09", "2025-06-09T00:00:00+02:00", "2025-06-09"),
+        ("2025-06-09", "2025-06-11T10:00:00+02:00", "2025-06-09"),
+    ],
+)
+def test_a_date_that_is_declared_twice_counts_in_its_fuller_form(first: str, second: str, published: str) -> None:
+    head = linked(datePublished=first) + f'<meta property="article:published_time" content="{second}">'
+    assert str(read(head).published) == published
+
+
+@pytest.mark.parametrize("around", ["//<![CDATA[\n{}\n//]]>", "/*<![CDATA[*/[{}]/*]]>*/", "{};"])
+def test_structured_data_that_is_wrapped_as_a_script(around: str) -> None:
+    assert str(read(linked(around=around, datePublished="2025-06-09T10:00:00Z")).published) == "2025-06-09T10:00:00Z"
