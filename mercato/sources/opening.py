@@ -12,6 +12,7 @@ from mercato.errors import DocumentSkipped
 from mercato.model import Document
 from mercato.settings import allowed_hosts
 from mercato.sources.plain import Declared
+from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse, here
 
 if TYPE_CHECKING:
@@ -51,9 +52,11 @@ def _read_address(
 ) -> Iterator[Document | DocumentSkipped]:
     import io
 
+    from mercato.sources.canonical import leads_away
     from mercato.sources.fetch import fetch
     from mercato.sources.files import max_bytes, read_bytes
     from mercato.sources.jsonl import read_lines
+    from mercato.sources.listing import with_canonical_key
 
     limit = max_bytes()
     try:
@@ -63,10 +66,13 @@ def _read_address(
         )
         if page.content_type in _LINE_TYPES:
             yield from read_lines(io.BytesIO(page.data), address, declared, limit, parse=parse)
+        elif leads_away(address, page.address):
+            yield skipped(address, Reason.LED_AWAY)
         else:
             is_page = "html" in page.content_type
-            yield read_bytes(
+            document = read_bytes(
                 page.data, address, known, key=page.address, charset=page.charset, page=is_page, parse=parse
             )
+            yield with_canonical_key(document)
     except DocumentSkipped as skip:
         yield skip

@@ -22,6 +22,7 @@ class Reason(StrEnum):
     UNREADABLE_DATE = "has a date that can't be read"
     FEED = "is a feed or a sitemap, not an article"
     REFUSED_ANSWER = "gave no page"
+    LED_AWAY = "redirects to a page that is no article"
     BROKEN_FEED = "is no feed, sitemap or list of articles"
     ROBOTS = "is closed to robots"
     WALLED = "has gone behind a paywall"
@@ -45,6 +46,7 @@ _ADVICE = {
     Reason.UNREADABLE_DATE: "Write it as 2025-06-09; or --date gives one for all such rows.",
     Reason.FEED: "To read its articles: `mercato sources add ADDRESS`, then `mercato watch`.",
     Reason.BROKEN_FEED: "`mercato sources add ADDRESS` finds the feed of a site.",
+    Reason.LED_AWAY: "Where a browser still shows the article, save the page and read the file.",
     Reason.ROBOTS: "The site's robots.txt asks us not to read it, and we don't.",
     Reason.WALLED: "The text that was read before stays.",
     Reason.PARSER_KILLED: "Save the page as plain text and read that.",

@@ -258,3 +258,20 @@ def test_letters_that_no_header_may_hold_stop_no_request(monkeypatch: pytest.Mon
         return httpx2.Response(200, headers=[(b"etag", b'"caf\xe9"')], content=PAGE)
 
     assert ask(ADDRESS, len(PAGE), client=client(answer)).known == Known()
+
+
+def test_a_shared_link_is_the_article_that_a_watch_reads() -> None:
+    page = b"<html><body><p>Milan want Mattia Perin, we hear.</p></body></html>"
+    (document,) = open_source(f"{ADDRESS}?utm_source=letter&fbclid=7", client=client(sent(page)))
+    assert isinstance(document, Document)
+    assert document.key == document.address == ADDRESS
+
+
+@pytest.mark.parametrize("there", ["/", "/consent?back=%2Fperin"])
+def test_where_an_article_sends_us_away_to_is_not_read_in_its_place(there: str) -> None:
+    def answer(request: httpx2.Request) -> httpx2.Response:
+        return (sent(b"", status=302, location=there) if request.url.path == "/perin" else sent(PAGE))(request)
+
+    (skip,) = open_source(ADDRESS, client=client(answer))
+    assert isinstance(skip, DocumentSkipped)
+    assert skip.reason == "redirects to a page that is no article"

@@ -55,7 +55,7 @@ class ItemReadings:
         elif not 200 <= answer.status < 300:
             self._leave(item, "skipped", f"answered with status {answer.status}")
         elif leads_away(item.address, answer.address):
-            self._leave(item, "skipped", "redirects to a page that is no article")
+            self._leave(item, "skipped", Reason.LED_AWAY.value)
         elif answer.content_type and not answer.content_type.startswith(_TEXT):
             self._leave(item, "skipped", Reason.BINARY.value)
         else:
