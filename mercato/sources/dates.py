@@ -19,16 +19,24 @@ _DOTTED = re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})")
 _SLASHED = re.compile(r"(\d{1,2})[/-](\d{1,2})[/-](\d{4})")
 _COMPACT = re.compile(r"(?P<year>\d{4})(?P<month>\d{2})(?P<day>\d{2})")
 # Seconds or milliseconds since 1970, from 2001 to 2033.
-_EPOCH = re.compile(r"(1\d{9})(?:\d{3})?")
+_EPOCH = re.compile(r"(1\d{9})(?:\d{3})?(?:\.\d+)?")
 # A time behind a day: after a T, a comma, a dash, or up to two small words of whatever language.
 _CLOCK = re.compile(
     r"(?<=\d)(?:T|,? (?:[-–] )?(?:[^\W\d_]{1,4} ){0,2})"
     r"(?P<hour>\d{1,2})[:.h](?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,]\d+)?)?"
-    r"(?: ?(?P<half>[ap])\.?m\.?)?(?:(?:,(?= (?-i:[A-Z]{2,4})$))? ?(?P<zone>[^\W\d_]{1,4}))?"
+    r"(?: ?(?P<half>[ap])(?:\. ?)?m\.?)?(?:(?:,(?= (?-i:[A-Z]{2,4})$))? ?(?P<zone>[^\W\d_]{1,4}))?"
     r"(?: ?(?P<offset>[+-]\d{1,2}(?::?\d{2})?))?$",
     re.IGNORECASE,
 )
-_CLOCK_FIRST = re.compile(r"^(\d{1,2}[:h]\d{2}(?: [A-Z]{3,4})?)(?:,| [-–])? (.*\d{4})$")
+# Other spellings, and how each becomes day, time, zone.
+_RESPELT = (
+    (re.compile(r"^(\d{1,2}[:h]\d{2}(?: [A-Z]{3,4})?)(?:,| [-–])? (.*\d{4})$"), r"\2 \1"),  # the time first
+    (re.compile(r"( \d\d:\d\d:\d\d [A-Z]{3,4})( \d{4})$"), r"\2\1"),  # the year last, as Java and `date` write
+    (re.compile(r"^(\d{8})T?(\d\d)(\d\d)(\d\d)(?!\d)"), r"\1T\2:\3:\4"),  # no colons
+    # A zone's name behind its offset, as JavaScript, Go and Java write.
+    (re.compile(r"(:\d\d:[\d.]+ ?(?:GMT)?[+-]\d\d:?\d\d)(?: \(.*| [A-Z]{3,4}|\[.*)$"), r"\1"),
+    (re.compile(r"\(([A-Z]{1,3}T|UTC)\)$"), r"\1"),
+)
 # Hours ahead of UTC, for the zones that the outlets of our languages name.
 _ZONES = {
     "BST": 1, "WEST": 1, "CET": 1, "MEZ": 1, "CEST": 2, "MESZ": 2, "EET": 2, "EEST": 3, "BRT": -3, "ART": -3,
@@ -47,7 +55,9 @@ def parse_moment(value: str) -> Moment | None:
     in any of our languages, with a time and a zone or without. A time without a zone is taken as UTC; with one
     that is unknown or ambiguous ("IST") only the day is kept. "03/04/2025" is None: nobody knows which is the month.
     """
-    value = _CLOCK_FIRST.sub(r"\2 \1", " ".join(value.split())[:80])
+    value = " ".join(value.split())[:80]
+    for spelling, usual in _RESPELT:
+        value = spelling.sub(usual, value)
     try:
         if epoch := _EPOCH.fullmatch(value):
             return Moment(datetime.fromtimestamp(int(epoch[1]), UTC))
