@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 import json
+import math
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, replace
 from typing import IO, Any
@@ -23,11 +24,11 @@ FIELDS = {
     "id": ("id",),
     "url": ("url", "address", "link"),
     "title": ("title",),
-    "date": ("date", "published", "date_publish"),
+    "date": ("date", "published", "date_publish", "publish_date", "published_at", "publishedAt", "pubDate"),
     "outlet": ("outlet",),
     "source": ("domain", "source"),
     "language": ("language", "lang"),
-    "author": ("author",),
+    "author": ("author", "authors"),
     "fetched": ("fetched", "date_download", "crawled"),
 }
 """What collections call the fields of a row. `source` is the outlet where no other is given."""
@@ -132,14 +133,19 @@ def field(row: Mapping[str, Any], meaning: str) -> str | None:
     """A field of a row as text, under the first of its names in FIELDS that has any."""
     for name in FIELDS[meaning]:
         value = row.get(name)
-        values = value if meaning == "author" and isinstance(value, list) else [value]
+        # Scrapers put even a single value into a list.
+        values = value if isinstance(value, list) and (meaning == "author" or len(value) == 1) else [value]
         if words := "; ".join(filter(None, map(_words, values))):
             return words
     return None
 
 
 def _words(value: object) -> str | None:
-    """A value as text; a whole number is one too: a year, a day as 20250609, seconds since 1970."""
+    """A value as text; a number is one too: a year, a day as 20250609, seconds since 1970."""
+    if isinstance(value, dict):
+        value = value.get("name") or value.get("$date")  # the latter is MongoDB's
+    if isinstance(value, float) and math.isfinite(value):
+        value = str(value).removesuffix(".0")  # one empty cell makes floats of a table's whole column
     if isinstance(value, datetime.date):
         return value.isoformat()
     if isinstance(value, bool) or not isinstance(value, str | int):

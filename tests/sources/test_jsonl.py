@@ -194,3 +194,22 @@ def test_a_date_that_is_none_is_named_and_not_taken_for_today() -> None:
     assert ":1: has a date that can't be read. Its date is '2025-02-30'" in str(skip)
     assert isinstance(undated, Document)
     assert all(isinstance(one, Document) for one in read(data, Declared(date="2025-06-09")))
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"date": 1749549600.0},
+        {"date": {"$date": "2025-06-10T10:00:00Z"}},
+        {"date": ["2025-06-10T10:00:00Z"]},
+        {"date": float("nan"), "publishedAt": "2025-06-10T10:00:00Z"},
+        {"publish_date": "2025-06-10 10:00:00"},
+    ],
+)
+def test_a_date_as_tables_and_scrapers_write_it_is_not_lost(fields: dict[str, object]) -> None:
+    assert str(row_document({"id": 1, "text": "one", **fields}).published) == "2025-06-10T10:00:00Z"
+
+
+def test_a_source_and_authors_as_news_interfaces_write_them() -> None:
+    row = {"id": 1, "text": "one", "source": {"id": None, "name": "The Desk"}, "authors": [{"name": "Ada Bright"}]}
+    assert (row_document(row).outlet, row_document(row).author) == ("The Desk", "Ada Bright")
