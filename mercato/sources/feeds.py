@@ -14,6 +14,7 @@ from mercato.sources.entries import Entry, Listing, entry_address, once
 from mercato.sources.skips import Reason, skipped
 
 _TAG = re.compile(r"<[^<>]{0,2000}>")
+_BEHIND_MAILBOX = re.compile(r"^[^\s@]+@\S+ \((.+)\)$")  # how RSS wants an author written
 _MAX_SUMMARY, _MAX_TITLE = 2_000, 400
 _MINUTE = 60.0
 _LONGEST_PAUSE = 24 * 3600.0
@@ -26,6 +27,9 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
     """
     import feedparser
 
+    if b"<description" in data or b"<summary" in data:
+        # The library takes an item's second description for its content, be it the caption of a picture.
+        data = data.replace(b"media:description", b"media:caption")
     try:
         # A stream, as a string or bytes would be tried as an address or a file name first.
         parsed = feedparser.parse(
@@ -58,7 +62,7 @@ def _entry(one: Any, base: str, language: str | None, whole: bool) -> Entry | No
         title=plain(one.get("title"), _MAX_TITLE),
         published=_moment(one, "published"),
         updated=_moment(one, "updated"),
-        author=plain(one.get("author"), _MAX_TITLE),
+        author=_BEHIND_MAILBOX.sub(r"\1", plain(one.get("author")) or "") or None,
         language=language,
         summary=plain(one.get("summary"), _MAX_SUMMARY),
         body=max(contents, key=len, default="") or (_text(one.get("summary")) if whole else None),
@@ -85,7 +89,9 @@ def _moment(one: Any, field: str) -> Moment | None:
     parsed = one.get(f"{field}_parsed")
     if found or not parsed:
         return found
-    return parse_moment(f"{parsed[0]:04}-{parsed[1]:02}-{parsed[2]:02}T{parsed[3]:02}:{parsed[4]:02}:{parsed[5]:02}Z")
+    # Midnight is its answer to a time that it can't read, and would make this the day's first report.
+    clock = f"T{parsed[3]:02}:{parsed[4]:02}:{parsed[5]:02}Z" if any(parsed[3:6]) else ""
+    return parse_moment(f"{parsed[0]:04}-{parsed[1]:02}-{parsed[2]:02}{clock}")
 
 
 def _pause(ttl: Any) -> float:

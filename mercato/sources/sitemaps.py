@@ -47,7 +47,8 @@ def _date_as_written(url: Any) -> str:
 
 def _entry(url: Any, base: str) -> Entry | None:
     fields: dict[str, str] = {}
-    for element in url.iter():
+    # Pictures and videos have an address, a title and a date of their own.
+    for element in (inner for part in url if _name(part) not in ("image", "video") for inner in part.iter()):
         if isinstance(element.tag, str) and element.text and element.text.strip():
             fields.setdefault(_name(element), element.text.strip())
     address = entry_address(fields.get("loc"), base)

@@ -347,3 +347,32 @@ def test_a_long_sitemap_that_begins_without_a_date_keeps_its_order() -> None:
     old = "".join(f"<url><loc>/{n}</loc><lastmod>2020-01-01</lastmod></url>" for n in range(MAX_ENTRIES))
     entries = read_sitemap(f"<urlset><url><loc>/new</loc></url>{old}</urlset>".encode(), BASE, LIMIT).entries
     assert entries[0].address == "https://desk.example/new"
+
+
+def one_item(inside: str) -> bytes:
+    item = f"<item><link>/perin</link>{inside}</item>"
+    return f'<rss version="2.0" xmlns:media="http://search.yahoo.com/mrss/"><channel>{item}</channel></rss>'.encode()
+
+
+def test_the_caption_of_an_items_picture_is_not_its_article() -> None:
+    picture = '<media:content url="/p.jpg"><media:description>Perin in training</media:description></media:content>'
+    (entry,) = read_feed(one_item(f"<description>Milan want Perin.</description>{picture}"), BASE, whole=True).entries
+    assert entry.body == "Milan want Perin."
+
+
+def test_an_items_author_is_the_name_without_the_mailbox() -> None:
+    (entry,) = read_feed(one_item("<author>noreply@desk.example (Ada Bright)</author>"), BASE).entries
+    assert entry.author == "Ada Bright"
+
+
+def test_a_time_that_can_not_be_read_is_not_midnight() -> None:
+    (entry,) = read_feed(one_item("<pubDate>2025-06-10CEST18:00:00</pubDate>"), BASE).entries
+    assert str(entry.published) == "2025-06-10"
+
+
+def test_the_date_of_a_video_in_a_sitemap_is_not_the_articles() -> None:
+    video = "<v:video><v:title>Saves</v:title><v:publication_date>2021-03-01</v:publication_date></v:video>"
+    news = "<n:news><n:title>Perin</n:title><n:publication_date>2025-06-09</n:publication_date></n:news>"
+    data = f'<urlset xmlns:v="urn:v" xmlns:n="urn:n"><url><loc>/a</loc>{video}{news}</url></urlset>'
+    (entry,) = read_sitemap(data.encode(), BASE, LIMIT).entries
+    assert (entry.title, str(entry.published)) == ("Perin", "2025-06-09")
