@@ -53,9 +53,9 @@ class Options:
     "--language",
     metavar="CODE",
     type=any_language,
-    help="Language of texts that state none, such as en; else it is found out.",
+    help="The texts' language, such as en; a row's own goes first. Else it is found out.",
 )
-@click.option("--date", metavar="DATE", help="Publication date of texts that state none, such as 2025-06-09.")
+@click.option("--date", metavar="DATE", help="The texts' date, such as 2025-06-09; only a row's own goes first.")
 @click.option(
     "--threshold",
     type=Share(),
