@@ -36,6 +36,10 @@ _RESPELT = (
     # A zone's name behind its offset, as JavaScript, Go and Java write.
     (re.compile(r"(:\d\d:[\d.]+ ?(?:GMT)?[+-]\d\d:?\d\d)(?: \(.*| [A-Z]{3,4}|\[.*)$"), r"\1"),
     (re.compile(r"\(([A-Z]{1,3}T|UTC)\)$"), r"\1"),
+    (re.compile(r"^[^\W\d_]+\.?, (?=\d{1,2}[./]\d{1,2}[./]\d{4})"), ""),  # a weekday before figures
+    (re.compile(r"^(\d{1,2})-([^\W\d_]{3,})-(\d{4})"), r"\1 \2 \3"),  # as spreadsheets write
+    (re.compile(r"( \d{1,2}) h (\d\d)\b"), r"\1:\2"),
+    (re.compile(r"( \d{1,2}) ?([ap]m)\b", re.IGNORECASE), r"\1:00\2"),
 )
 # Hours ahead of UTC, for the zones that the outlets of our languages name.
 _ZONES = {

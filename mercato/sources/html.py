@@ -21,7 +21,7 @@ from mercato.sources.language import language_code, language_despite
 from mercato.sources.live_blogs import join_posts
 from mercato.sources.mending import ungarbled
 from mercato.sources.normalise import normalise
-from mercato.sources.other_stories import drop_links, drop_next_articles, teasers
+from mercato.sources.other_stories import comments, drop_links, drop_next_articles, teasers
 from mercato.sources.page_head import PageHead, read_head
 from mercato.sources.pieces import MAX_CAPTION, Piece, cut
 from mercato.sources.plain import Declared
@@ -138,9 +138,9 @@ def _part_spans(tree: Any) -> None:
 
 
 def _own_only(tree: Any) -> Any:
-    """A copy of the page in which no date of a caption, a quoted post or a teaser can be taken for the page's own."""
+    """A copy of the page in which no date of a caption, a quoted post, a teaser or a comment can pass for its own."""
     bare = copy.deepcopy(tree)
-    for element in [*bare.iter("figure", "figcaption", "blockquote"), *teasers(bare)]:
+    for element in [*bare.iter("figure", "figcaption", "blockquote"), *teasers(bare), *comments(bare)]:
         parent = element.getparent()
         if parent is not None:
             parent.remove(element)

@@ -9,6 +9,7 @@ from typing import Any
 _LEAST_LINK_WORDS = 4
 # A headline, a sentence or two, a name and a date: in characters.
 _MAX_TEASER = 500
+_COMMENTS = frozenset({"comment", "comments", "comments-area", "comment-list", "commentlist"})
 
 
 def drop_next_articles(tree: Any) -> None:
@@ -39,6 +40,13 @@ def teasers(tree: Any) -> Iterator[Any]:
     boxes = (_box_of(heading) for heading in tree.iter("h2", "h3", "h4") if leads_elsewhere(heading))
     for box in dict.fromkeys(boxes):
         if box is not None and box.find(".//h1") is None and len(_words(box.text_content())) <= _MAX_TEASER:
+            yield box
+
+
+def comments(tree: Any) -> Iterator[Any]:
+    """The boxes of readers' comments. An opinion piece may be called a comment too, but has the headline."""
+    for box in tree.iter("section", "div", "ol", "ul", "li"):
+        if _COMMENTS.intersection((box.get("id"), *box.get("class", "").split())) and box.find(".//h1") is None:
             yield box
 
 

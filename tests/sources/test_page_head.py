@@ -15,8 +15,9 @@ ADDRESS = "https://desk.example/football/perin-to-milan"
 NAMED = '<meta property="og:site_name" content="The Desk">'
 
 
-def read(head: str, address: str | None = ADDRESS) -> Document:
-    page = f"<html><head>{head}</head><body><article><h1>Milan want Perin</h1><p>{PROSE}</p></article></body></html>"
+def read(head: str, address: str | None = ADDRESS, below: str = "") -> Document:
+    body = f"<article><h1>Milan want Perin</h1><p>{PROSE}</p></article>{below}"
+    page = f"<html><head>{head}</head><body>{body}</body></html>"
     return document_from_html(page.encode(), key=address or "/saved.html", declared=Declared(address=address))
 
 
@@ -83,3 +84,11 @@ def test_a_date_that_is_declared_twice_counts_in_its_fuller_form(first: str, sec
 @pytest.mark.parametrize("around", ["//<![CDATA[\n{}\n//]]>", "/*<![CDATA[*/[{}]/*]]>*/", "{};"])
 def test_structured_data_that_is_wrapped_as_a_script(around: str) -> None:
     assert str(read(linked(around=around, datePublished="2025-06-09T10:00:00Z")).published) == "2025-06-09T10:00:00Z"
+
+
+@pytest.mark.parametrize(
+    ("box", "counts"), [('id="comments"', False), ('class="comment odd"', False), ('class="has-comments"', True)]
+)
+def test_the_time_of_a_comment_is_not_the_pages(box: str, counts: bool) -> None:
+    time = '<time class="published" datetime="2025-08-01T10:00:00Z">Friday</time>'
+    assert (read("", below=f"<section {box}>{time}</section>").published is not None) is counts
