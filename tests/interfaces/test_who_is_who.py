@@ -249,7 +249,7 @@ def test_an_imported_wikidata_id_is_exported_for_whom_the_package_has_without_on
 
 
 def test_a_coach_is_linked_to_the_same_page_as_in_the_export(at_home):
-    at_home.say(DAY, "Marca", move("Xabi Alonso", "Arsenal"))
+    at_home.say(DAY, "Marca", move("Xabi Alonso", "Arsenal", id="tm:7476"))
     (link,) = at_home.rows("register", "show", "Xabi Alonso")[0]["links"]
     assert link in at_home.run("export", "claims", "--format", "jsonld").out
 
