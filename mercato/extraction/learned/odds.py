@@ -31,7 +31,7 @@ class Odds:
     """By the number of a candidate: the log-odds that it is `claimed`, and that its club is the person's `home`."""
 
     def __init__(self, candidates: Candidates, wordings: Sequence[Wording], scores: Scores) -> None:
-        self.candidates = candidates
+        self.candidates, self.trace = candidates, candidates.trace
         voice, scored = voice_in(candidates.trace), zip(scores.claimed.tolist(), candidates.all, strict=True)
         self.claimed: list[float] = [score + voice * sureness(candidate) for score, candidate in scored]
         self.home: list[float] = scores.home.tolist()
@@ -74,13 +74,12 @@ class Odds:
 
     def may_stay(self, being: Being) -> bool:
         """Whether the rules have words of staying that no wording explains, of him or of nobody."""
-        events = (event for sentence in self.candidates.trace.sentences for event in sentence.events)
-        his = (e for e in events if e.frame in STAYING and (not e.people or being in dict(e.people)))
+        his = (e for e in self.trace.events if e.frame in STAYING and (not e.people or being in dict(e.people)))
         return not all(meets(*event.span, self._explaining) for event in his)
 
     def is_new_to(self, being: Being, club: ClubName) -> bool:
         """Whether the register has his career, and no time at this club in it."""
-        return bool(being.person and being.person.spells) and not self.candidates.trace.resolver.has_served(being, club)
+        return bool(being.person and being.person.spells) and not self.trace.resolver.has_served(being, club)
 
     def hand_over(self, wrong: int, right: int) -> None:
         """What speaks for one candidate speaks for another, whose club is then not the person's own."""

@@ -15,7 +15,6 @@ from mercato.extraction.learned.odds import COURTING, SURE, Odds
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.extraction.steps.event import Event
 from mercato.model import AT_HAND, LOANS, ClaimKind, Deal, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
@@ -41,7 +40,7 @@ def _seller(odds: Odds, wording: Wording) -> None:
     if being is None or own is None or leaving is None or odds.likeliest_home(being) not in (None, own):
         return
     for country in set(odds.likely(being, _MOVE)) - _clubs(odds, being).keys() - {own}:
-        if odds.candidates.trace.resolver.is_player(being):  # a coach may well be wanted by its team
+        if odds.trace.resolver.is_player(being):  # a coach may well be wanted by its team
             odds.hand_over(country, own)
     _leaves(odds, being, own)
     if _is_the_news(odds, wording, being) and not (odds.likely(being, _MOVE) or odds.likely(being, _STAY)):
@@ -53,13 +52,13 @@ def _seller(odds: Odds, wording: Wording) -> None:
 
 def _is_accepted(odds: Odds, wording: Wording) -> bool:
     """Whether the rules read an offer as taken; without a buyer the networks hear only the offer."""
-    events = odds.candidates.trace.sentences[wording.sentence].events
+    events = odds.trace.sentences[wording.sentence].events
     return any(one.frame == "accept" and one.stage is Stage.ADVANCED and not one.governors for one in events)
 
 
 def _is_the_news(odds: Odds, wording: Wording, being: Being) -> bool:
     """Whether the words open a brief text, and their clause ends with the person: the like is told of old offers."""
-    trace = odds.candidates.trace
+    trace = odds.trace
     row = trace.sentences[wording.sentence].row
     rest = trace.text[max(wording.end, odds.candidates.mentions[being][0].end) : row.end].lstrip()
     is_dated = any(item.kind in (ItemKind.DATE, ItemKind.LENGTH) for item in row.items)
@@ -73,7 +72,7 @@ def _sale(odds: Odds, wording: Wording) -> None:
     if being is None or not odds.is_brief or len(clubs) != 1:
         return
     ((own, club),) = clubs.items()
-    is_wanted = any(event.frame in COURTING and not meets(*event.span, [wording]) for event in _events(odds))
+    is_wanted = any(event.frame in COURTING and not meets(*event.span, [wording]) for event in odds.trace.events)
     if _is_before(odds, club, wording.end) and not (is_wanted or odds.is_new_to(being, club)):
         _leaves(odds, being, own)
 
@@ -110,7 +109,7 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
 def _is_only_named(odds: Odds, club: ClubName, wording: Wording) -> bool:
     """Whether a club stands before some words with no other step, and not again: it is no suitor."""
     is_before = odds.candidates.mentions[club.key][-1].start < wording.end
-    return is_before and all(event.span[1] > wording.start for event in _events(odds))
+    return is_before and all(event.span[1] > wording.start for event in odds.trace.events)
 
 
 def _loan_back(odds: Odds, wording: Wording) -> None:
@@ -155,16 +154,14 @@ def _is_one_deal(odds: Odds, buyer: ClubName, loan: Wording) -> bool:
     """Whether a loan follows a purchase that is at hand, or is part of the buyer's plan: not "but he stays on loan"."""
     if not _is_before(odds, buyer, loan.start):
         return False
-    if any(one.stage in AT_HAND and one.frame not in STAYING and one.span[1] <= loan.start for one in _events(odds)):
+    if any(
+        one.stage in AT_HAND and one.frame not in STAYING and one.span[1] <= loan.start for one in odds.trace.events
+    ):
         return True
-    sentence = odds.candidates.trace.sentences[loan.sentence]
+    sentence = odds.trace.sentences[loan.sentence]
     turns = any(node.has("contrasts") and node.start < loan.end for node in sentence.nodes)
     stays = any(event.frame in STAYING for event in sentence.events)
     return odds.candidates.is_named_in(buyer.key, loan.sentence) and not (turns or stays)
-
-
-def _events(odds: Odds) -> list[Event]:
-    return [event for sentence in odds.candidates.trace.sentences for event in sentence.events]
 
 
 def _is_before(odds: Odds, club: ClubName, character: int) -> bool:
@@ -173,7 +170,7 @@ def _is_before(odds: Odds, club: ClubName, character: int) -> bool:
 
 def _object(odds: Odds, wording: Wording) -> Being | None:
     """Whom some words name, else the one whose noun phrase follows them."""
-    behind = (node for node in odds.candidates.trace.sentences[wording.sentence].nodes if node.end > wording.end)
+    behind = (node for node in odds.trace.sentences[wording.sentence].nodes if node.end > wording.end)
     phrase = next((node for node in behind if node.people), None)
     is_next = phrase is not None and phrase.start - wording.end <= _NEXT
     return wording.last(Being) or (phrase.people[0].being if phrase and is_next else None)

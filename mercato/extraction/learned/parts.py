@@ -133,7 +133,7 @@ class Parts:
 
     def _sporting(self, wording: Wording) -> None:
         """A goal is "signed" and an ankle "monitored": no move of one who is named for nothing else."""
-        being, events = wording.last(Being), (event for sentence in self._trace.sentences for event in sentence.events)
+        being, events = wording.last(Being), self._trace.events
         is_all = self._is_named_once(being) and all(meets(*event.span, [wording]) for event in events)
         if is_all and len(self._candidates.clubs) == 1:  # a club that watches another's player is a suitor
             for move in self._odds.likely(being, _MOVE):

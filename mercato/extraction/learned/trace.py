@@ -119,6 +119,11 @@ class Trace:
         speech = speech_of(self.language.code)
         return [speech.cues(self.text, one.row.start, one.row.end) for one in self.sentences]
 
+    @cached_property
+    def events(self) -> list[Event]:
+        """The steps that the rules have read, in the order of the sentences."""
+        return [event for sentence in self.sentences for event in sentence.events]
+
     def among(self, start: int, end: int) -> list[Mention]:
         """The mentions that overlap these characters."""
         first = bisect(self.sentences, start, key=lambda one: one.row.end)

@@ -77,7 +77,7 @@ class Vetoes:
     def _supposed_bid(self) -> Clause | None:
         """The condition that holds the text's only offer, where that would be a first one."""
         trace = self._candidates.trace
-        bids = [event for sentence in trace.sentences for event in sentence.events if event.frame == "bid"]
+        bids = [event for event in trace.events if event.frame == "bid"]
         if len(bids) != 1 or bids[0].entry.get("noun"):
             return None
         is_first = any_of(trace.language.words.get("first_offers", frozenset())).match(trace.text, bids[0].span[0])
@@ -244,7 +244,7 @@ class Vetoes:
         """Whether all that the rules find of somebody's staying is a renewal of an earlier time."""
         if candidate.kind is not ClaimKind.STAY or self._of(candidate):
             return False
-        events = (event for sentence in self._candidates.trace.sentences for event in sentence.events)
+        events = self._candidates.trace.events
         return any(e.history and e.frame == "renew" and candidate.being in dict(e.people) for e in events)
 
     def is_told_in_passing(self, candidate: Candidate) -> bool:
