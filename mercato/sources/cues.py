@@ -13,7 +13,7 @@ from mercato.errors import DataFileError
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = ("agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages")
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
-_DATES = ("date_labels", "weekdays")
+_DATES = ("date_labels", "weekdays", "towns")
 _LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", "walls", "bylines", "photo", *_DATES)
 _FIELDS = (*_LISTS, "months")
 
@@ -53,7 +53,7 @@ class Cues:
     agencies: tuple[str, ...]
     also_outlets: tuple[str, ...]
     platforms: frozenset[str]
-    weekdays: frozenset[str]
+    before_date: frozenset[str]
     months: dict[str, int]
 
 
@@ -213,6 +213,6 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         agencies=tuple(sorted({word.lower() for word in agencies})),
         also_outlets=tuple(word.lower() for word in shared["also_outlets"]),
         platforms=frozenset(name.lower().removesuffix(".com") for name in shared["platforms"]),
-        weekdays=frozenset(word.lower() for word in every["weekdays"]),
+        before_date=frozenset(word.lower() for word in every["weekdays"] + every["towns"]),
         months=months,
     )

@@ -17,7 +17,7 @@ _ISO = re.compile(r"(?P<year>\d{4})(?:[-/](?P<month>\d{1,2})(?:[-/](?P<day>\d{1,
 # With dots the day comes first wherever it is written so; with slashes it depends on the country.
 _DOTTED = re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})")
 _SLASHED = re.compile(r"(\d{1,2})[/-](\d{1,2})[/-](\d{4})")
-_BEFORE_FIGURES = re.compile(r"([\w-]+)\.?, (?=\d{1,2}[./]\d{1,2}[./]\d{4})")
+_BEFORE_FIGURES = re.compile(r"([\w -]+)\.?, (?=\d{1,2}[./]\d{1,2}[./]\d{4})")
 _COMPACT = re.compile(r"(?P<year>\d{4})(?P<month>\d{2})(?P<day>\d{2})")
 # Seconds or milliseconds since 1970, from 2001 to 2033.
 _EPOCH = re.compile(r"(1\d{9})(?:\d{3})?(?:\.\d+)?")
@@ -66,7 +66,7 @@ def parse_moment(value: str) -> Moment | None:
     value = " ".join(value.split())[:80]
     for spelling, usual in _RESPELT:
         value = spelling.sub(usual, value)
-    if (before := _BEFORE_FIGURES.match(value)) and before[1].lower() in cues().weekdays:
+    if (before := _BEFORE_FIGURES.match(value)) and before[1].lower() in cues().before_date:
         value = value[before.end() :]
     try:
         if epoch := _EPOCH.fullmatch(value):

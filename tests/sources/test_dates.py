@@ -147,3 +147,9 @@ def test_a_date_line_under_the_headline(line: str, expected: str) -> None:
     assert str(document.published) == expected
     assert document.published is not None
     assert document.published.precision in (Precision.DAY, Precision.MINUTE)
+
+
+@pytest.mark.parametrize(("before", "counts"), [("Milano", True), ("SÃO PAULO", True), ("Vertragsende", False)])
+def test_a_date_line_may_begin_with_a_town(before: str, counts: bool) -> None:
+    document = document_from_text(f"Perin al Milan\n\n{before}, 10.06.2025\n\nIl portiere ha firmato.", key="a")
+    assert document.published == (parse_moment("2025-06-10") if counts else None)

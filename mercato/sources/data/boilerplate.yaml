@@ -14,6 +14,7 @@
 #   photo        words that open a photo credit: in brackets, or at the start of a block
 #   date_labels  words before the publication date on a line at the top ("date 2025-06-09", "Stand: 15.02.2024")
 #   weekdays     the days of the week and their short forms, as they stand before a date in figures
+#   towns        places that stand there ("Milano, 10.06.2025"); any other word may say what happens on that day
 #   months       the twelve months in order, each with its usual short forms
 # Upper and lower case don't matter. For all languages:
 #   agencies     picture agencies as they are credited
@@ -150,6 +151,7 @@ languages:
     photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Image caption,", "Pictures:", "Photos:"]
     date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
     weekdays: [Monday, Tuesday, Wednesday, Thursday, Friday, Saturday, Sunday, Mon, Tue, Tues, Wed, Thu, Thur, Thurs, Fri, Sat, Sun]
+    towns: [London, Manchester, Liverpool, Birmingham, Leeds, Newcastle, Nottingham, Sheffield, Glasgow, Edinburgh, Cardiff, Belfast, Dublin, Milan, Rome, Turin, Naples, Munich, Lisbon, Istanbul, Riyadh, New York]
     months:
       - [january, jan]
       - [february, feb]
@@ -210,6 +212,7 @@ languages:
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
     date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento]
     weekdays: [lunedì, martedì, mercoledì, giovedì, venerdì, sabato, domenica, lunedi, martedi, mercoledi, giovedi, venerdi, lun, mar, mer, gio, ven, sab, dom]
+    towns: [Milano, Roma, Torino, Napoli, Firenze, Genova, Bologna, Bergamo, Verona, Venezia, Udine, Parma, Como, Cagliari, Palermo, Bari, Lecce, Londra, Parigi]
     months:
       - [gennaio, gen]
       - [febbraio]
@@ -288,6 +291,7 @@ languages:
     photo: [Foto de, "Foto:", "Fotografía:", "Imagen:", "Crédito:", "Cortesía:"]
     date_labels: [fecha, publicado, publicado el, actualizado, actualizado a, actualizado el]
     weekdays: [lunes, martes, miércoles, jueves, viernes, sábado, domingo, lun, mar, mié, jue, vie, sáb, dom]
+    towns: [Madrid, Barcelona, Sevilla, Valencia, Bilbao, San Sebastián, Vigo, Málaga, Zaragoza, Pamplona, Buenos Aires, Montevideo, Bogotá, Lima, Santiago, Ciudad de México, Londres]
     months:
       - [enero, ene]
       - [febrero]
@@ -345,6 +349,7 @@ languages:
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
     date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
     weekdays: [Montag, Dienstag, Mittwoch, Donnerstag, Freitag, Samstag, Sonnabend, Sonntag, Mo, Di, Mi, Do, Fr, Sa, So]
+    towns: [Berlin, München, Hamburg, Köln, Frankfurt, Stuttgart, Dortmund, Gelsenkirchen, Leipzig, Leverkusen, Bremen, Düsseldorf, Mönchengladbach, Wolfsburg, Freiburg, Mainz, Augsburg, Hannover, Nürnberg, Wien, Salzburg, Graz, Zürich, Basel, Bern]
     months:
       - [januar, jän, jänner]
       - [februar]
@@ -415,6 +420,7 @@ languages:
     photo: ["Photo :", Crédit photo, Crédits photo, "Crédit :", "Crédit:", Photo de, Credit photo]
     date_labels: [date, publié, publié le, mis à jour, mis à jour le]
     weekdays: [lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche, lun, mar, mer, jeu, ven, sam, dim]
+    towns: [Paris, Marseille, Lyon, Lille, Monaco, Nice, Nantes, Rennes, Lens, Bordeaux, Toulouse, Strasbourg, Saint-Étienne, Bruxelles, Liège, Genève, Lausanne, Nyon]
     months:
       - [janvier, janv]
       - [février, févr]
@@ -477,6 +483,7 @@ languages:
     photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
     date_labels: [data, publicado, publicado em, atualizado, atualizado em]
     weekdays: [segunda-feira, terça-feira, quarta-feira, quinta-feira, sexta-feira, sábado, domingo, segunda, terça, quarta, quinta, sexta, seg, ter, qua, qui, sex, sáb, dom]
+    towns: [Lisboa, Porto, Braga, Guimarães, Coimbra, São Paulo, Rio de Janeiro, Belo Horizonte, Porto Alegre, Brasília]
     months:
       - [janeiro]
       - [fevereiro, fev]
@@ -524,6 +531,7 @@ languages:
     photo: ["Foto:", "Foto's:", "Beeld:"]
     date_labels: [datum, gepubliceerd, gepubliceerd op, laatste update, bijgewerkt, bijgewerkt op]
     weekdays: [maandag, dinsdag, woensdag, donderdag, vrijdag, zaterdag, zondag, ma, di, wo, do, vr, za, zo]
+    towns: [Amsterdam, Rotterdam, Eindhoven, Den Haag, Utrecht, Alkmaar, Enschede, Groningen, Zeist, Brussel, Antwerpen, Brugge, Gent, Genk]
     months:
       - [januari, jan]
       - [februari, feb]
