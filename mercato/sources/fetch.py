@@ -24,7 +24,7 @@ _FOR_GOOD = frozenset((301, 308))
 _LONGEST_WAIT = 7 * 24 * 3600
 _TEXT_TYPES = frozenset(
     ("text/html", "application/xhtml+xml", "application/xml", "text/xml", "text/plain", "application/jsonl",
-     "application/x-ndjson", "")
+     "application/x-ndjson", "text/csv", "text/tab-separated-values", "")
 )  # fmt: skip
 
 

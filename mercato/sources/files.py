@@ -22,7 +22,7 @@ from mercato.sources.worker import Parse, here
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
-_MAYBE_CSV = frozenset((".tsv", ".txt", ""))
+_MAYBE_CSV = frozenset((".csv", ".tsv", ".txt", ""))
 _MHTML = re.compile(rb"(?:(?:[\w-]+:|[ \t]).*\n){0,40}content-type:\s*multipart/related", re.IGNORECASE)
 _FEED = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?[^>]{0,300}>\s*){0,3}<(?:rss|feed|rdf:RDF|urlset|sitemapindex)[\s>]")
 _JSON = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
@@ -84,9 +84,13 @@ def read_bytes(
     key: str,
     charset: str | None = None,
     page: bool = False,
+    text: str | None = None,
     parse: Parse = here,
 ) -> Document:
-    """The one document that `data` is: a page or a plain text. DocumentSkipped where it is none."""
+    """The one document that `data` is: a page or a plain text. DocumentSkipped where it is none.
+
+    `text` is `data` decoded, where the caller has that already.
+    """
     from mercato.sources.html import looks_like_page
 
     if not data.strip():
@@ -103,7 +107,7 @@ def read_bytes(
         return parse(name, document_from_mhtml, data, name, declared, key)
     if page or looks_like_page(data):
         return parse(name, _read_page, data, name, declared, key, charset)
-    text = decode(data, name, charset)
+    text = text or decode(data, name, charset)
     return document_from_text(text, key=declared.address or key, name=name, **dataclasses.asdict(declared))
 
 
@@ -134,12 +138,13 @@ def _read(
     try:
         if len(data) > limit:
             raise skipped(name, Reason.TOO_LARGE, f"It is longer than {limit:,} bytes")
-        if suffix == ".csv" or (suffix in _MAYBE_CSV and delimiter_of(decode(data, name))):
-            yield from read_csv(decode(data, name), name, declared, parse)
+        text = decode(data, name) if suffix in _MAYBE_CSV else ""
+        if suffix == ".csv" or delimiter_of(text):
+            yield from read_csv(text, name, declared, parse)
             return
         # What comes without a name is known by what it says.
         key = key or f"stdin:{hashlib.sha256(data).hexdigest()[:16]}"
-        yield read_bytes(data, name, declared, key=key, page=suffix in _PAGES, parse=parse)
+        yield read_bytes(data, name, declared, key=key, page=suffix in _PAGES, text=text, parse=parse)
     except DocumentSkipped as skip:
         yield skip
 

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
 _ADDRESS = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
 _LINE_TYPES = ("application/jsonl", "application/x-ndjson")
+_MAYBE_CSV = ("text/csv", "text/tab-separated-values", "text/plain", "")
 
 
 def open_source(
@@ -53,6 +54,8 @@ def _read_address(
     import io
 
     from mercato.sources.canonical import leads_away
+    from mercato.sources.csv_rows import delimiter_of, read_csv
+    from mercato.sources.decoding import decode
     from mercato.sources.fetch import fetch
     from mercato.sources.files import max_bytes, read_bytes
     from mercato.sources.jsonl import read_lines
@@ -64,14 +67,17 @@ def _read_address(
         known = dataclasses.replace(
             declared, address=declared.address or page.address, fetched=declared.fetched or page.fetched
         )
+        text = decode(page.data, address, page.charset) if page.content_type in _MAYBE_CSV else ""
         if page.content_type in _LINE_TYPES:
             yield from read_lines(io.BytesIO(page.data), address, declared, limit, parse=parse)
+        elif page.content_type == "text/csv" or delimiter_of(text):
+            yield from read_csv(text, address, declared, parse)
         elif leads_away(address, page.address):
             yield skipped(address, Reason.LED_AWAY)
         else:
             is_page = "html" in page.content_type
             document = read_bytes(
-                page.data, address, known, key=page.address, charset=page.charset, page=is_page, parse=parse
+                page.data, address, known, key=page.address, charset=page.charset, page=is_page, text=text, parse=parse
             )
             yield with_canonical_key(document)
     except DocumentSkipped as skip:

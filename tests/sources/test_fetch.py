@@ -275,3 +275,11 @@ def test_where_an_article_sends_us_away_to_is_not_read_in_its_place(there: str) 
     (skip,) = open_source(ADDRESS, client=client(answer))
     assert isinstance(skip, DocumentSkipped)
     assert skip.reason == "redirects to a page that is no article"
+
+
+@pytest.mark.parametrize("kind", ["text/csv", "text/tab-separated-values", "text/plain"])
+def test_rows_of_csv_have_the_servers_encoding_and_not_the_tables_address(kind: str) -> None:
+    answer = sent("id\ttext\n7\tMilan want Šeško.\n".encode("iso-8859-2"), f"{kind}; charset=iso-8859-2")
+    (row,) = open_source(ADDRESS, client=client(answer))
+    assert isinstance(row, Document)
+    assert (row.key, row.text, row.address) == ("7", "Milan want Šeško.", None)

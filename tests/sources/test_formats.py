@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import quopri
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from mercato.model import Document
 from mercato.sources import open_source
+from mercato.sources.decoding import decode
 from mercato.sources.skips import Reason
 from tests.sources.test_blocks import PROSE
 from tests.sources.test_jsonl import lines, read
@@ -50,3 +52,10 @@ def test_a_page_that_a_browser_saved_in_one_file() -> None:
     assert isinstance(document, Document)
     assert (document.key, document.text) == ("https://desk.example/a-1", f"Milan want Müller\n\n{PROSE}")
     assert Reason.BROKEN_PAGE in str(read(saved("image/png"))[0])
+
+
+@pytest.mark.parametrize("data", [b"Milan want Perin.", b"id,text\n7,Milan want Perin."])
+def test_what_may_be_csv_is_decoded_once(data: bytes) -> None:
+    with patch("mercato.sources.files.decode", wraps=decode) as decoding:
+        read(data)
+    assert decoding.call_count == 1
