@@ -9,12 +9,12 @@ from collections.abc import Iterator
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
-from mercato.sources.jsonl import FIELDS, field, read_row
+from mercato.sources.jsonl import BODIES, FIELDS, field, read_row
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse
 
-_COLUMNS = {name.lower(): name for names in (("text",), *FIELDS.values()) for name in names}
+_COLUMNS = {name.lower(): name for names in (BODIES, *FIELDS.values()) for name in names}
 _LONGEST_HEADER = 10_000
 
 
@@ -40,7 +40,7 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
             if any(cells[len(columns) :]):
                 yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
             elif key := field(row, "id"):
-                yield read_row({"text": ""} | row, key, where, declared, parse)
+                yield read_row(row, key, where, declared, parse)
             elif any(map(str.strip, cells)):
                 yield skipped(where, Reason.BROKEN_ROW, "It has no id")
     except csv.Error:  # nobody knows where the next row begins

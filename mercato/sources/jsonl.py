@@ -36,6 +36,9 @@ FIELDS = {
     "fetched": ("fetched", "date_download", "crawled"),
 }
 """What collections call the fields of a row. `source` is the outlet where no other is given."""
+_PAGES = ("html", "raw_html")
+BODIES = ("text", *_PAGES, "plain_text", "content", "body")
+"""Where a row's article is looked for. `text` comes first, as whoever gives one expects offsets to count in it."""
 _LONGEST_FIELD = 10_000
 _DRAIN = 1 << 20
 """Bytes at a time in which the rest of an over-long line is passed over."""
@@ -105,10 +108,31 @@ def document_from_row(
     A text in HTML is read as a page is, where `parse` says. DocumentSkipped, under `name` or else the id, where there
     is no text.
     """
-    key, text, known = str(row["id"]), row["text"], declared_in(row, declared)
-    if is_html(text):
+    known = declared_in(row, declared)
+    key = key_of(row, known) or str(row["id"])
+    text, is_page = body_of(row)
+    if is_page:
         return parse(name or key, _read_html, name or key, key, text, known)
     return document_from_text(text, key=key, name=name, **asdict(known))
+
+
+def key_of(row: Mapping[str, Any], known: Declared) -> str | None:
+    """What a row is known by: its id without blanks around it, else its address."""
+    return field(row, "id") or known.address
+
+
+def body_of(row: Mapping[str, Any]) -> tuple[Any, bool]:
+    """The first of a row's BODIES that is not blank, and whether it is HTML. It is text, or in Parquet maybe bytes."""
+    for name in BODIES:
+        if isinstance(body := row.get(name), str | bytes) and body and not body.isspace():
+            return body, name in _PAGES or (isinstance(body, str) and is_html(body))
+    return "", False
+
+
+def unread_date(row: Mapping[str, Any]) -> str:
+    """What a row that could not be dated gives as its date; "unknown" and "n/a" say that there is none."""
+    written = field(row, "date") or ""
+    return written if any(map(str.isdigit, written)) else ""
 
 
 def _read_html(name: str, key: str, html: str, declared: Declared) -> Document:
@@ -194,9 +218,8 @@ def read_row(row: dict[str, Any], key: str, where: str, declared: Declared, pars
         document = document_from_row(row | {"id": key}, declared, where, parse)
     except DocumentSkipped as skip:
         return RecordSkipped(where, skip.reason, f"Its id is {key!r}. {skip.advice}", key)
-    written = field(row, "date") or ""
-    is_meant = any(map(str.isdigit, written))  # "unknown" and "n/a" say that there is none
-    return DateUnreadable(where, written, document) if is_meant and document.published is None else document
+    written = "" if document.published else unread_date(row)
+    return DateUnreadable(where, written, document) if written else document
 
 
 def _what_is_wrong(line: bytes, error: Exception) -> str:

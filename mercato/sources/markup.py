@@ -9,7 +9,7 @@ from mercato.sources.wrapping import unwrapped
 _NAMES = "html|body|article|p|div|span|a|b|i|u|em|strong|h[1-6]|ul|ol|li|blockquote|figure|table"
 # A tag that closes, or one that can be nothing else: "<b" alone may be a comparison, "<a name>" a blank to fill.
 _TAG = re.compile(rf"</(?:{_NAMES})>|<(?:p|br|div|html) ?/?>|<(?:{_NAMES}|img) [a-z-]{{1,30}}=", re.IGNORECASE)
-_WHOLE_PAGE = re.compile(r"<(?:html|body)[\s>]", re.IGNORECASE)
+_WHOLE_PAGE = re.compile(r"^\W*<!doctype|<(?:html|body)[\s>]", re.IGNORECASE)
 _PARAGRAPH = re.compile(r"<(?:p|div)[\s>]", re.IGNORECASE)
 _EMPTY_LINE = re.compile(r"\n[ \r]*\n")
 

@@ -85,3 +85,19 @@ def test_a_record_of_1970_has_no_moment_of_crawling(tmp_path: Path) -> None:
     data = record("https://news.example/a", page(CLAIM)).replace(DATE.encode(), b"1970-01-01T00:00:00Z")
     document, _ = found(put(tmp_path, "a.warc", data))
     assert (document["kind"], document["fetched"]) == ("document", None)
+
+
+@pytest.mark.parametrize(
+    ("row", "key"),
+    [
+        ({"id": " a ", "text": CLAIM}, "a"),
+        ({"id": " ", "url": "https://news.example/a", "text": CLAIM}, "https://news.example/a"),
+        ({"id": "a", "text": CLAIM, "html": f"<p>{CLAIM} More is to come.</p>"}, "a"),
+        ({"id": "a", "text": " ", "html": f"<p>{CLAIM}</p>"}, "a"),
+    ],
+)
+def test_key_and_text_of_a_row_are_chosen_as_reading_does(tmp_path: Path, row: dict[str, Any], key: str) -> None:
+    address = put(tmp_path, "a.jsonl", jsonl([row]))
+    (alone,), (archived, _) = open_source(address), found(address)
+    assert isinstance(alone, Document)
+    assert (alone.key, alone.text) == (archived["key"], archived["text"]) == (key, CLAIM)

@@ -97,7 +97,7 @@ def make_tools(reader: Reader, register: Register | None, languages: tuple[str, 
     """Tools for a reader; clubs' names for the filter are those of the register."""
     names = sorted(telling_names(register)) if register else []
     job = {
-        "format": 3,
+        "format": 4,
         "reader": f"{reader.version.name} {reader.version.version}",
         "filter": load_words().with_names(names).digest,
         "languages": sorted(languages) if languages else None,

@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import io
 import json
-import re
 import zlib
 from collections.abc import Iterator
 from datetime import datetime
@@ -19,16 +18,13 @@ from mercato.errors import described
 from mercato.model import Precision, years
 from mercato.sources import Declared
 from mercato.sources.dates import parse_moment
-from mercato.sources.jsonl import FIELDS, declared_in, field
-from mercato.sources.markup import as_page, is_html
+from mercato.sources.jsonl import BODIES, FIELDS, body_of, declared_in, field, key_of, unread_date
+from mercato.sources.markup import as_page
 from mercato.sources.normalise import normalise
 
 _DRAIN = 1 << 20
 _ROWS = 64
 _GROUP_BYTES = 2 << 30
-_TEXT = ("text", "plain_text", "content", "body")
-_PAGE = ("html", "raw_html")
-_DOCTYPE = re.compile(r"\W*<!doctype", re.IGNORECASE)
 
 
 def read_jsonl(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]:
@@ -122,15 +118,13 @@ def _in_microseconds(batch: Any) -> Any:
     return pa.Table.from_batches([batch]).cast(pa.schema(columns), safe=False)
 
 
-_KNOWN = frozenset((*_TEXT, *_PAGE, *(one for names in FIELDS.values() for one in names)))
+_KNOWN = frozenset((*BODIES, *(one for names in FIELDS.values() for one in names)))
 
 
 def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) -> Record:
     """The page or text that a row holds. What is not of the type that it should be is taken as not given."""
-    page = next((fields[n] for n in _PAGE if isinstance(fields.get(n), str | bytes) and fields[n]), None)
-    text = next((fields[n] for n in _TEXT if isinstance(fields.get(n), str | bytes) and fields[n]), None)
-    body = page or text or ""
-    if not body and not (field(fields, "title") and any(fields.get(n) == "" for n in _TEXT)):
+    body, is_page = body_of(fields)
+    if not body and not (field(fields, "title") and any(isinstance(fields.get(name), str) for name in BODIES)):
         return Bad(where, Fault.BROKEN_LINE, "no `text` and no `html`")
     try:
         data = body.encode() if isinstance(body, str) else bytes(body)
@@ -139,16 +133,14 @@ def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) ->
     if limits is not None and len(data) > limits.page_bytes:
         return Bad(where, Fault.TOO_LARGE, f"{len(data):,} bytes")
     declared = declared_in(fields, Declared(fetched=_fetched(fields)))
-    id_ = field(fields, "id")
-    key = id_ or declared.address
+    key = key_of(fields, declared)
     if not key:
         return Bad(where, Fault.NO_ADDRESS, "no `url` and no `id`")
-    is_page = page is not None or (isinstance(text, str) and is_html(text))
-    if is_page and isinstance(body, str) and not (page and _DOCTYPE.match(body)):
+    if is_page and isinstance(body, str):
         data = as_page(data.decode())
-    date = "" if declared.date else field(fields, "date") or ""
-    unread = date if any(map(str.isdigit, date)) else ""  # "unknown" and "n/a" say that there is none
-    return Page(where, key, data, declared, is_page, "utf-8" if isinstance(body, str) else None, bool(id_), unread)
+    has_id = field(fields, "id") is not None
+    unread = "" if declared.date else unread_date(fields)
+    return Page(where, key, data, declared, is_page, "utf-8" if isinstance(body, str) else None, has_id, unread)
 
 
 def _fetched(fields: dict[str, Any]) -> datetime | None:
