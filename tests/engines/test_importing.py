@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from datetime import UTC, datetime
 from pathlib import Path
+from unittest.mock import Mock, call
 
 import pytest
 
@@ -42,3 +44,12 @@ def test_an_import_tells_of_claims_that_do_not_count_as_crawled(tmp_path: Path) 
     said = str(mercato("archive", "import", results(tmp_path / "older", [1, 2]), home=tmp_path).stderr)
     assert "1 with the id or address of another text" in said
     assert "1 seen after their crawl" in said
+
+
+def test_sorting_shows_its_progress_and_tells_how_much_is_to_import(tmp_path: Path) -> None:
+    sorting, importing = Mock(), Mock()
+    progress = Mock(side_effect=[nullcontext(sorting), nullcontext(importing)])
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        import_results(results(tmp_path, [2, 1]), ledger, progress)
+    assert progress.call_args_list == [call("rows sorted", None), call("rows imported", 3)]
+    assert sorting.call_count == importing.call_count == 3

@@ -6,7 +6,7 @@ import math
 import pickle
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING
@@ -25,6 +25,8 @@ if TYPE_CHECKING:
     from mercato.ledger import Ledger
 
 _ROWS = 128
+Progress = Callable[[str, int | None], AbstractContextManager[Callable[[], None]]]
+"""Shows a part of the work, given its name and its number of rows where known; what it yields counts one row."""
 
 
 @dataclass(slots=True)
@@ -40,7 +42,7 @@ class Imported:
     skipped: Counter[str] = field(default_factory=Counter)
 
 
-def import_results(address: str, ledger: Ledger, watch: Callable[[int], None] | None = None) -> Imported:
+def import_results(address: str, ledger: Ledger, progress: Progress = lambda *_: nullcontext(lambda: None)) -> Imported:
     """Read a Parquet file of results, or a folder of them, into the ledger; a document counts as seen when crawled.
 
     Raises SourceUnusable for a file that holds no results, LedgerError where the ledger fails.
@@ -49,27 +51,29 @@ def import_results(address: str, ledger: Ledger, watch: Callable[[int], None] | 
     names = [name for name in list_shards(address) if name.endswith(".parquet")]
     if not names:
         raise SourceUnusable(f"{address}: holds no results. `mercato archive READ_FROM WRITE_TO` makes them.")
-    with _in_order(names) as rows, ledger.writing():
+    with _in_order(names, progress) as (rows, total), progress("rows imported", total) as step, ledger.writing():
         for name, row in rows:
             _take(row, ledger, report, name)
-            if watch is not None:
-                watch(1)
+            step()
     return report
 
 
 @contextmanager
-def _in_order(names: list[str]) -> Iterator[Iterator[tuple[str, Row]]]:
-    """The rows of all files, each with its file, by their crawl; those without one last. They are sorted on disk.
+def _in_order(names: list[str], progress: Progress) -> Iterator[tuple[Iterator[tuple[str, Row]], int]]:
+    """The rows of all files, each with its file, sorted on disk by their crawl (those without last), and how many.
 
     The ledger keeps the moment at which it is first given a text, and doesn't note an unchanged one again.
     """
     rows = ((_crawled(row), pickle.dumps((name, row))) for name in names for row in _rows(name))
     try:
         with closing(apsw.Connection("")) as scratch:  # a file without a name, gone however the process ends
-            with scratch:
+            with scratch, progress("rows sorted", None) as step:
                 scratch.execute("CREATE TABLE waiting (crawled, row); CREATE INDEX by_crawl ON waiting (crawled)")
-                scratch.executemany("INSERT INTO waiting VALUES (?, ?)", rows)
-            yield (pickle.loads(row) for (row,) in scratch.execute("SELECT row FROM waiting ORDER BY crawled, rowid"))
+                for values in rows:
+                    scratch.execute("INSERT INTO waiting VALUES (?, ?)", values)
+                    step()
+            in_order = scratch.execute("SELECT row FROM waiting ORDER BY crawled, rowid")
+            yield (pickle.loads(row) for (row,) in in_order), scratch.total_changes()
     except apsw.Error as fault:
         raise SourceUnusable(f"The results can't be sorted ({fault}). Set TMPDIR to a folder with room.") from fault
 

@@ -142,8 +142,8 @@ def import_(results: str, ledger_file: Path | None, as_json: bool) -> None:
     """Put results (a Parquet file or a folder of them) into the ledger; what it has already is not added again."""
     with needing("mercato archive", extra="archive"):
         from mercato.engines.archive.importing import import_results
-    with open_ledger(ledger_file, create=True) as ledger, progress("rows") as step:
-        report = import_results(results, ledger, step)
+    with open_ledger(ledger_file, create=True) as ledger:
+        report = import_results(results, ledger, progress)
     if as_json:
         print_json(_as_record(report))
     say(
