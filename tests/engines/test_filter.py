@@ -1,5 +1,7 @@
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from mercato.engines.archive import filter as filters
@@ -8,6 +10,7 @@ from mercato.engines.archive.reading import telling_names
 from mercato.errors import DataFileError
 from mercato.extraction import languages
 from mercato.register import load_register
+from mercato.register.records import Club, Person
 
 WORDS = Words(
     {"en": frozenset({"striker", "footbal*"}), "it": frozenset({"calcio"})},
@@ -84,3 +87,15 @@ def test_a_slip_in_the_table_is_named(entry: str) -> None:
 def test_the_digest_follows_the_words() -> None:
     assert WORDS.digest != WORDS.with_names(["Inter Miami"]).digest
     assert WORDS.with_names(["move", "FC"]).names == WORDS.names | {"move"}
+
+
+def test_imported_names_count_unless_they_are_one_word() -> None:
+    clubs = {name: Club(name, name, shipped=False) for name in ("Zebra", "Harbour Swifts")}
+    people = {name: Person(name, name, shipped=False) for name in ("Ugo", "Ugo Penna")}
+    register = replace(load_register(user=False), clubs=clubs, people=people)
+    assert set(telling_names(register)) == {"Harbour Swifts", "Ugo Penna"}
+
+
+def test_very_many_names_go_to_the_filter_that_is_cheap_to_build(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(filters, "_MOST_TO_SCAN", 1)
+    assert isinstance(make_filter(["en"], ["Harbour Swifts", "Ugo Penna"]), AutomatonFilter)

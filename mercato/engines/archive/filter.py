@@ -22,6 +22,7 @@ MIN_NAME = 4
 MIN_WORD = 3
 _FILE = "filter.yaml"
 _SAMPLE = 1024
+_MOST_TO_SCAN = 100_000  # names; with more, hyperscan takes too much of a worker's time and memory to compile
 _NO_WORD = re.compile(r"[\x00-/:-`{-\x7f]")
 # Letters and digits of ASCII in lower case, and the first byte of other letters in UTF-8; all else parts words. So do
 # the later bytes, and C2, E2 and F0, which begin quotation marks, dashes, fixed spaces and pictograms.
@@ -105,7 +106,7 @@ def make_filter(languages: Iterable[str] | None = None, names: Iterable[str] = (
         return PassAll()
     words = known.of(languages).with_names(names)
     try:
-        return ScanFilter(words)
+        return ScanFilter(words) if len(words.names) <= _MOST_TO_SCAN else AutomatonFilter(words)
     except ImportError:
         return AutomatonFilter(words)
 

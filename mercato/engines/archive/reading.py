@@ -106,16 +106,16 @@ def make_tools(reader: Reader, register: Register | None, languages: tuple[str, 
 
 
 def telling_names(register: Register) -> Iterable[str]:
-    """Names that tell a page on football: of the clubs and the people that are shipped.
+    """Names that tell a page on football: of the register's clubs and people.
 
-    A short nickname or a person's name of one word is too often something else ("Eagles", "Pedro").
+    A short nickname, or one word for a person or an imported club, is too often something else ("Eagles", "Pedro").
     """
     for club in register.clubs.values():
-        if club.shipped and not club.national:
-            yield club.name
-            yield from (name.text for name in club.names)
-            yield from (name.text for name in club.nicknames if " " in name.text or len(name.text) >= _TELLING)
-    yield from (person.name for person in register.people.values() if person.shipped and " " in person.name)
+        if not club.national:
+            names = [club.name, *(name.text for name in club.names)]
+            names += (name.text for name in club.nicknames if " " in name.text or len(name.text) >= _TELLING)
+            yield from (name for name in names if club.shipped or " " in name)
+    yield from (person.name for person in register.people.values() if " " in person.name)
 
 
 def _warm(tools: Tools) -> None:
