@@ -28,6 +28,8 @@ _SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publish
 _TITLES = ("//title", "//meta[@property='og:title']/@content", "//h1")
 _LONGEST_NAME, _LONGEST_TITLE = 200, 1_000
 _AROUND_JSON = "/* \t\r\n"
+# What tells an article in its address: three words or more, or a number longer than a year.
+_MARKS = re.compile(r"(?<![a-z])[a-z]+(?:-[a-z]+){2,}|\d{5,}")
 _Node = dict[str, Any]
 
 
@@ -193,11 +195,11 @@ def _outermost(data: Any) -> list[_Node]:
 
 
 def _other_stories(tree: Any, nodes: list[_Node], address: str | None) -> list[_Node]:
-    """The articles with neither the page's headline nor its address, if another has one of them."""
+    """The articles with neither the page's headline nor its address, if another has either or they lie elsewhere."""
     stories = [node for node in nodes if _OWN_TYPES[0].search(str(node.get("@type")))]
     titles = _letters(" ".join(tree.xpath(f"string({place})")[:_LONGEST_TITLE] for place in _TITLES))
     here = _places([address, *tree.xpath("//link[@rel='canonical']/@href | //meta[@property='og:url']/@content")])
-    others, has_own = [], False
+    others, elsewhere, has_own = [], [], False
     for node in stories:
         headline = _letters(str(node.get("headline") or node.get("name") or ""))
         pages = (node, *_nodes(node.get("mainEntityOfPage")))
@@ -206,7 +208,24 @@ def _other_stories(tree: Any, nodes: list[_Node], address: str | None) -> list[_
             has_own = True
         elif headline or node.get("url"):
             others.append(node)
-    return others if has_own else []
+            if headline and _lies_elsewhere(named, here):
+                elsewhere.append(node)
+    return others if has_own else elsewhere
+
+
+def _lies_elsewhere(named: set[str], here: set[str]) -> bool:
+    """Whether addresses are plainly of two articles of one site: both spell a headline, and share none, nor a number.
+
+    One article has many addresses: a short one, one for phones, an earlier one, that of the agency it came from.
+    """
+    for site in sorted({place.partition("/")[0] for place in here}):
+        theirs, ours = (
+            {mark for place in places if place.startswith(f"{site}/") for mark in _MARKS.findall(place[len(site) :])}
+            for places in (named, here)
+        )
+        if all("-" in "".join(marks) for marks in (theirs, ours)):
+            return theirs.isdisjoint(ours)
+    return False
 
 
 def _places(addresses: list[Any]) -> set[str]:

@@ -129,3 +129,26 @@ def test_the_name_of_a_blog_is_not_the_title(head: str, above: str, tag: str) ->
     document = document_from_html(page.encode(), key="a")
     assert document.title == title
     assert "The Desk" not in document.text
+
+
+def test_the_only_story_may_be_that_of_another_page() -> None:
+    other = "https://desk.example/football/genoa-sell-a-winger"
+    document = read(linked(headline="Genoa sell a winger", url=other, datePublished="2024-01-05"))
+    assert (document.title, document.published) == ("Milan want Perin", None)
+
+
+@pytest.mark.parametrize(
+    ("named", "address"),
+    [
+        ("https://desk.example/", ADDRESS),
+        ("https://desk.example/node/71", ADDRESS),
+        ("https://desk.example/amp/perin-to-milan.html", ADDRESS),
+        ("https://agency.example/a-keeper-is-wanted", ADDRESS),
+        ("https://desk.example/a-keeper-is-wanted-71234", f"{ADDRESS}-71234"),
+        (ADDRESS, "https://desk.example/?p=71"),
+        (ADDRESS, None),
+    ],
+)
+def test_the_only_story_counts_under_what_may_be_a_second_address(named: str, address: str | None) -> None:
+    head = linked(headline="A keeper is wanted", url=named, datePublished="2025-06-09T10:00:00Z")
+    assert str(read(head, address).published) == "2025-06-09T10:00:00Z"
