@@ -223,11 +223,12 @@ def test_an_article_that_can_not_be_had_is_tried_again_and_given_up_in_the_end(w
     assert world.state.counts() == {"given_up": 1, "skipped": 1}
 
 
-def test_an_article_that_is_gone_is_left(world: World) -> None:
-    world.sites[A] = Site(status=404)
+@pytest.mark.parametrize(("status", "tries", "state"), [(404, 4, "gone"), (403, 2, "skipped"), (410, 1, "gone")])
+def test_an_article_that_is_gone_or_refused_is_left(world: World, status: int, tries: int, state: str) -> None:
+    world.sites[A] = Site(status=status)
     world.run(seconds=5 * HOUR)
-    assert len(world.times_asked(A)) == 1
-    assert world.state.counts() == {"gone": 1, "read": 1}
+    assert len(world.times_asked(A)) == tries
+    assert world.state.counts() == {state: 1, "read": 1}
 
 
 def test_a_stop_before_marking_reads_again_and_the_ledger_adds_nothing(world: World, tmp_path: Path) -> None:

@@ -358,3 +358,12 @@ def test_an_old_article_that_a_feed_dates_anew_keeps_the_day_of_its_address(worl
     world.sites[old] = Site(page("Perin to Milan"))
     world.run(once=True)
     assert str(world.documents[0].published) == "2023-07-15"
+
+
+@pytest.mark.parametrize("status", [403, 404])
+def test_an_article_that_goes_live_after_its_feed_names_it_is_read(world: World, status: int) -> None:
+    live, world.sites[A] = world.sites[A], Site(status=status)
+    world.run(once=True)
+    world.sites[A] = live
+    world.run(seconds=HOUR)
+    assert keys(world) == [A, B]

@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 _NOT_MODIFIED = 304
 _NOT_NOW = (408, 429)
 _GONE = (404, 410)
+# Tries by status, as a feed may name an article before it is live. Fewer for a 403, which mostly means what it says.
+_NOT_YET = {403: 2, 404: 4}
 _TEXT = ("text/", "application/xhtml", "application/xml")
 
 
@@ -48,10 +50,10 @@ class ItemReadings:
         elif answer.status == _NOT_MODIFIED:
             self._state.item_read(item, item.address, self._now(), item.known, None)
             self._say(EventKind.READ, item, detail="unchanged")
+        elif answer.status in _NOT_NOW or answer.status >= 500 or item.tries + 1 < _NOT_YET.get(answer.status, 0):
+            self._put_off(item, f"answered with status {answer.status}", answer.wait)
         elif answer.status in _GONE:
             self._leave(item, "gone", f"answered with status {answer.status}")
-        elif answer.status in _NOT_NOW or answer.status >= 500:
-            self._put_off(item, f"answered with status {answer.status}", answer.wait)
         elif not 200 <= answer.status < 300:
             self._leave(item, "skipped", f"answered with status {answer.status}")
         elif leads_away(item.address, answer.address):
