@@ -162,7 +162,7 @@ def test_a_rule_on_a_figure_knows_the_club_by_any_of_its_names(book: RumourBook)
     said = [forecast(p, day, book.club_key("AC Milan")) for day, p in enumerate((0.4, 0.6))]
     for name, count in (("Milan", 1), ("AC Milan", 1), ("Q1543", 1), ("Juventus", 0)):
         rule = Rule("r", (Event.PROBABILITY,), club=name, probability=0.5, to=("command:x",))
-        assert len(find(book, rule, LONG_AGO, said)) == count, name
+        assert len(dict(find(book, {rule: LONG_AGO}, said))[rule]) == count, name
 
 
 def test_a_new_rule_begins_now_and_an_old_one_where_it_stopped(book: RumourBook) -> None:

@@ -10,17 +10,20 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 from mercato.forecasting.chances import Chance
 from mercato.forecasting.forecasts import Forecast
 from mercato.forecasting.kept import filed
+from mercato.interfaces.alerts import finding
 from mercato.interfaces.alerts.outbox import Delivery, Outbox
 from mercato.interfaces.alerts.round import send_due
 from mercato.interfaces.alerts.rules import load_rules
 from mercato.interfaces.alerts.sending import message, send
 from mercato.interfaces.cli.main import main
+from mercato.rumours import retractions
 from mercato.sources.post import NotDelivered
 from tests.interfaces.test_alerts import LONG_AGO, NOW, alert, delivery, hook, mail_server
 
@@ -90,6 +93,20 @@ def test_a_retraction_is_found_under_a_merged_name(fan: Fan, person: str) -> Non
     assert main(["merge", "Gus Arden", "Ollie Watkins" if "Watkins" in person else person]) == 0
     fan.reads(REMOVED)
     assert [one["rule"] for one in fan.told()] == ["mine"]
+
+
+def test_rules_share_one_search_for_retractions_and_each_keeps_its_beginning(fan: Fan) -> None:
+    fan.wants("--on", "retraction", "--person", "Declan Rice", name="other")
+    for page in ("early", "late"):
+        fan.wants("--on", "retraction", name=page)
+        fan.reads(BID, page=page)
+        fan.reads(REMOVED, page=page)
+    with (
+        patch.object(retractions, "_lost_by", wraps=retractions._lost_by) as articles,
+        patch.object(finding, "other_names", wraps=finding.other_names) as names,
+    ):
+        assert sorted(one["rule"] for one in fan.told()) == ["early", "early", "late"]
+    assert (articles.call_count, names.call_count) == (2, 1)
 
 
 def test_an_edited_article_is_told_again_only_where_it_says_more(fan: Fan) -> None:

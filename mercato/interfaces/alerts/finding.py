@@ -23,7 +23,6 @@ from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter, has_words
 from mercato.rumours.meant import other_names
-from mercato.rumours.retractions import retractions
 
 if TYPE_CHECKING:
     from mercato.forecasting.forecasts import Forecast
@@ -72,12 +71,10 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
             yield replace(alert, key=_key(*about), other_key=key) if _is_only_origin(rule, rumour, report) else alert
 
 
-def from_retractions(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Alert]:
-    """The alerts of a rule on reports that were edited away since a moment, the oldest first."""
-    if Event.RETRACTION not in rule.events:
-        return
+def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:
+    """The alerts of a rule on those of some reports that were edited away since a moment, the oldest first."""
     asked = RumourFilter(club=rule.club, kinds=rule.kinds)
-    his = (change for change in retractions(book, since) if _is_on(book, rule.person, change))
+    his = _those_on(book, rule.person, [change for change in retracted if change.at >= since])
     for change in sorted(his, key=lambda change: change.at):
         rumour, report = change.rumour, change.report
         if book.fits(rumour, asked) and _reaches(rumour, report, rule) and _is_from(book, rule.outlet, report):
@@ -88,12 +85,13 @@ def from_retractions(book: RumourBook, rule: Rule, since: datetime) -> Iterator[
             yield replace(alert, title=f"Edited away: {alert.title}", body=body)
 
 
-def _is_on(book: RumourBook, person: str | None, change: Change) -> bool:
-    """Whether a retraction is on a person. Its rumour is made of one text, and so lacks the names that others use."""
-    if not person or book.fits(change.rumour, RumourFilter(person=person)):
-        return True
+def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> list[Change]:
+    """The retractions on a person. The rumour of each is made of one text, and so lacks the names that others use."""
+    if not person or not changes:
+        return changes
     _, is_his = other_names(book, person)
-    return is_his(book.view.claim(change.report.claims[0])[0])
+    asked = RumourFilter(person=person)
+    return [one for one in changes if book.fits(one.rumour, asked) or is_his(book.view.claim(one.report.claims[0])[0])]
 
 
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report, text: str) -> bool:

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from functools import cache
 from typing import TYPE_CHECKING
 
 from mercato.interfaces.alerts.finding import Alert, from_forecasts, from_retractions, from_rumours
 from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
-from mercato.interfaces.alerts.rules import Rule
+from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.alerts.sending import Send, send
 from mercato.rumours.book import RumourBook
+from mercato.rumours.retractions import retractions
 from mercato.sources.post import MaybeDelivered, NotDelivered
 
 if TYPE_CHECKING:
@@ -30,11 +32,16 @@ class Round:
 
 
 def find(
-    book: RumourBook, rule: Rule, since: datetime, forecasts: Sequence[tuple[datetime, Forecast]] = ()
-) -> list[Alert]:
-    """What a rule finds since a moment."""
-    on_reports = *from_rumours(book, rule, since), *from_retractions(book, rule, since)
-    return [*on_reports, *from_forecasts(book, forecasts, rule, since)]
+    book: RumourBook, begins: Mapping[Rule, datetime], forecasts: Sequence[tuple[datetime, Forecast]] = ()
+) -> Iterator[tuple[Rule, list[Alert]]]:
+    """Each rule with what it finds since its moment. Retractions are sought once, when the first rule asks."""
+    asking = {rule: since for rule, since in begins.items() if Event.RETRACTION in rule.events}
+    retracted = cache(lambda: list(retractions(book, min(asking.values()))))
+    for rule, since in begins.items():
+        found = list(from_rumours(book, rule, since))
+        if rule in asking:
+            found += from_retractions(book, retracted(), rule, since)
+        yield rule, [*found, *from_forecasts(book, forecasts, rule, since)]
 
 
 def take_in(
@@ -49,11 +56,10 @@ def take_in(
 
     A rule that is new begins at `since`, else when it was added, else now: nobody wants years of old news.
     """
-    now, new = book.now, 0
-    for rule in rules:
-        begin = outbox.begin_at(rule.name, since) or now
-        new += outbox.add(rule.name, begin, now, find(book, rule, begin, forecasts), rule.to)
-    return new
+    now = book.now
+    begins = {rule: outbox.begin_at(rule.name, since) or now for rule in rules}
+    found = find(book, begins, forecasts)
+    return sum(outbox.add(rule.name, begins[rule], now, alerts, rule.to) for rule, alerts in found)
 
 
 def send_due(

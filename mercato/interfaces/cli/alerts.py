@@ -149,7 +149,7 @@ def check(ledger_file: Path | str | None, as_json: bool, since: datetime, name: 
         raise NotFound("There is no such rule; `mercato alerts list` has them." if name else "There are no rules yet.")
     with open_book(ledger_file) as book:
         forecasts = kept_forecasts(ledger_place(ledger_file))
-        found = [alert for rule in rules for alert in find(book, rule, since, forecasts)]
+        found = [alert for _, alerts in find(book, dict.fromkeys(rules, since), forecasts) for alert in alerts]
     if as_json:
         for alert in found:
             print_json({"id": alert.key, "rule": alert.rule, "title": alert.title, **alert.body})
