@@ -106,23 +106,22 @@ def _import_people(path: Path, content: bytes, store: RegisterStore, licence: st
     rows = PeopleRows(shipped, ClubMatcher(clubs.values()).named)
     work: _Import[Person] = _Import(source, rows, PeopleMatcher(known.values(), store.apart()), known, person_conflicts)
     namesakes = _namesakes(store.people_with_made_ids(source.number), known.values())
-    former = partial(_former_ids, store, source.number, work.matcher)
-    return work.run(Sheet(path, content, rows.columns), store, step, namesakes, former)
+    return work.run(Sheet(path, content, rows.columns), store, step, store.person, namesakes)
 
 
-def _former_ids(store: RegisterStore, source: int, matcher: Matcher[Person], rows: list[Row[Person]]) -> Pairs:
-    """Each id that a file gives up, with its person's id of now, if any. Made ids are followed by their name."""
-    before = store.people_ids(source)
-    gone = [store.person(source, id_) for id_ in before - {row.record.id for row in rows} if not id_.startswith("n:")]
+def _former_ids(before: set[str], record: Callable[[str], R], matcher: Matcher[R], rows: list[Row[R]]) -> Pairs:
+    """Each id that a file had `before` and gives up, with that of now, if any. Made ids are followed by their name."""
+    gone = [record(id_) for id_ in before - {row.record.id for row in rows} if not id_.startswith("n:")]
     new = [row.record for row in rows if gone and row.record.id not in before]
     left, came = Counter(map(_facts, gone)), Counter(map(_facts, new))
     heirs = {facts: one.id for one in new if left[facts := _facts(one)] == came[facts] == 1}
     return [(one.id, matcher.find(one) or heirs.get(_facts(one), "")) for one in gone]
 
 
-def _facts(person: Person) -> tuple[bytes, str, str]:
+def _facts(record: Person | Club) -> tuple[bytes, str, str]:
     """What tells a row from the others of its file, its id aside."""
-    return name_key(person.name), person.gender, person.born or person.club_id
+    mark = record.country if isinstance(record, Club) else record.born or record.club_id
+    return name_key(record.name), record.gender, mark
 
 
 def _namesakes(own: list[Person], others: Iterable[Person]) -> list[tuple[str, str]]:
@@ -142,7 +141,7 @@ def _import_clubs(path: Path, content: bytes, store: RegisterStore, licence: str
     work: _Import[Club] = _Import(
         source, ClubRows(shipped), ClubMatcher(known.values(), store.apart()), known, club_conflicts
     )
-    return work.run(Sheet(path, content, ClubRows.columns), store, step)
+    return work.run(Sheet(path, content, ClubRows.columns), store, step, store.club)
 
 
 def _import_windows(path: Path, content: bytes, store: RegisterStore, licence: str, _: Step | None) -> ImportReport:
@@ -227,10 +226,13 @@ class _Import(Generic[R]):
         sheet: Sheet,
         store: RegisterStore,
         step: Step | None,
+        earlier: Callable[[int, str], R],
         namesakes: Pairs = (),
-        former: Callable[[list[Row[R]]], Pairs] = lambda _: (),
     ) -> ImportReport:
-        """Read, compare and write; the account of it. `namesakes` are those of the file's earlier rows."""
+        """Read, compare and write; the account of it.
+
+        `earlier` gives a stored row by source and id; `namesakes` are those of the file's stored rows.
+        """
         with collecting_paused():
             found = [self._placed(record, line) for line, record in self._read(sheet, step)]
         count = len(found) + len(self.faults)
@@ -238,7 +240,8 @@ class _Import(Generic[R]):
         # An id that is gone is followed by its name. That may lead to a namesake only where the row has become his.
         targets = {row.target for row in found}
         apart = [(one, other) for one, other in namesakes if one not in self.lines and other not in targets]
-        changes = store.replace(replace(self.source, rows=count), found, apart, former(found))
+        former = _former_ids(store.ids(self.source), partial(earlier, self.source.number), self.matcher, found)
+        changes = store.replace(replace(self.source, rows=count), found, apart, former)
         merged = sum(1 for row in found if row.target and row.record.id in changes.written)
         return ImportReport(
             file=str(sheet.path),

@@ -57,8 +57,9 @@ def with_store(shipped: Register, store: RegisterStore) -> Register:
     clubs = _Merger(dict(shipped.clubs), merge_clubs, apart)
     clubs.take(club_rows)
     clubs.join(joined)
+    former_clubs = clubs.followed(store.former_ids("clubs"))
     people = _Merger(dict(shipped.people), merge_people, apart)
-    people.take(_at_known_clubs(people_rows, clubs.moved))
+    people.take(_at_known_clubs(people_rows, clubs.moved | former_clubs))
     people.join(joined)
     _rank_names(clubs.records, shipped)
     own = {window.id: window for window in store.windows()}
@@ -66,7 +67,7 @@ def with_store(shipped: Register, store: RegisterStore) -> Register:
     imported = tuple(source.digest for source in store.sources())
     return replace(
         shipped, clubs=clubs.records, people=people.records, windows=windows, imported=imported, apart=apart,
-        former_ids=people.followed(store.former_ids()),
+        former_ids=people.followed(store.former_ids("people")), former_club_ids=former_clubs,
     )  # fmt: skip
 
 
@@ -137,7 +138,7 @@ def _linked(rows: Iterable[Row[R]], matcher: Matcher[R]) -> Iterator[Row[R]]:
 
 
 def _at_known_clubs(rows: Iterable[Row[Person]], moved: dict[str, str]) -> Iterator[Row[Person]]:
-    """The rows with the club's id as the register has it, where the club was merged into another record."""
+    """The rows with the club's id as the register has it, where the club was merged or given another."""
     for row in rows:
         club_id = moved.get(row.record.club_id)
         yield row if club_id is None else row._replace(record=replace(row.record, club_id=club_id))

@@ -43,6 +43,8 @@ class Register:
     """Pairs of ids that are known to be two, though one of them may be gone."""
     former_ids: dict[str, str] = field(default_factory=dict)
     """Ids that people had before a list was changed or their row was merged, each with that of now."""
+    former_club_ids: dict[str, str] = field(default_factory=dict)
+    """The same for clubs."""
 
     @cached_property
     def index(self) -> NameIndex:

@@ -35,7 +35,7 @@ _TABLE = """CREATE TABLE IF NOT EXISTS {kind}(
     data BLOB NOT NULL,   -- the record as JSON, empty fields left out
     PRIMARY KEY(source, id)) WITHOUT ROWID;
 """
-_FORMER = "CREATE TABLE IF NOT EXISTS former_ids(id TEXT PRIMARY KEY, became TEXT NOT NULL)"
+_FORMER = {"people": "former_ids", "clubs": "former_club_ids"}  # two tables: "tm:5" may be a person and a club
 _SCHEMA = (
     """CREATE TABLE sources(
     number INTEGER PRIMARY KEY, path TEXT NOT NULL, kind TEXT NOT NULL, digest TEXT NOT NULL, rows INTEGER NOT NULL,
@@ -138,19 +138,22 @@ class RegisterStore:
         rows = self._rows("SELECT data FROM people WHERE source = ? AND target = '' AND id GLOB 'n:*'", (source,))
         return self._decoded([data for (data,) in rows], _PEOPLE)
 
-    def people_ids(self, source: int) -> set[str]:
-        """The ids of a file's people."""
-        return {id_ for (id_,) in self._rows("SELECT id FROM people WHERE source = ?", (source,))}
+    def ids(self, source: Source) -> set[str]:
+        """The ids of a file's rows."""
+        return {id_ for (id_,) in self._rows(f"SELECT id FROM {source.kind} WHERE source = ?", (source.number,))}
 
     def person(self, source: int, id_: str) -> Person:
         """The person whom a file has under an id."""
-        data = self._value("SELECT data FROM people WHERE source = ? AND id = ?", (source, id_))
-        return self._decoded([data], _PEOPLE)[0]
+        return self._record("people", source, id_, _PEOPLE)
 
-    def former_ids(self) -> dict[str, str]:
-        """The ids that files have taken from people, each with the next; older files have no table of them."""
-        has_any = self._value("SELECT 1 FROM sqlite_master WHERE name = 'former_ids'")
-        return dict(self._rows("SELECT id, became FROM former_ids")) if has_any else {}
+    def club(self, source: int, id_: str) -> Club:
+        """The club that a file has under an id."""
+        return self._record("clubs", source, id_, _CLUBS)
+
+    def former_ids(self, kind: Kind) -> dict[str, str]:
+        """The ids that files have taken from people or clubs, each with the next; older files have no table of them."""
+        has_any = self._value("SELECT 1 FROM sqlite_master WHERE name = ?", (_FORMER[kind],))
+        return dict(self._rows(f"SELECT id, became FROM {_FORMER[kind]}")) if has_any else {}
 
     def clubs(self, but: int | None = None) -> Iterator[Row[Club]]:
         """The clubs of all imported files, or of all but one of them."""
@@ -179,7 +182,7 @@ class RegisterStore:
         """Put the rows of a source in the place of its earlier ones; all of it or, if anything fails, nothing.
 
         `apart` are pairs of ids that the source has shown to be two: they are kept as its verdicts. `former` are
-        the ids of people that it gives up, each with the one that it became, or with an empty one.
+        the ids that it gives up, each with the one that it became, or with an empty one.
         """
         kind = source.kind
         new = {row.record.id: (row.target, _packed(row.record)) for row in rows}
@@ -205,8 +208,9 @@ class RegisterStore:
             )
             for one, other in apart:
                 self.judge(one, other, False, source.path)
-            self._db.execute(_FORMER)
-            self._db.executemany("INSERT OR REPLACE INTO former_ids VALUES (?,?)", former)
+            if table := _FORMER.get(kind):
+                self._db.execute(f"CREATE TABLE IF NOT EXISTS {table}(id TEXT PRIMARY KEY, became TEXT NOT NULL)")
+                self._db.executemany(f"INSERT OR REPLACE INTO {table} VALUES (?,?)", former)
         return Changes(frozenset(written), len(new) - len(written), len(removed))
 
     def next_number(self) -> int:
@@ -268,6 +272,10 @@ class RegisterStore:
                 self._db.execute(f"PRAGMA application_id={APPLICATION_ID}")
                 self._db.execute(_SCHEMA)
                 self._db.execute(f"PRAGMA user_version={SCHEMA_VERSION}")
+
+    def _record(self, kind: Kind, source: int, id_: str, decoder: msgspec.json.Decoder[list[R]]) -> R:
+        data = self._value(f"SELECT data FROM {kind} WHERE source = ? AND id = ?", (source, id_))
+        return self._decoded([data], decoder)[0]
 
     def _records(self, kind: Kind, but: int | None, decoder: msgspec.json.Decoder[list[R]]) -> Iterator[Row[R]]:
         with self._explained():

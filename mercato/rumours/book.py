@@ -374,7 +374,7 @@ class RumourBook:
         own = tuple(sorted(name for name in names if self.club_key(name) == club.id))
         made = ids_begun(self.ledger.database, NameRole.CLUB, PLAIN)
         gone = tuple(id_ for id_ in made if id_ not in self.register.clubs)  # their rows were corrected
-        return replace(asked, club=club.id, club_names=own, void_ids=gone)
+        return replace(asked, club=club.id, club_names=own, void_ids=(*gone, *self.names.club_before(club.id)))
 
     def called(self, name: str) -> str:
         """The register's name for a person's id, or for a club's id or other name; else the name as it is."""

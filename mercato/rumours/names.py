@@ -115,17 +115,25 @@ class Names:
         person = self.register.people.get(person_id)
         if person is None:
             return frozenset()
-        return frozenset([person.club_id, *(spell.club_id for spell in person.spells)]) - {""}
+        return frozenset([person.club_id, *(self._club_now(spell.club_id) for spell in person.spells)]) - {""}
 
     def person_now(self, key: str) -> str:
-        """The register's one person whom a name's key, or the former id of a corrected row, means; else the key."""
+        """The register's one person whom a name's key, or the former id of a corrected row, means.
+
+        Else the key, with its club under the id of now.
+        """
         if not is_plain(key, self.register):
             return self.register.former_ids.get(key, key)
-        name, _, club = key.removeprefix(PLAIN).partition("@")
+        name, at, club = key.removeprefix(PLAIN).partition("@")
+        club = self._club_now(club)
         called = self.register.people_called(name.rstrip("-0123456789"))
         found = [person.id for person in called if not club or club in self.person_clubs(person.id)]
         found = [id_ for id_ in found if frozenset((key, id_)) not in self.register.apart]
-        return found[0] if len(found) == 1 else key
+        return found[0] if len(found) == 1 else f"{PLAIN}{name}{at}{club}"
+
+    def club_before(self, key: str) -> list[str]:
+        """The ids that lists have had for a club."""
+        return self._clubs_before.get(key, [])
 
     def link_key(self, link: Link) -> str:
         """The key of an outlet or journalist that a text cites."""
@@ -161,9 +169,12 @@ class Names:
         outlet = self.register.outlets.get(key)
         return outlet is not None and outlet.kind is OutletKind.AGGREGATOR
 
+    def _club_now(self, id_: str) -> str:
+        return self.register.former_club_ids.get(id_, id_)
+
     def _club_key(self, club: ClubRef) -> str:
         if club.id and not is_plain(club.id, self.register):  # a made id is gone when its row is corrected
-            return club.id
+            return self._club_now(club.id)
         ids = self.register.club_names.get(fold(club.name), ())
         return ids[0] if len(ids) == 1 else club.id or PLAIN + fold(club.name)
 
@@ -183,6 +194,10 @@ class Names:
             known = known or (None if is_placed else self._titles.get(title_words(name)))
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
+
+    @cached_property
+    def _clubs_before(self) -> dict[str, list[str]]:
+        return _by_id_now(self.register.former_club_ids)
 
     @cached_property
     def _titles(self) -> dict[tuple[str, ...], str]:
@@ -261,6 +276,13 @@ def word_rows(name: str) -> list[list[str]]:
 def person_plain(person: PersonRef) -> str:
     """The key of a person without an id."""
     return PLAIN + fold(person.name)
+
+
+def _by_id_now(former: dict[str, str]) -> dict[str, list[str]]:
+    found: dict[str, list[str]] = {}
+    for id_, now in former.items():
+        found.setdefault(now, []).append(id_)
+    return found
 
 
 def _account(place: str | None) -> str | None:

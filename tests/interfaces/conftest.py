@@ -162,6 +162,17 @@ def at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.Capt
     return Home(tmp_path, capsys)
 
 
+@pytest.fixture
+def listed(at_home: Home, tmp_path: Path) -> Callable[..., None]:
+    """Imports some lines as a list, or as its next version."""
+
+    def take(*lines: str, file: str = "list.csv") -> None:
+        (tmp_path / file).write_text("\n".join(lines))
+        at_home.run("register", "import", str(tmp_path / file))
+
+    return take
+
+
 def sent_today(client: TestClient, text: str, dated: str = "%Y-%m-%d") -> None:
     """Add a text that is published now; `dated` is how finely it says so."""
     sent = {"text": text, "outlet": "Desk", "language": "en", "published": datetime.now(UTC).strftime(dated)}

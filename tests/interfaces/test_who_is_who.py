@@ -15,15 +15,6 @@ PEOPLE = "name,date_of_birth,club"
 VARNEK, BRAZDA, ZUBEK = "Tomas Varnek", "Tommo Brazda", "Karel Zubek"
 
 
-@pytest.fixture
-def listed(at_home, tmp_path):
-    def take(*lines, file="list.csv"):
-        (tmp_path / file).write_text("\n".join(lines))
-        at_home.run("register", "import", str(tmp_path / file))
-
-    return take
-
-
 def people(at_home):
     return sorted({row["person"] for row in at_home.rows("rumours")})
 
