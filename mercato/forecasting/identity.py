@@ -55,6 +55,8 @@ def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged, names: 
     # A forecast may have been kept under a key that a verdict or a corrected list has since given up.
     read = {entry.claim.person.id for block in blocks.values() for _, entry in block}
     former = {id_: judged.key(now) for id_ in read if id_ and (now := names.person_now(id_)) != id_}
+    nodes = {entry.node for block in blocks.values() for _, entry in block}
+    former |= {key: node for node in nodes for key in names.person_before(node) if key not in nodes}
     changes = {filed(key): [(date.min, filed(person))] for key, person in (former | judged.same).items()}
     people = People(changes)
     for block in blocks.values():

@@ -21,6 +21,7 @@ from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour
+from mercato.rumours.ids import rumour_id
 from mercato.rumours.outcomes import folded_names
 
 RECORDS, SCORES, BACKTEST = "records", "scores", "backtest"
@@ -48,6 +49,7 @@ class KeptForecast(msgspec.Struct, frozen=True):
         """The chance that a rumour comes true; None for a club the forecast did not name."""
         stay = next((chance for chance in self.chances if chance.outcome == STAY), None)
         there = next((chance for chance in self.chances if filed(chance.outcome) == filed(rumour.club)), None)
+        there = there or next((chance for chance in self.chances if _was_its_club(rumour, chance.outcome)), None)
         match rumour.kind:
             case ClaimKind.STAY:
                 return there if there and ON_LOAN in there.reasons else stay
@@ -180,6 +182,12 @@ class Kept:
 def filed(key: str) -> str:
     """A rumour's key as forecasts file it: an id, or the folded name ("name@club" for one of several of a name)."""
     return key.removeprefix(_PLAIN)
+
+
+def _was_its_club(rumour: Rumour, outcome: str) -> bool:
+    """Whether an outcome is a former key of a rumour's club; not the seller, though a report had the move reversed."""
+    keys = {outcome, _PLAIN + outcome}.difference(rumour.from_keys)
+    return any(rumour_id(rumour.person, rumour.kind, key, rumour.window) in rumour.aliases for key in keys)
 
 
 def _rank(rumour: Rumour, said: KeptForecast) -> tuple[datetime, bool, bool, str]:

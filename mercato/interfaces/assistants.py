@@ -213,12 +213,9 @@ class Questions:
 
     def forecast(self, person: str, as_of: str | None = None) -> dict[str, Any]:
         """The latest kept chances of each destination and of staying, with their intervals and reasons."""
-        from mercato.interfaces.api.answers import kept_forecasts_of
+        from mercato.interfaces.api.answers import latest_forecasts_of
 
-        until = _moment(as_of)
-        kept = kept_forecasts_of(self._desk, _given(person), None, until, _LOOKED_AT)
-        asked = dict.fromkeys((said.person_key, said.window) for _, said in kept)
-        latest = [self._desk.kept.latest(key, window, until) for key, window in asked]
+        latest = latest_forecasts_of(self._desk, _given(person), _moment(as_of), _LOOKED_AT)
         note = "" if latest else "No forecast had been kept for that name; `mercato forecast NAME` makes one."
         return _cut(_FEW, forecasts=msgspec.to_builtins(latest)) | {"note": note}
 

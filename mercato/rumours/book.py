@@ -263,8 +263,11 @@ class RumourBook:
         """The key of a rumour's person, then those that it had before a merge, an import or a fuller name."""
         plain = [PLAIN + fold(name) for name in rumour.names]
         known = (person.id for name in rumour.names for person in self.register.people_called(name))
-        keys = sorted({*plain, *(f"{key}@{rumour.home}" for key in plain), *known})
-        had = (key for key in keys if rumour_id(key, rumour.kind, rumour.club, rumour.window) in rumour.aliases)
+        keys = {*plain, *(f"{key}@{rumour.home}" for key in plain), *known}
+        for key in plain if self.register.imported else ():  # ids made of the name, with a birth since corrected
+            keys.update(ids_begun(self.ledger.database, NameRole.PERSON, key.replace(" ", "-")))
+        keys |= {former for key in (rumour.person, *keys) for former in self.names.person_before(key)}
+        had = sorted(key for key in keys if rumour_id(key, rumour.kind, rumour.club, rumour.window) in rumour.aliases)
         return [rumour.person, *had]
 
     def _beginning(self, prefix: str) -> list[Rumour]:

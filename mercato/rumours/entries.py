@@ -133,7 +133,7 @@ class EntryMaker:
     def entry(self, number: int, claim: Claim, source: DocumentHead, since: Since | None = None) -> Entry:
         """The entry of a claim."""
         read = with_sides(claim, self.names)
-        node = self.judged.key(self._node(read))
+        node = self.judged.key(self.node(read))
         claim = read if node == read.person.id else with_sides(read, self.names, node)  # imported or merged since
         if source.outlet and not named_outlet(source.outlet):
             source = replace(source, outlet=None)
@@ -154,7 +154,7 @@ class EntryMaker:
         claim = with_sides(claim, self.names)
         if not (self.names.register.imported or self.judged.same or self.judged.apart):
             return claim  # the reader knew all there is, and looking everybody up slows a large export
-        node, id_ = self.judged.key(self._node(claim)), claim.person.id
+        node, id_ = self.judged.key(self.node(claim)), claim.person.id
         if node != id_:
             claim = with_sides(claim, self.names, node)
             if not is_plain(node, self.names.register):
@@ -187,7 +187,7 @@ class EntryMaker:
     def _clubs(self, claim: Claim) -> frozenset[str]:
         return frozenset(self.names.club_key(club) for club in (claim.to, claim.from_, claim.club) if club)
 
-    def _node(self, claim: Claim) -> str:
+    def node(self, claim: Claim) -> str:
         """The person's key as this one claim gives it; a name of several people is told apart by its club."""
         plain = person_plain(claim.person)
         is_split = plain in self.judged.shared_names  # then the register's one of that name may be the other

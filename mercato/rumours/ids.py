@@ -20,7 +20,7 @@ def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
 
 
 def with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:
-    """With the ids that its entries would give it alone, before a split, without imports, or by common deadlines."""
+    """With the ids that its entries would give it alone, without verdicts, before imports, or by common deadlines."""
     ids: set[str] = set()
     maker = EntryMaker(names)
     for entry in entries:
@@ -28,7 +28,9 @@ def with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumo
         plain = () if names.is_shipped(person) else (person_plain(person), f"{person_plain(person)}@{entry.home}")
         unlisted = (PLAIN + fold(goal.name),) if goal and not names.is_shipped(goal) else ()
         clubs = {rumour.club, entry.club, entry.club_read or entry.club, (goal and goal.id) or entry.club, *unlisted}
-        people = {rumour.person, entry.node, person.id or entry.node, *plain}
+        clubs.update(names.club_before(rumour.club))
+        people = {rumour.person, entry.node, maker.node(entry.claim), person.id or entry.node, *plain}
+        people |= {former for key in people for former in names.person_before(key)}
         windows = {rumour.window, entry.moved_from or rumour.window, maker.common_window(entry)}
         ids.update(rumour_id(one, entry.claim.kind, *rest) for one in people for rest in product(clubs, windows))
     return replace(rumour, aliases=tuple(sorted(ids - {rumour.id})))

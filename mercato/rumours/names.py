@@ -131,6 +131,11 @@ class Names:
         found = [id_ for id_ in found if frozenset((key, id_)) not in self.register.apart]
         return found[0] if len(found) == 1 else f"{PLAIN}{name}{at}{club}"
 
+    def person_before(self, key: str) -> list[str]:
+        """The ids that lists have had for a person; for a name at a club, its keys by the club's former ids."""
+        name, _, club = key.partition("@")
+        return self._people_before.get(key) or [f"{name}@{id_}" for id_ in self.club_before(club)]
+
     def club_before(self, key: str) -> list[str]:
         """The ids that lists have had for a club."""
         return self._clubs_before.get(key, [])
@@ -194,6 +199,10 @@ class Names:
             known = known or (None if is_placed else self._titles.get(title_words(name)))
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
+
+    @cached_property
+    def _people_before(self) -> dict[str, list[str]]:
+        return _by_id_now(self.register.former_ids)
 
     @cached_property
     def _clubs_before(self) -> dict[str, list[str]]:

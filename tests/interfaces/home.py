@@ -1,6 +1,7 @@
 """A home of a test's own, with the command line and the pages on it."""
 
 import json
+from contextlib import closing
 
 from starlette.testclient import TestClient
 
@@ -28,9 +29,9 @@ class Home:
     def rows(self, *arguments):
         return [json.loads(line) for line in self.run(*arguments, "--json").out.splitlines()]
 
+    def desk(self):
+        return closing(Desk(self._ledger, load_register(), load_rates(), create=True))
+
     def page(self, address):
-        desk = Desk(self._ledger, load_register(), load_rates(), create=True)
-        try:
+        with self.desk() as desk:
             return TestClient(create_app(desk, "")).get(address).raise_for_status().text
-        finally:
-            desk.close()

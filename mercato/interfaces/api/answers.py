@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from mercato.errors import Misused, NotFound
-from mercato.forecasting.kept import KeptForecast
+from mercato.forecasting.kept import KeptForecast, filed
 from mercato.interfaces.api.envelope import NO_CURSOR, cursor_of, paged, place_of
 from mercato.interfaces.board import dated
 from mercato.interfaces.claims import as_meant, claims_asked, claims_of_source
@@ -209,6 +209,20 @@ def kept_forecasts_of(
             keys = (key for rumour in book.rumours(RumourFilter(person=person)) for key in book.person_keys(rumour))
             people += list(dict.fromkeys(keys))[:_NAMESAKES]
     return desk.kept.forecasts(people, checked_window(window), moment, count)
+
+
+def latest_forecasts_of(desk: Desk, person: str, moment: datetime | None, count: int) -> list[KeptForecast]:
+    """Of so many `kept_forecasts_of` a name the last for each person and window, whatever keys he has had."""
+    with desk.book(moment) as book:
+        rumours = book.rumours(RumourFilter(person=person))
+        whose = {filed(key): rumour.person for rumour in rumours for key in book.person_keys(rumour)}
+    whose |= {filed(rumour.person): rumour.person for rumour in rumours}  # a former key may be a namesake's own
+    latest: dict[tuple[str, str], KeptForecast] = {}
+    for _, said in kept_forecasts_of(desk, person, None, moment, count):
+        key = whose.get(said.person_key, said.person_key), said.window
+        if said.moment == latest.get(key, said).moment:  # of one moment, the one written down last
+            latest[key] = said
+    return list(latest.values())
 
 
 def closed_page(
