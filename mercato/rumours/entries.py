@@ -159,7 +159,7 @@ class EntryMaker:
             claim = with_sides(claim, self.names, node)
             if not is_plain(node, self.names.register):
                 id_ = node
-            elif "@" in node and any(node in pair for pair in self.judged.apart):
+            elif self.judged.is_split(node):
                 id_ = None  # the reader knew of one person of that name
         to, from_, own = (with_id(club, self.names) for club in (claim.to, claim.from_, claim.club))
         return replace(claim, person=replace(claim.person, id=id_), to=to, from_=from_, club=own)

@@ -67,6 +67,10 @@ class Judged:
         """Whether a verdict says of two keys that they are not one person."""
         return (one, other) in self.apart or (other, one) in self.apart
 
+    def is_split(self, key: str) -> bool:
+        """Whether a key is a name at a club that a verdict holds apart from somebody."""
+        return "@" in key and any(key in pair for pair in self.apart)
+
     def key(self, node: str) -> str:
         """The key that stands for a node: a verdict on the name at this club, else on the name, else itself."""
         return self.same.get(node) or self.same.get(node.partition("@")[0], node)

@@ -158,7 +158,7 @@ def test_the_unnamed_source_of_one_article_is_not_that_of_the_next(ledger_file: 
     said = Attribution((Link(LinkKind.UNNAMED, "the club"),))
     with book_of(ledger_file) as book:
         claims = [replace(one, claim=replace(one.claim, attribution=said)) for one in book.view.claims(person="Perin")]
-        graph = json.loads("".join(json_ld(book.names, claims)))["@graph"]
+        graph = json.loads("".join(json_ld(book.entry_maker(), claims)))["@graph"]
     assert sum(node.get("name") == "the club" for node in graph) == len({one.source.id for one in claims}) > 1
 
 

@@ -304,3 +304,16 @@ def test_a_rumour_keeps_its_link_where_an_imported_club_has_a_shipped_persons_id
     (rumour,) = at_home.rows("rumours")
     unlisted = rumour_id(rumour["person"], ClaimKind.MOVE, "n:zzyzx", rumour["window"])
     assert at_home.rows("rumour", unlisted)[0]["club"] == id_
+
+
+def test_namesakes_are_two_nodes_of_linked_data_from_their_split_on(at_home):
+    def nodes(*options):
+        graph = json.loads(at_home.run("export", "claims", "--format", "jsonld", *options).out)["@graph"]
+        return {node["about"] for node in graph if "about" in node}
+
+    ajax = move(VARNEK, "Arsenal", "Ajax"), move(VARNEK, "Everton", "Ajax")
+    at_home.say(DAY, "Marca", *ajax, move(VARNEK, "Chelsea", "Benfica"))
+    before = nodes()
+    at_home.run("split", f"{VARNEK} @ Ajax", f"{VARNEK} @ Benfica")
+    assert len(nodes()) == 2
+    assert nodes("--as-of", "2025-07-03") == before

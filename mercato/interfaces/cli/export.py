@@ -80,7 +80,7 @@ def export(
         if form == "jsonld":
             from mercato.interfaces.exports.linked import json_ld
 
-            _write_text(json_ld(book.names, _claims(book)), out)
+            _write_text(json_ld(book.entry_maker(), _claims(book)), out)
         elif form == "jsonl" and out is None:
             for record in _records(what, book):
                 print_json(record)

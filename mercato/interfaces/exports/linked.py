@@ -17,8 +17,9 @@ from mercato.model import LinkKind
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
-    from mercato.model import ClubRef, Link, PersonRef
+    from mercato.model import Claim, ClubRef, Link
     from mercato.register import Register
+    from mercato.rumours.entries import EntryMaker
     from mercato.rumours.names import Names
 
 CONTEXT: dict[str, Any] = {
@@ -41,13 +42,13 @@ _TRANSFERMARKT = {
 }
 
 
-def json_ld(names: Names, claims: Iterable[StoredClaim]) -> Iterator[str]:
+def json_ld(maker: EntryMaker, claims: Iterable[StoredClaim]) -> Iterator[str]:
     """One JSON-LD document in pieces: every claim, and each article, person, club, source and reading once."""
     yield f'{{"@context": {json.dumps(CONTEXT)}, "@graph": ['
     told: set[str] = set()
     first = True
     for stored in claims:
-        for node in _nodes(names, stored):
+        for node in _nodes(maker, stored):
             if node["@id"] in told:
                 continue
             told.add(node["@id"])
@@ -56,12 +57,12 @@ def json_ld(names: Names, claims: Iterable[StoredClaim]) -> Iterator[str]:
     yield "\n]}\n"
 
 
-def _nodes(names: Names, stored: StoredClaim) -> Iterator[dict[str, Any]]:
-    claim, source, register = stored.claim, stored.source, names.register
+def _nodes(maker: EntryMaker, stored: StoredClaim) -> Iterator[dict[str, Any]]:
+    claim, source, names = stored.claim, stored.source, maker.names
     article = f"urn:mercato:document:{source.id}"
     reading = f"urn:mercato:reading:{quote(claim.reader.name)}:{quote(claim.reader.version)}"
-    person = _person(register, claim.person)
-    clubs = {name: _club(register, club) for name, club in
+    person = _person(maker, claim)
+    clubs = {name: _club(names.register, club) for name, club in
              (("to", claim.to), ("from", claim.from_), ("club", claim.club)) if club}  # fmt: skip
     agents = [_agent(names, link, article) for link in claim.attribution.chain]
     publisher = _source(names, *names.publisher(source.outlet, source.address)) if source.outlet else None
@@ -127,9 +128,16 @@ def _fee(stored: StoredClaim) -> dict[str, Any] | None:
     return amount | {"mercato:kind": fee.kind.value}
 
 
-def _person(register: Register, person: PersonRef) -> dict[str, Any]:
+def _person(maker: EntryMaker, claim: Claim) -> dict[str, Any]:
+    register, person = maker.names.register, claim.person
     known = register.people.get(person.id or "")  # one node stands for all his merged names
-    return _named(register, "person", "Person", (known or person).name, person.id)
+    return _named(register, "person", "Person", (known or person).name, person.id or _split_key(maker, claim))
+
+
+def _split_key(maker: EntryMaker, claim: Claim) -> str | None:
+    """The key of somebody whom a verdict tells from a namesake."""
+    key = maker.judged.key(maker.node(claim)) if maker.judged.apart else ""
+    return key if maker.judged.is_split(key) else None
 
 
 def _club(register: Register, club: ClubRef) -> dict[str, Any]:
