@@ -27,7 +27,7 @@ from mercato.rumours.dropped import why_gone
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
-from mercato.rumours.ids import rumour_id
+from mercato.rumours.ids import id_as_read, rumour_id
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
@@ -55,11 +55,6 @@ class Change:
     def at(self) -> datetime:
         """When it became known."""
         return self.retracted_at or self.report.known_at
-
-    @property
-    def id(self) -> str:
-        """What feeds and events know it by; an edit that leaves the report as it was does not change it."""
-        return f"{self.rumour.id}/{self.report.first_text or self.report.document_id}"
 
 
 class RumourBook:
@@ -196,6 +191,12 @@ class RumourBook:
             if report.known_at >= since and report.is_news
         ]
         return sorted(found, key=lambda change: change.report.known_at, reverse=True)
+
+    def change_id(self, change: Change) -> str:
+        """What feeds and events know it by: the same after a merge, an import, or an edit that leaves the report."""
+        report = change.report
+        claim = self.view.claim(report.claims[0])[0].claim
+        return f"{id_as_read(claim, change.rumour.window, self.names)}/{report.first_text or report.document_id}"
 
     def latest_changes(self, since: datetime, count: int) -> list[Change]:
         """The first so many of `changes`, without reading all the rumours that have changed."""

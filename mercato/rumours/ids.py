@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from itertools import product
 
-from mercato.model import ClaimKind
+from mercato.model import Claim, ClaimKind, ClubRef, PersonRef
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.rumours.entries import Entry, EntryMaker
@@ -17,6 +17,15 @@ from mercato.rumours.names import PLAIN, Names, person_plain
 def rumour_id(person: str, kind: ClaimKind, club: str, window: str) -> str:
     """A rumour's id: it stays while person, club and window do, and is one of its `aliases` after that."""
     return hashlib.sha256("\0".join((person, kind.value, club, window)).encode()).hexdigest()[:12]
+
+
+def id_as_read(claim: Claim, window: str, names: Names) -> str:
+    """The id of a claim's rumour by what no verdict or import changes: shipped ids, else the names as read."""
+
+    def key(who: PersonRef | ClubRef) -> str:
+        return who.id if who.id and names.is_shipped(who) else PLAIN + fold(who.name)
+
+    return rumour_id(key(claim.person), claim.kind, key(claim.goal) if claim.goal else "", window)
 
 
 def with_aliases(rumour: Rumour, entries: Iterable[Entry], names: Names) -> Rumour:

@@ -21,9 +21,9 @@ def test_a_feed_is_well_formed_and_says_the_same_as_json(client: TestClient, pat
     entries = feedparser.parse(response.content).entries
     records = client.get(f"{path}?format=json").json()["data"]
     assert len(entries) == len(records) > 0
-    assert [entry.id.rsplit(":", 1)[1] for entry in entries] == [
-        f"{record['rumour']}/{record['report']['document_id']}" for record in records
-    ]
+    for entry, record in zip(entries, records, strict=True):
+        assert entry.id.endswith(record["report"]["document_id"])
+        assert record["rumour"] in entry.link
     assert len({entry.id for entry in entries}) == len(entries)
 
 

@@ -1,5 +1,6 @@
 """What was read, judged, forecast or published under an id is still found when that has changed."""
 
+import re
 from datetime import UTC, datetime
 
 import pytest
@@ -97,3 +98,18 @@ def test_an_assistant_gets_one_forecast_for_two_from_their_merge_on(at_home):
     with at_home.desk() as desk:
         assert [one["moment"][:10] for one in Questions(desk).forecast("Varnek")["forecasts"]] == ["2025-07-04"]
         assert len(Questions(desk).forecast("Varnek", before)["forecasts"]) == 2
+
+
+def test_entries_of_a_feed_keep_their_ids(at_home, listed):
+    def ids():
+        at_home.run("rumours")  # a server leaves joining under another register to others
+        return set(re.findall("<entry>.*?<id>(.*?)</id>", at_home.page("/feed")))
+
+    at_home.say(DAY, "Marca", move(VARNEK, "Zzyzx"), move(VARNEK, "Arsenal"), move(BRAZDA, "Chelsea"))
+    before = ids()
+    assert len(before) == 3
+    at_home.run("merge", VARNEK, BRAZDA)
+    assert ids() == before
+    listed(PEOPLE, f"{VARNEK},1999-01-01,")
+    listed(CLUBS, "c1,Zzyzx,esp,m", file="clubs.csv")
+    assert ids() == before

@@ -93,15 +93,13 @@ class Listener:
             if state == self._state:
                 return []
             begun, self._state = datetime.now(UTC), state
-            since = self._since
-            changes = book.changes(since, self._asked)
+            came = (one for one in book.changes(self._since, self._asked) if one.report.seen_at >= self._since)
+            changes = [(f"{one.report.seen_at.isoformat()} {book.change_id(one)}", one) for one in came]
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
-        for change in sorted(changes, key=lambda one: one.report.arrival):
-            came = change.report.seen_at
-            id_ = f"{came.isoformat()} {change.id}"
-            if came >= since and id_ not in self._had:
+        for id_, change in sorted(changes, key=lambda one: one[1].report.arrival):
+            if id_ not in self._had:
                 self._had[id_] = None
                 found.append((id_, change))
         while len(self._had) > _REMEMBERED:

@@ -21,7 +21,7 @@ from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.news import claim_words, news_line, report_words
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
-from mercato.rumours.book import Change
+from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter
 
 _ENTRIES = 50
@@ -67,7 +67,7 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
         newest = book.arrivals(asked, _ENTRIES)
         if form == "json":
             return answer([change_record(change) for change in newest])
-        return _atom(request, title, [_of_change(book.view, change) for change in newest])
+        return _atom(request, title, [_of_change(book, change) for change in newest])
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,11 +81,11 @@ class Entry:
     summary: str
 
 
-def _of_change(view: LedgerView, change: Change) -> Entry:
+def _of_change(book: RumourBook, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
-    title, said = news_line(rumour, report), report_words(view, report)
+    title, said = news_line(rumour, report), report_words(book.view, report)
     path = at_report(rumour, report.document_id, {})
-    return Entry(change.id, title, report.seen_at, path, said)
+    return Entry(book.change_id(change), title, report.seen_at, path, said)
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:
