@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extraction.reading import candidates
+from tests.extraction.reading import candidates, steps
 
 
 def people(text: str, language: str) -> list[str]:
@@ -109,3 +109,20 @@ def test_a_plural_before_a_verb_in_the_singular_is_somebody() -> None:
 
 def test_a_whole_name_ends_before_its_unknown_club() -> None:
     assert "Montebelluna" in clubs("Il Torino ha preso Marco Zorzetto del Montebelluna.", "it")
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "names"),
+    [
+        ("en", "Pereira joins Lille", ["Pereira"]),
+        ("es", "Mendoza ficha por el Lille", ["Mendoza"]),
+        ("es", "De la Torre ficha por el Lille", ["De la Torre"]),
+        ("de", "Lille verpflichtet Wiegel", ["Wiegel"]),
+        ("de", "Lille: Hollbeck-Transfer geplatzt", ["Hollbeck"]),
+        ("es", "El Lille deja Mendoza", []),
+        ("de", "Lille verpflichtet Abwehrkante", []),
+        ("de", "Lille: Mega-Transfer geplatzt", []),
+    ],
+)
+def test_a_step_shows_a_doubtful_word_beside_it_to_be_a_name(language: str, text: str, names: list[str]) -> None:
+    assert [claim.person.name for claim in steps(text, language=language)] == names

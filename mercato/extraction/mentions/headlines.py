@@ -5,19 +5,23 @@ An article introduces its people, and a strange word in it is seldom one. A head
 
 from __future__ import annotations
 
-from mercato.extraction.grammar.items import Item, ItemKind
-from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind
+from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.likeness import likeness
 from mercato.extraction.mentions.name_company import is_strange
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
+from mercato.register.index import fold_name
 
 _SENTENCES = 2  # a headline and its teaser; one more where they name nobody
 _WORD = 40  # characters that hold any word
 _LIKELY = -2.0  # log-odds of a surname; generous, as the learned step can drop a person and can't find one
 _POSSIBLE = -10.0  # the same before a verb of people, where the text has nobody else
+_FITTING = -7.0  # and as subject or object of any step
+_FINITE = ("third", "past", "future")
+_NAMESAKES = (ItemKind.WORD, ItemKind.CITY, ItemKind.GROUND)
 
 
 def name_in_headline(text: str, rows: list[Sentence], parts: WordParts) -> None:
@@ -56,6 +60,8 @@ def _may_be_name(text: str, items: list[Item], at: int, parts: WordParts, has_so
     word = text[item.start : item.end]
     if item.kind is ItemKind.WORD and parts.nouns and opens(items, at) and _is_subject(word, items, at, parts):
         return True
+    if not has_somebody and _is_like_a_surname(text, item, parts) and _takes_part(text, items, at, parts):
+        return True
     if item.kind is not ItemKind.WORD or not is_strange(text, item, parts) or word.rpartition("-")[2].islower():
         return False
     if item.key in language.towns or item.key in name_words()["articles"]:
@@ -70,6 +76,29 @@ def _may_be_name(text: str, items: list[Item], at: int, parts: WordParts, has_so
         return not has_somebody
     acts = at + 1 < len(items) and text[item.end : items[at + 1].end].strip() in language.words["name_followers"]
     return likeness(language.code).log_odds(word) > (_POSSIBLE if acts and not has_somebody else _LIKELY)
+
+
+def _is_like_a_surname(text: str, item: Item, parts: WordParts) -> bool:
+    """A strange word by its looks; a town, a ground or a plain word if people are called so."""
+    word = text[item.start : item.end]
+    if item.kind not in _NAMESAKES or item.value is NO_NAME or not (word.istitle() and word.isalpha()):
+        return False
+    if item.kind is ItemKind.WORD and is_strange(text, item, parts):
+        return item.key not in parts.language.towns and likeness(parts.language.code).log_odds(word) > _FITTING
+    return fold_name(word) in last_names() and word.lower() not in parts.vocabulary
+
+
+def _takes_part(text: str, items: list[Item], at: int, parts: WordParts) -> bool:
+    """Whether a word opens a sentence right before the verb of a step, or follows a club and such a verb.
+
+    There a town stays one: "Lille leave Austin".
+    """
+    is_object = at > 1 and items[at - 2].kind is ItemKind.CLUB and items[at].kind is ItemKind.WORD
+    verb = at + 1 if opens(items, at) else at - 1 if is_object else len(items)
+    if verb == len(items) or text[items[min(at, verb)].end : items[max(at, verb)].start] != " ":
+        return False
+    phrase = parts.language.lexicon.match([item.key for item in items], verb)
+    return phrase is not None and any(entry.category == "event" and entry.form in _FINITE for entry in phrase[1])
 
 
 def _is_subject(word: str, items: list[Item], at: int, parts: WordParts) -> bool:

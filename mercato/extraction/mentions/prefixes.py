@@ -5,9 +5,10 @@ from __future__ import annotations
 import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
-from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.word_parts import WordParts
+from mercato.register.index import fold_name
 
 _LAST = r"(?P<last>[A-ZÀ-Þ][^\W\d_]{2,20})(?![\w-])"
 _FIRST = r"(?P<first>[A-ZÀ-Þ][^\W\d_]{1,20})"
@@ -54,7 +55,10 @@ def _is_particle(items: list[Item], found: re.Match[str], parts: WordParts) -> b
         return found.string[items[at - 1].start].islower()
     behind = next((at for at, item in enumerate(items) if item.start == found.end() + 1), None)
     is_before_step = behind is not None and parts.opens_step([item.key for item in items], behind)
-    return is_before_step and _is_person(items, found.start("last"))
+    # "De la Torre": the noun would have no capital.
+    is_word = any(item.start == found.start("last") and item.kind is ItemKind.WORD for item in items)
+    is_borne = is_word and fold_name(found["last"]) in last_names()
+    return is_before_step and (is_borne or _is_person(items, found.start("last")))
 
 
 def _is_person(items: list[Item], start: int) -> bool:

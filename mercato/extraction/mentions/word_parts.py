@@ -9,6 +9,7 @@ from itertools import pairwise
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import given_names, last_names, name_words
+from mercato.extraction.mentions.likeness import likeness
 from mercato.extraction.mentions.names import PersonName
 from mercato.model.languages import common_words
 from mercato.register import NameEntry, NameKind, Person, Register
@@ -18,6 +19,7 @@ from mercato.register.matching import club_names
 _OWNERS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.PERSON, NameKind.COUNTRY, NameKind.CITY})
 _COMPOUND = 4  # items before the last of a compound, at most: two words and their hyphens
 _TIME_WORDS = 2  # before the noun: "im kommenden Sommer"
+_NAME_LIKE = 6.0  # log-odds; "Mega" and "Turbo" have nearly as much
 _NEAR = 2000  # characters
 _LONGEST_VERB = 30  # letters
 _LONGEST_COMPOUND = 60  # letters
@@ -108,10 +110,16 @@ class WordParts:
         return out
 
     def _is_whose(self, first: str, tail: str) -> bool:
-        """Whether a compound opens with a surname. Before a step that may be a plain word too: "Stiller-Transfer"."""
+        """Whether a compound opens with a surname.
+
+        Before a step that may be a plain word too ("Stiller-Transfer"), or one that only looks like a name.
+        """
         if self.is_surname(first):
             return True
-        return self.opens_step([tail], 0) and first not in self.vocabulary and self.is_well_known(first)
+        if not self.opens_step([tail], 0) or first in self.vocabulary:
+            return False
+        is_strange = first.isalpha() and first not in self.common and not self.register.index.lookup(first)
+        return self.is_well_known(first) or (is_strange and likeness(self.language.code).log_odds(first) > _NAME_LIKE)
 
     def _is_double_name(self, first: str, tail: str, before: str) -> bool:
         """ "Jean-Luc", "Joe Rankin-Costello": no compound, as its second part is no word."""
