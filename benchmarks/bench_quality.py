@@ -46,6 +46,7 @@ SETS = {
     "held_out/tickers": "corpus, tickers",
     "held_out/deals": "corpus, deals",
     "held_out/sellers": "corpus, sellers",
+    "held_out/tenures": "corpus, tenures",
     "held_out/leads": "corpus, leads",
 }
 FIGURES = {
