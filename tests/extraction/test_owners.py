@@ -108,3 +108,58 @@ def test_one_date_ends_the_contract_or_the_loan(
 
 def test_an_option_to_recall_is_no_recall() -> None:
     assert told("en", "Lille have the option to recall {} from Fulham.", "stage") <= {"move Fulham>Lille interest"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lille send {} to Belgium on loan"),
+        ("en", "Lille sell {} to Turkey for £3m"),
+        ("it", "Il Lille manda {} in prestito in Belgio"),
+        ("it", "Il Lille cede {} in Belgio"),
+        ("es", "El Lille vende a {} a Turquía"),
+        ("fr", "Lille prête {} en Belgique"),
+        ("pt", "Lille vende {} para a Turquia"),
+    ],
+)
+def test_who_is_sold_to_a_country_has_left(language: str, text: str) -> None:
+    assert told(language, text, "stage") == {"exit Lille>? done"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lille send {} to Belgium for surgery"),
+        ("en", "In 2019 Lille sold {} to Turkey."),
+        ("it", "Il Lille cede {} in Belgio?"),
+        ("es", "El Lille vende a {} a Turquía si llega una oferta"),
+    ],
+)
+def test_not_so_on_a_journey_in_the_past_or_in_doubt(language: str, text: str) -> None:
+    assert "exit Lille>? done" not in told(language, text, "stage")
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("fr", "Lens : Nice et Lille sur Hollbeck"),
+        ("fr", "Mercato - Lens : Nice et Lille sur Hollbeck"),
+        ("it", "Lens: Nizza e Lille su Hollbeck"),
+        ("de", "Lens: Nizza und Lille jagen Hollbeck"),
+    ],
+)
+def test_the_club_that_heads_a_headline_on_suitors_is_his_own(language: str, text: str) -> None:
+    assert told(language, text, "stage") == {"move Lens>Nice interest", "move Lens>Lille interest"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lens: Battle with Nice for Hollbeck"),
+        ("es", "Lens: pugna con el Niza por Hollbeck"),
+        ("fr", "Lens : la concurrence de Nice pour Hollbeck"),
+        ("it", "Lens: idea Hollbeck, c'è anche il Nizza"),
+    ],
+)
+def test_unless_they_are_its_rivals(language: str, text: str) -> None:
+    assert "move ?>Lens interest" in told(language, text, "stage")

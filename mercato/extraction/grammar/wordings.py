@@ -1,7 +1,7 @@
 """Wordings that settle a matter by themselves: "not yet official", "agreed with <club> to sell", "live on <outlet>".
 
-They are in a language's `wordings.yaml` and `owners.yaml`, and are looked for in all words of a sentence. They stand
-apart from the other tables: a word that those knew would change what the network sees of every text that has it.
+They are in a language's `wordings.yaml`, `owners.yaml` and `offices.yaml`, and are looked for in all words of a
+sentence. They stand apart from the other tables: a word that those knew would change what the network sees.
 """
 
 from __future__ import annotations
@@ -28,6 +28,8 @@ class Trait(Flag):
     """They hold against a step of an earlier sentence."""
     NO_STAY = auto()
     """Words of staying among them tell of no stay."""
+    OPENS = auto()
+    """They count in the first sentence only: an article is full of them."""
 
 
 class Qualifier(NamedTuple):
@@ -58,6 +60,7 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
+_FILES = ("wordings", "owners", "offices")
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -111,6 +114,11 @@ MEANINGS = {
     "longer_loans": Meaning("owners", Trait.NO_STAY),
     "loans_back": Meaning("owners", Trait.AFFIRMS | Trait.NO_STAY),
     "loans_on": Meaning("owners", Trait.AFFIRMS),
+    "sent_abroad": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
+    "rivals": Meaning("owners", Trait.OPENS),
+    "presidents": Meaning("offices"),
+    "no_titles": Meaning("offices"),
+    "captains": Meaning("offices"),
     "later_purchases": Meaning("terms"),
     "no_deals": Meaning("terms"),
     "no_fees": Meaning("terms"),
@@ -134,7 +142,7 @@ def load_wordings(code: str) -> tuple[Lexicon, ...]:
 
     A file may be missing. Raises DataFileError where one is wrong.
     """
-    return tuple(lexicon for file in ("wordings", "owners") if (lexicon := _lexicon(code, file)).branches)
+    return tuple(lexicon for file in _FILES if (lexicon := _lexicon(code, file)).branches)
 
 
 def _lexicon(code: str, file: str) -> Lexicon:

@@ -16,6 +16,7 @@ from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.add_ons import with_add_ons
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
+from mercato.extraction.learned.conjuncts import align_conjuncts
 from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
 from mercato.extraction.learned.further.questions import Told
@@ -26,6 +27,7 @@ from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.linear import LinearModel
 from mercato.extraction.learned.no_sources import is_no_source
 from mercato.extraction.learned.odds import Odds
+from mercato.extraction.learned.offices import settle_offices
 from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.purchases import DEAL_OF, purchases_of
@@ -98,6 +100,8 @@ class Decisions:
         self._claimed, self._home = self._odds.claimed, self._odds.home
         self._parts = Parts(self._odds, wordings)
         settle_owners(self._odds, wordings)
+        settle_offices(self._odds, wordings)
+        align_conjuncts(self._odds)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
         self._citing = Citing(found, likely)
         self._qualifiers = Qualifiers(found, wordings, likely)

@@ -22,6 +22,8 @@ SURE = 2.0
 """Log-odds of what the words say outright."""
 LIKELY = -0.5
 """About where a claim is told."""
+TOLD = 0.5
+"""Of a claim that the words imply and the networks doubt."""
 COURTING = frozenset({"acquire", "pursue", "interest", "bid", "link", "radar"})
 """The frames of a club that is after somebody."""
 _BRIEF = 2  # sentences

@@ -7,30 +7,50 @@ The networks have learned from texts that name the buyer: the only club beside a
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Sequence
 
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.items import ItemKind
-from mercato.extraction.learned.odds import COURTING, SURE, Odds
+from mercato.extraction.learned.odds import COURTING, SURE, TOLD, Odds
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import AT_HAND, LOANS, ClaimKind, Deal, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
-_TOLD = 0.5  # log-odds of a claim that the words imply and the networks doubt
 _NEXT = len(" their ")  # characters
+_RUBRIC = re.compile(r"(?:\w+ [-–/|] )?")  # what may stand before the club: "Mercato - "
+_COLON = re.compile(r"\s?:")
 _NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 
 
 def settle_owners(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds in place."""
     corrections = {
-        "sellers": _seller, "sales": _sale, "longer_loans": _longer_loan, "loans_back": _loan_back, "loans_on": _loan_on
+        "sellers": _seller, "sales": _sale, "sent_abroad": _sent_abroad,
+        "longer_loans": _longer_loan, "loans_back": _loan_back, "loans_on": _loan_on,
     }  # fmt: skip
     for wording in wordings:
         if correct := corrections.get(wording.name):
             correct(odds, wording)
+    if odds.is_brief and not any(wording.name == "rivals" for wording in wordings):
+        _rubric(odds)
+
+
+def _rubric(odds: Odds) -> None:
+    """In "Lens : Nice et Lille sur X" he is of Lens: a club that only heads a headline, where a suitor comes next."""
+    names = [one for one in odds.trace.mentions if isinstance(one.value, ClubName | Being) and one.sentence == 0]
+    if len(names) < 2 or not isinstance(club := names[0].value, ClubName) or not isinstance(names[1].value, ClubName):
+        return
+    is_rubric = _RUBRIC.fullmatch(odds.trace.text, 0, names[0].start) and _COLON.match(odds.trace.text, names[0].end)
+    for being in odds.candidates.people if is_rubric else ():
+        own, suitor = odds.find(being, _MOVE, club), odds.find(being, _MOVE, names[1].value)
+        moves = odds.likely(being, _MOVE)
+        if own is None or own not in moves or suitor not in moves or len(odds.candidates.mentions[club.key]) > 1:
+            continue
+        if odds.likeliest_home(being) in (None, own) and not odds.is_new_to(being, club):
+            _leaves(odds, being, own)
 
 
 def _seller(odds: Odds, wording: Wording) -> None:
@@ -44,8 +64,8 @@ def _seller(odds: Odds, wording: Wording) -> None:
             odds.hand_over(country, own)
     _leaves(odds, being, own)
     if _is_the_news(odds, wording, being) and not (odds.likely(being, _MOVE) or odds.likely(being, _STAY)):
-        if odds.claimed[leaving] < _TOLD:
-            odds.claimed[leaving], odds.staged_as[leaving] = _TOLD, own
+        if odds.claimed[leaving] < TOLD:
+            odds.claimed[leaving], odds.staged_as[leaving] = TOLD, own
         if _is_accepted(odds, wording):
             odds.ruled_out |= dict.fromkeys((own, leaving), (Stage.INTEREST, Stage.TALKS, Stage.BID))
 
@@ -58,11 +78,16 @@ def _is_accepted(odds: Odds, wording: Wording) -> bool:
 
 def _is_the_news(odds: Odds, wording: Wording, being: Being) -> bool:
     """Whether the words open a brief text, and their clause ends with the person: the like is told of old offers."""
-    trace = odds.trace
-    row = trace.sentences[wording.sentence].row
-    rest = trace.text[max(wording.end, odds.candidates.mentions[being][0].end) : row.end].lstrip()
-    is_dated = any(item.kind in (ItemKind.DATE, ItemKind.LENGTH) for item in row.items)
-    return odds.is_brief and not (is_dated or rest[:1].isalnum() or trace.among(0, wording.start))
+    row = odds.trace.sentences[wording.sentence].row
+    rest = odds.trace.text[max(wording.end, odds.candidates.mentions[being][0].end) : row.end].lstrip()
+    return _opens_undated(odds, wording) and not rest[:1].isalnum()
+
+
+def _opens_undated(odds: Odds, wording: Wording) -> bool:
+    """Whether a brief text names nothing before the words, and no time in their sentence."""
+    items = odds.trace.sentences[wording.sentence].row.items
+    is_dated = any(item.kind in (ItemKind.DATE, ItemKind.LENGTH) for item in items)
+    return odds.is_brief and not (is_dated or odds.trace.among(0, wording.start))
 
 
 def _sale(odds: Odds, wording: Wording) -> None:
@@ -75,6 +100,19 @@ def _sale(odds: Odds, wording: Wording) -> None:
     is_wanted = any(event.frame in COURTING and not meets(*event.span, [wording]) for event in odds.trace.events)
     if _is_before(odds, club, wording.end) and not (is_wanted or odds.is_new_to(being, club)):
         _leaves(odds, being, own)
+
+
+def _sent_abroad(odds: Odds, wording: Wording) -> None:
+    """Who is sold or lent to a country has left, and not for its team; where that opens a text with no other club."""
+    being = wording.last(Being)
+    own, leaving = odds.find(being, _MOVE, wording.first(ClubName)), odds.find(being, _EXIT)
+    if own is None or leaving is None or len(_clubs(odds, being)) > 1 or not _opens_undated(odds, wording):
+        return
+    for move in odds.likely(being, _MOVE):
+        odds.claimed[move] = -math.inf
+    odds.claimed[leaving], odds.home[own] = max(odds.claimed[leaving], TOLD), math.inf
+    if len(odds.trace.sentences) == 1:  # a teaser may say how far it has really come
+        odds.ruled_out[odds.staged_as.get(leaving, leaving)] = set(Stage) - {Stage.DONE}
 
 
 def _leaves(odds: Odds, being: Being, own: int) -> None:
@@ -139,9 +177,9 @@ def _lend(odds: Odds, being: Being, borrower: int, wording: Wording) -> bool:
     if len(buyers) != 1 or not _is_one_deal(odds, clubs[buyers[0]], wording):
         return False
     (buyer,) = buyers
-    if odds.claimed[buyer] < max(odds.home[buyer], _TOLD):
+    if odds.claimed[buyer] < max(odds.home[buyer], TOLD):
         return False
-    if odds.claimed[borrower] < _TOLD:
+    if odds.claimed[borrower] < TOLD:
         odds.claimed[borrower], odds.staged_as[borrower] = min(odds.claimed[buyer], SURE), buyer
     odds.lent_by[borrower] = clubs[buyer]
     odds.deals_ruled_out |= {buyer: {*LOANS, Deal.SWAP}, borrower: _NO_LOANS}
@@ -154,9 +192,8 @@ def _is_one_deal(odds: Odds, buyer: ClubName, loan: Wording) -> bool:
     """Whether a loan follows a purchase that is at hand, or is part of the buyer's plan: not "but he stays on loan"."""
     if not _is_before(odds, buyer, loan.start):
         return False
-    if any(
-        one.stage in AT_HAND and one.frame not in STAYING and one.span[1] <= loan.start for one in odds.trace.events
-    ):
+    before = (one for one in odds.trace.events if one.span[1] <= loan.start)
+    if any(one.stage in AT_HAND and one.frame not in STAYING for one in before):
         return True
     sentence = odds.trace.sentences[loan.sentence]
     turns = any(node.has("contrasts") and node.start < loan.end for node in sentence.nodes)

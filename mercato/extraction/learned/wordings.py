@@ -85,7 +85,7 @@ def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iter
         is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(keys[max(at - _NEGATED, 0) : at])
         for entry in entries:
             wording = Wording(entry.name, number, first.start, end, named)
-            if not (is_negated and wording.has(Trait.AFFIRMS)):
+            if not (is_negated and wording.has(Trait.AFFIRMS)) and not (number and wording.has(Trait.OPENS)):
                 yield wording
 
 

@@ -42,3 +42,5 @@ owners:
   loans_on:
     - "und verleiht|parkt ihn|sie .. [an] <club>"
     - "und direkt|sofort|umgehend|zunächst|gleich [an] <club> verleihen|verliehen|weiterverliehen"
+  rivals:
+    - "auch|ebenfalls|konkurrenz|konkurrent|wunschspieler|transferziel|mischt|mit_<club>"

@@ -51,3 +51,8 @@ owners:
     - "and|before|then immediately? loan|loaned|loaning|lend him|her straight? out? to <club>"
     - "and|before|then immediately? send|sent|sending him|her straight? out? on loan to <club>"
     - "immediately be? loaned out? to <club>"
+  rivals:
+    - "also|too|rival|rivals|competition|beat|hijack|target|with_<club>"
+  sent_abroad:
+    - "<club> have|has? sell|sells|sold|loan|loans|loaned|lend|lent .. <person> out? to <country> for_<money>? ."
+    - "<club> have|has? send|sends|sent .. <person> to_<country>_on_loan|on_loan_to_<country> for_<money>? ."

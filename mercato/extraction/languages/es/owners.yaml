@@ -38,3 +38,7 @@ owners:
   loans_on:
     - "y lo|le|la cede|cederá|cedió|presta|prestará a|al <club>"
     - "y|para cederlo|cederle|prestarlo a|al <club>"
+  rivals:
+    - "también|competencia|adelanta|entromete|objetivo|con_<club>"
+  sent_abroad:
+    - "<club> vende|vendió|traspasa|traspasó|ha_vendido|ha_traspasado a|al .. <person> a <country> por_<money>? ."

@@ -45,3 +45,7 @@ owners:
     - "et le|la prête|prêter [aussitot]? à|au <club>"
     - "prêté [aussitot] à|au <club>"
     - "[aussitot] prêté à|au <club>"
+  rivals:
+    - "aussi|également|concurrence|concurrent|double|doublé|doubler|devance|devancé|cible|piste|avec_<club>"
+  sent_abroad:
+    - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé .. <person> en|au|aux <country> pour_<money>? ."

@@ -55,3 +55,8 @@ owners:
     - "e lo|la gira|girerà|manda|parcheggia subito? in_prestito? [a] <club>"
     - "e|per poi? girarlo|parcheggiarlo|mandarlo subito? in_prestito? [a] <club>"
     - "sarà|verrà|subito|e girato subito? in prestito [a] <club>"
+  rivals:
+    - "anche|pure|concorrenza|sfida|insidia|sorpasso|inserisce|obiettivo|con_<club>|col_<club>"
+  sent_abroad:
+    - "<club> cede|vende|presta|gira|ha_ceduto|ha_venduto|ha_prestato .. <person> in_prestito? in <country> per_<money>? ."
+    - "<club> manda|ha_mandato .. <person> in prestito in <country> per_<money>? ."

@@ -42,3 +42,7 @@ owners:
   loans_on:
     - "e empresta-o|cede-o|o_empresta|emprestá-lo|repassá-lo ao|à <club>"
     - "que será|vai_ser emprestado|cedido|repassado ao|à <club>"
+  rivals:
+    - "também|concorrência|concorrente|ultrapassa|atravessa|alvo|com_<club>"
+  sent_abroad:
+    - "<club> vende|vendeu|empresta|emprestou .. <person> à|ao|aos|para a|o|os? <country> por_<money>? ."
