@@ -100,7 +100,8 @@ def test_staying_is_no_move_at_his_own_club_after_he_has_arrived_or_while_a_loan
 def test_the_rumour_that_a_loanee_stays_is_shown_with_the_chance_of_the_borrower():
     found = forecast(MODEL, case_of([linked(1, to="Corby"), stays(2, "Bexley"), stays(2)]))
     kept = KeptForecast(ANN, found.person_key, found.window, found.moment, found.model, found.chances)
-    shown = [kept.of(SimpleNamespace(kind=ClaimKind.STAY, club=club)).outcome for club in (BEXLEY, "c:fleet")]
+    stay = {"kind": ClaimKind.STAY, "person": found.person_key, "window": found.window, "from_keys": (), "aliases": ()}
+    shown = [kept.of(SimpleNamespace(**stay, club=club)).outcome for club in (BEXLEY, "c:fleet")]
     assert shown == [BEXLEY, "stay"]
 
 
