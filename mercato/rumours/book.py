@@ -27,7 +27,7 @@ from mercato.rumours.dropped import why_gone
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
-from mercato.rumours.ids import id_as_read, rumour_id
+from mercato.rumours.ids import former_person_keys, id_as_read
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
 from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
@@ -83,6 +83,7 @@ class RumourBook:
         self._store = RumourStore(ledger, register)
         self._made: list[Rumour] | None = None
         self._made_of: State = ()
+        self._merged: tuple[State, dict[str, str]] = (), {}
         self._chains: tuple[object, dict[tuple[str | None, str | None], list[Chain]]] | None = None
         self.names = self._store.names
         self._sieve = Sieve(register, self.names)
@@ -262,14 +263,12 @@ class RumourBook:
 
     def person_keys(self, rumour: Rumour) -> list[str]:
         """The key of a rumour's person, then those that it had before a merge, an import or a fuller name."""
-        plain = [PLAIN + fold(name) for name in rumour.names]
-        known = (person.id for name in rumour.names for person in self.register.people_called(name))
-        keys = {*plain, *(f"{key}@{rumour.home}" for key in plain), *known}
-        for key in plain if self.register.imported else ():  # ids made of the name, with a birth since corrected
-            keys.update(ids_begun(self.ledger.database, NameRole.PERSON, key.replace(" ", "-")))
-        keys |= {former for key in (rumour.person, *keys) for former in self.names.person_before(key)}
-        had = sorted(key for key in keys if rumour_id(key, rumour.kind, rumour.club, rumour.window) in rumour.aliases)
-        return [rumour.person, *had]
+        if not rumour.aliases:
+            return [rumour.person]
+        database = self.ledger.database
+        if self._merged[0] != (state := state_of(database)):
+            self._merged = state, self.entry_maker().judged.same
+        return [rumour.person, *former_person_keys(rumour, self._merged[1], self.names, database)]
 
     def _beginning(self, prefix: str) -> list[Rumour]:
         """The rumours whose ids begin so; where there is none, those that once had such an id."""

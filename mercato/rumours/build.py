@@ -16,7 +16,7 @@ from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry, born_about
-from mercato.rumours.ids import rumour_id, with_aliases
+from mercato.rumours.ids import merged_keys, rumour_id, with_aliases
 from mercato.rumours.moved import without_moved
 from mercato.rumours.names import Names, name_words
 from mercato.rumours.news import certainty_of, facts_of, is_announced, news_of
@@ -117,10 +117,10 @@ def build_file(
     ordered = with_directions(ordered, lasts, names)
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, names)
-    found = []
+    found, merged = [], merged_keys(ordered)
     for pair, group in groups.items():
         rumour = _rumour(person, window, pair, group, ordered, copies, facts, _earlier(pair, earlier), names)
-        found.append(with_aliases(rumour, (as_said[entry.number] for entry in group), names))
+        found.append(with_aliases(rumour, (as_said[entry.number] for entry in group), merged, names))
     if facts.contract is None and (borrowed := conflicts.borrowed_contract(entries, lasts, facts.origins)):
         found = [replace(_with_contract(rumour, borrowed, entries, names), contract_borrowed=True) for rumour in found]
     position, born = names.position(person) or _position_said(ordered), born_about(ordered)

@@ -48,6 +48,8 @@ class Entry:
     """Of a claim of an edited article."""
     club_read: str = ""
     """What `club` was before the player was known to be a woman."""
+    former_keys: tuple[str, ...] = ()
+    """What `node` was before each merge."""
 
     @property
     def when(self) -> TimeRange:
@@ -133,7 +135,7 @@ class EntryMaker:
     def entry(self, number: int, claim: Claim, source: DocumentHead, since: Since | None = None) -> Entry:
         """The entry of a claim."""
         read = with_sides(claim, self.names)
-        node = self.judged.key(self.node(read))
+        node = self.judged.key(unmerged := self.node(read))
         claim = read if node == read.person.id else with_sides(read, self.names, node)  # imported or merged since
         if source.outlet and not named_outlet(source.outlet):
             source = replace(source, outlet=None)
@@ -146,7 +148,7 @@ class EntryMaker:
         block, pinned = block_of(claim.person.name), self.is_pinned(node)
         return Entry(
             number, claim, source, node, block, club, window, clubs, home, runs_to,
-            pinned=pinned, since=since, club_read=club_read,
+            pinned=pinned, since=since, club_read=club_read, former_keys=self.judged.former_keys(unmerged),
         )  # fmt: skip
 
     def with_ids(self, claim: Claim) -> Claim:

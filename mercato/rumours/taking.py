@@ -62,6 +62,7 @@ class Taking:
             for entry in (self._maker.entry(*row) for row in claims_numbered(self._database, sorted(held))):
                 if entry.node != held[entry.number][1]:
                     moved.append(entry)
+                if entry.node != held[entry.number][1] or entry.former_keys:  # those are in its rumour's aliases
                     touched.update((held[entry.number], (entry.block, entry.node, entry.window)))
             # The whole row: who turns out to be a woman is at other teams, too.
             self._database.execute_many("DELETE FROM rumour_entry WHERE claim = ?", [(e.number,) for e in moved])

@@ -41,6 +41,8 @@ class Judged:
 
     same: dict[str, str] = field(default_factory=dict)
     apart: tuple[tuple[str, str], ...] = ()
+    merged_into: dict[str, str] = field(default_factory=dict)
+    """For each key of `same` the one that first stood for it, which may have been merged in its turn."""
 
     @cached_property
     def pinned(self) -> frozenset[str]:
@@ -56,6 +58,7 @@ class Judged:
     def changed_since(self, before: Judged) -> frozenset[str]:
         """The keys of whom these verdicts concern otherwise than those before did, and all that stand for them."""
         keys = {key for key in self.same.keys() | before.same.keys() if self.same.get(key) != before.same.get(key)}
+        keys |= {key for key, _ in self.merged_into.items() ^ before.merged_into.items()}
         keys |= {key for pair in {*self.apart} ^ {*before.apart} for key in pair}
         for same in (self.same, before.same):
             for key, root in same.items():
@@ -75,6 +78,15 @@ class Judged:
         """The key that stands for a node: a verdict on the name at this club, else on the name, else itself."""
         return self.same.get(node) or self.same.get(node.partition("@")[0], node)
 
+    def former_keys(self, node: str) -> tuple[str, ...]:
+        """The keys that a node has lost, merge by merge, on its way to `key`."""
+        key = node if node in self.same else node.partition("@")[0]
+        lost = []
+        while self.merged_into.get(key, key) != key:
+            lost.append(key)
+            key = self.merged_into[key]
+        return tuple(lost)
+
 
 def judged(verdicts: Iterable[Verdict], names: Names) -> Judged:
     """What verdicts in force come to. One on a name holds for whom the register has got under that name since."""
@@ -91,7 +103,8 @@ def judged(verdicts: Iterable[Verdict], names: Names) -> Judged:
             roots = {root(key) for said in (verdict.one, verdict.other) for key in (said, names.person_now(said))}
             parent |= dict.fromkeys(sorted(roots), min(roots & names.register.people.keys() or roots, key=_precedence))
     apart = (pair for v in last if v.kind is VerdictKind.APART for pair in ((v.one, v.other), _pair_now(v, names)))
-    return Judged({key: root(key) for key in parent}, tuple(dict.fromkeys((root(a), root(b)) for a, b in apart)))
+    same = {key: root(key) for key in parent}
+    return Judged(same, tuple(dict.fromkeys((root(a), root(b)) for a, b in apart)), parent)
 
 
 def _last_words(verdicts: Iterable[Verdict], names: Names) -> list[Verdict]:

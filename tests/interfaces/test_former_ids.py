@@ -8,7 +8,7 @@ import pytest
 from mercato.interfaces.assistants import Questions
 from mercato.model import ClubRef
 from mercato.register import load_register
-from tests.interfaces.test_who_is_who import BRAZDA, DAY, PEOPLE, VARNEK, people
+from tests.interfaces.test_who_is_who import BRAZDA, DAY, PEOPLE, VARNEK, ZUBEK, people
 from tests.rumours.made import move
 
 CLUBS = "id,name,country,gender"
@@ -113,3 +113,28 @@ def test_entries_of_a_feed_keep_their_ids(at_home, listed):
     listed(PEOPLE, f"{VARNEK},1999-01-01,")
     listed(CLUBS, "c1,Zzyzx,esp,m", file="clubs.csv")
     assert ids() == before
+
+
+def test_a_forecast_and_a_link_from_between_two_merges_outlast_the_second(at_home, tmp_path):
+    at_home.say(DAY, "Marca", move(BRAZDA, "Arsenal", "Ajax"), move(VARNEK, "Chelsea", "Ajax"))
+    at_home.say(DAY, "Bild", move("Brazda", "Everton", "Ajax"))
+    at_home.run("merge", BRAZDA, VARNEK)
+    ids = forecast(at_home)
+    at_home.say(DAY, "AS", move(ZUBEK, "Roma", "Ajax"))
+    at_home.run("merge", VARNEK, ZUBEK)
+    assert {row["person"] for row in at_home.rows("rumours")} == {"n:karel zubek"}
+    (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{ZUBEK},Ajax,Arsenal,2025-07-14\n")
+    at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
+    assert [row["happened"] for row in at_home.rows("score")] == [*load_register().club_names["arsenal"]]
+    assert [has_chance(at_home, id_) for id_ in ids] == [True] * 3
+
+
+def test_former_ids_follow_merges_that_leave_the_person_as_he_is(at_home):
+    at_home.say(DAY, "Marca", move(BRAZDA, "Arsenal"), move(VARNEK, "Chelsea"), move(ZUBEK, "Roma"))
+    for verdict in ((BRAZDA, VARNEK), (VARNEK, ZUBEK), (BRAZDA, ZUBEK), ("--undo", "1")):
+        at_home.run("merge", *verdict)
+        at_home.run("rumours")
+    with at_home.desk() as desk, desk.book() as book:
+        step_by_step = book.rumours()
+        book.rebuild()
+        assert book.rumours() == step_by_step
