@@ -130,7 +130,12 @@ class LedgerView:
             size, start = _PAGE, start + size
 
     def claim(self, prefix: str) -> tuple[StoredClaim, StoredDocument]:
-        """A claim by its id or the beginning of it, with its document; of several readings, in the one that counts.
+        """What `claim_alone` finds, with its document."""
+        stored = self.claim_alone(prefix)
+        return stored, self.document(stored.claim.document_id)
+
+    def claim_alone(self, prefix: str) -> StoredClaim:
+        """A claim by its id or the beginning of it; of several readings, in the one that counts.
 
         NotFound where no claim begins so; Misused where several do.
         """
@@ -147,8 +152,7 @@ class LedgerView:
         if len(ids) > 1:
             shown = ", ".join(ids[:_SHOWN_CANDIDATES]) + (", ..." if len(ids) > _SHOWN_CANDIDATES else "")
             raise Misused(f"{len(ids)} claims have an id that begins with {prefix!r}: {shown}. Give more of the id.")
-        stored = (exact or found)[0]
-        return stored, self.document(stored.claim.document_id)
+        return (exact or found)[0]
 
     def counts(self) -> Counts:
         """How many rows there are."""

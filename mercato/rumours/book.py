@@ -196,7 +196,7 @@ class RumourBook:
     def change_id(self, change: Change) -> str:
         """What feeds and events know it by: the same after a merge, an import, or an edit that leaves the report."""
         report = change.report
-        claim = self.view.claim(report.claims[0])[0].claim
+        claim = self.view.claim_alone(report.claims[0]).claim
         return f"{id_as_read(claim, change.rumour.window, self.names)}/{report.first_text or report.document_id}"
 
     def latest_changes(self, since: datetime, count: int) -> list[Change]:

@@ -91,7 +91,9 @@ def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> li
         return changes
     _, is_his = other_names(book, person)
     asked = RumourFilter(person=person)
-    return [one for one in changes if book.fits(one.rumour, asked) or is_his(book.view.claim(one.report.claims[0])[0])]
+    return [
+        one for one in changes if book.fits(one.rumour, asked) or is_his(book.view.claim_alone(one.report.claims[0]))
+    ]
 
 
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report, text: str) -> bool:
@@ -111,7 +113,7 @@ def _about(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
     The person is as the text has him: a rumour gets another id when two names turn out to be one person. So is the
     window, which a later report may change.
     """
-    stored, _ = book.view.claim(report.claims[0])
+    stored = book.view.claim_alone(report.claims[0])
     who = stored.claim.person.id or fold(stored.claim.person.name)
     window = EntryMaker(book.names).entry(0, stored.claim, stored.source).window
     return who, str(rumour.kind), rumour.club, window

@@ -202,7 +202,7 @@ def claims(
 def claim(claim_id: Part, desk: AtDesk, as_of: AsOf) -> Response:
     """One claim with its words, by its id or the beginning of it."""
     with desk.book(as_of) as book:
-        stored, _ = book.view.claim(claim_id)
+        stored = book.view.claim_alone(claim_id)
         return answer(claim_record(as_meant(book, [stored])[0]))
 
 

@@ -186,7 +186,7 @@ def _evidence(book: RumourBook, found: Rumour) -> Iterator[str]:
     yield from ("", "evidence (`mercato explain CLAIM` shows it in its text)")
     for report in found.reports:
         for claim_id in report.claims:
-            stored, _ = book.ledger.claim(claim_id)
+            stored = book.ledger.claim_alone(claim_id)
             texts = dict.fromkeys(item.span.text for item in stored.claim.evidence)
             words = " … ".join(text for text in texts if sum(f" {text} " in f" {other} " for other in texts) == 1)
             yield f"  {claim_id[:SHORT_ID]}  {report.outlet}: {one_line(words, 160) or 'no words stored'}"

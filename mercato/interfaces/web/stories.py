@@ -98,7 +98,7 @@ def _evidence(book: RumourBook, reports: Sequence[Report]) -> list[dict[str, Any
     view, found = book.view, []
     for report in reports:
         document = document_of(view, report.document_id).document
-        claims = [view.claim(claim_id)[0].claim for claim_id in report.claims]
+        claims = [view.claim_alone(claim_id).claim for claim_id in report.claims]
         found.append({"report": report, "passages": show.passages(document, claims), "claims": claims})
     return found
 
