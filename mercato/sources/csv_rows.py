@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
+from mercato.sources.decoding import decode
 from mercato.sources.jsonl import BODIES, FIELDS, field, read_row
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
@@ -16,9 +17,20 @@ from mercato.sources.worker import Parse
 
 _COLUMNS = {name.lower(): name for names in (BODIES, *FIELDS.values()) for name in names}
 _LONGEST_HEADER = 10_000
+_SURELY = frozenset((".csv", "text/csv"))
+_MAYBE = _SURELY | {".tsv", "text/tab-separated-values", ".txt", "text/plain", ""}
 
 
-def delimiter_of(text: str) -> str | None:
+def sniff_csv(data: bytes, name: str, kind: str, charset: str | None = None) -> tuple[bool, str]:
+    """Whether some bytes are CSV, and their text where it took decoding to tell. DocumentSkipped where that fails.
+
+    `kind` is a file's suffix or a server's content type, empty where there is none.
+    """
+    text = decode(data, name, charset) if kind in _MAYBE else ""
+    return kind in _SURELY or _delimiter_of(text) is not None, text
+
+
+def _delimiter_of(text: str) -> str | None:
     """What parts the columns, where the first line names `id` and `text` among them."""
     header = re.split(r"[\r\n]", text[:_LONGEST_HEADER], maxsplit=1)[0]
     return next((mark for mark in ",;\t" if {"id", "text"} <= set(map(_column, header.split(mark)))), None)
@@ -26,7 +38,7 @@ def delimiter_of(text: str) -> str | None:
 
 def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator[Document | DocumentSkipped]:
     """The documents of a table; a row that can't be read is a skip named by the line on which it begins."""
-    if (delimiter := delimiter_of(text)) is None:
+    if (delimiter := _delimiter_of(text)) is None:
         yield skipped(name, Reason.NO_COLUMNS)
         return
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # a page in a cell is longer than the default

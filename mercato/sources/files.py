@@ -22,7 +22,6 @@ from mercato.sources.worker import Parse, here
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
-_MAYBE_CSV = frozenset((".csv", ".tsv", ".txt", ""))
 _MHTML = re.compile(rb"(?:(?:[\w-]+:|[ \t]).*\n){0,40}content-type:\s*multipart/related", re.IGNORECASE)
 _FEED = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?[^>]{0,300}>\s*){0,3}<(?:rss|feed|rdf:RDF|urlset|sitemapindex)[\s>]")
 _JSON = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
@@ -125,7 +124,7 @@ def _with_moment(declared: Declared | None) -> Declared:
 def _read(
     stream: BinaryIO, name: str, suffix: str, declared: Declared, key: str | None, parse: Parse
 ) -> Iterator[Document | DocumentSkipped]:
-    from mercato.sources.csv_rows import delimiter_of, read_csv
+    from mercato.sources.csv_rows import read_csv, sniff_csv
     from mercato.sources.jsonl import looks_like_records, read_lines
 
     limit = max_bytes()
@@ -138,8 +137,8 @@ def _read(
     try:
         if len(data) > limit:
             raise skipped(name, Reason.TOO_LARGE, f"It is longer than {limit:,} bytes")
-        text = decode(data, name) if suffix in _MAYBE_CSV else ""
-        if suffix == ".csv" or delimiter_of(text):
+        is_csv, text = sniff_csv(data, name, suffix)
+        if is_csv:
             yield from read_csv(text, name, declared, parse)
             return
         # What comes without a name is known by what it says.

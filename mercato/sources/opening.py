@@ -20,7 +20,6 @@ if TYPE_CHECKING:
 
 _ADDRESS = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
 _LINE_TYPES = ("application/jsonl", "application/x-ndjson")
-_MAYBE_CSV = ("text/csv", "text/tab-separated-values", "text/plain", "")
 
 
 def open_source(
@@ -54,8 +53,7 @@ def _read_address(
     import io
 
     from mercato.sources.canonical import leads_away
-    from mercato.sources.csv_rows import delimiter_of, read_csv
-    from mercato.sources.decoding import decode
+    from mercato.sources.csv_rows import read_csv, sniff_csv
     from mercato.sources.fetch import fetch
     from mercato.sources.files import max_bytes, read_bytes
     from mercato.sources.jsonl import read_lines
@@ -67,10 +65,10 @@ def _read_address(
         known = dataclasses.replace(
             declared, address=declared.address or page.address, fetched=declared.fetched or page.fetched
         )
-        text = decode(page.data, address, page.charset) if page.content_type in _MAYBE_CSV else ""
+        is_csv, text = sniff_csv(page.data, address, page.content_type, page.charset)
         if page.content_type in _LINE_TYPES:
             yield from read_lines(io.BytesIO(page.data), address, declared, limit, parse=parse)
-        elif page.content_type == "text/csv" or delimiter_of(text):
+        elif is_csv:
             yield from read_csv(text, address, declared, parse)
         elif leads_away(address, page.address):
             yield skipped(address, Reason.LED_AWAY)

@@ -56,6 +56,9 @@ def test_a_page_that_a_browser_saved_in_one_file() -> None:
 
 @pytest.mark.parametrize("data", [b"Milan want Perin.", b"id,text\n7,Milan want Perin."])
 def test_what_may_be_csv_is_decoded_once(data: bytes) -> None:
-    with patch("mercato.sources.files.decode", wraps=decode) as decoding:
+    with (
+        patch("mercato.sources.files.decode", wraps=decode) as decoding,
+        patch("mercato.sources.csv_rows.decode", decoding),
+    ):
         read(data)
     assert decoding.call_count == 1
