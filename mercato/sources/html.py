@@ -63,12 +63,22 @@ def document_from_html(
     """
     declared = declared or Declared()
     name = name or key
-    text = ungarbled(decode(data, name, charset, page_charset(data)))
-    head, parts, page_language = _parse(text.replace(_CAPTION_MARK, ""), name, declared.address)
+    head, parts, page_language = _parse(_decoded(data, name, charset), name, declared.address)
     if not parts:
         raise skipped(name, Reason.SCRIPTS_ONLY)
     title = " ".join(normalise(declared.title or head.title or "").split())
     return _assemble(_with_title(title, parts, head.description), head, page_language, declared, key, name)
+
+
+def published_in(data: bytes, name: str, declared: Declared, charset: str | None) -> Moment | None:
+    """The date that a page gives itself, also one without a text. DocumentSkipped where it can't be parsed."""
+    head, parts, _ = _parse(_decoded(data, name, charset), name, declared.address)
+    text, pieces = _joined(_with_title(head.title or "", parts, head.description))
+    return _published(head, moment_in(text, classify(text, pieces)), declared)
+
+
+def _decoded(data: bytes, name: str, charset: str | None) -> str:
+    return ungarbled(decode(data, name, charset, page_charset(data))).replace(_CAPTION_MARK, "")
 
 
 def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_Part], str | None]:

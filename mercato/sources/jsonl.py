@@ -112,8 +112,29 @@ def document_from_row(
     key = key_of(row, known) or str(row["id"])
     text, is_page = body_of(row)
     if is_page:
-        return parse(name or key, _read_html, name or key, key, text, known)
-    return document_from_text(text, key=key, name=name, **asdict(known))
+        document = parse(name or key, _read_html, name or key, key, text, known)
+    else:
+        document = document_from_text(text, key=key, name=name, **asdict(known))
+    return dated_by(page_beside(row), document, known, parse)
+
+
+def page_beside(row: Mapping[str, Any]) -> str | bytes:
+    """The HTML that a row has besides the body that is read; empty where it has none."""
+    page: str | bytes = body_of({name: row.get(name) for name in _PAGES})[0]
+    return page if page and page != body_of(row)[0] else ""
+
+
+def dated_by(page: str | bytes, document: Document, known: Declared, parse: Parse = here) -> Document:
+    """A row's document with the date of the `page_beside`, where it has none. A broken page costs only that date."""
+    if document.published or not page:
+        return document
+    from mercato.sources.html import published_in
+
+    data, charset = (as_page(page), "utf-8") if isinstance(page, str) else (page, None)
+    try:
+        return replace(document, published=parse(document.key, published_in, data, document.key, known, charset))
+    except DocumentSkipped:
+        return document
 
 
 def key_of(row: Mapping[str, Any], known: Declared) -> str | None:

@@ -101,3 +101,25 @@ def test_key_and_text_of_a_row_are_chosen_as_reading_does(tmp_path: Path, row: d
     (alone,), (archived, _) = open_source(address), found(address)
     assert isinstance(alone, Document)
     assert (alone.key, alone.text) == (archived["key"], archived["text"]) == (key, CLAIM)
+
+
+DATED = '<html><head><meta property="article:published_time" content="2021-06-09"></head><body>{}</body></html>'
+
+
+@pytest.mark.parametrize(
+    ("row", "published"),
+    [
+        ({"html": DATED.format(f"<p>{CLAIM} More is to come.</p>")}, "2021-06-09"),
+        ({"raw_html": DATED.format("<div id=app></div>")}, "2021-06-09"),
+        ({"html": DATED, "text": f"<p>{CLAIM}</p>"}, "2021-06-09"),
+        ({"html": DATED, "date": "06/09/2021"}, "2021-06-09"),
+        ({"html": DATED, "date": "2021-07-01"}, "2021-07-01"),
+        ({"html": "\0" * 100}, "None"),
+    ],
+)
+def test_a_text_without_a_date_has_that_of_its_rows_page(tmp_path: Path, row: dict[str, Any], published: str) -> None:
+    address = put(tmp_path, "a.jsonl", jsonl([{"id": "a", "text": CLAIM} | row]))
+    (alone,), (archived, _) = open_source(address), found(address)
+    assert isinstance(alone, Document)
+    assert (alone.text, str(alone.published)) == (CLAIM, published)
+    assert (archived["text"], str(archived["published"])[:10]) == (CLAIM, published)

@@ -97,7 +97,7 @@ def make_tools(reader: Reader, register: Register | None, languages: tuple[str, 
     """Tools for a reader; clubs' names for the filter are those of the register."""
     names = sorted(telling_names(register)) if register else []
     job = {
-        "format": 4,
+        "format": 5,
         "reader": f"{reader.version.name} {reader.version.version}",
         "filter": load_words().with_names(names).digest,
         "languages": sorted(languages) if languages else None,
@@ -206,12 +206,13 @@ class PageReader:
 def _known_as(document: Document, page: Page) -> Document:
     """The document under the key that it has when it comes another way: its row's id, else its canonical address.
 
-    A false date goes here already, as the reader would reckon from it.
+    A missing date comes and a false one goes here already, as the reader would reckon from it.
     """
     from mercato.sources.dates import as_crawled
+    from mercato.sources.jsonl import dated_by
     from mercato.sources.listing import with_canonical_key
 
-    document = as_crawled(document)
+    document = as_crawled(dated_by(page.beside, document, page.declared))
     if page.has_id:
         return dataclasses.replace(document, key=page.key, id=document_id(page.key, document.text))
     return with_canonical_key(document)

@@ -41,6 +41,8 @@ class Page:
     """Whether `key` is the id of its row, which stays whatever address the page has."""
     unread_date: str = ""
     """What its row gives as a date, where that can't be read."""
+    beside: str | bytes = ""
+    """The HTML that an undated row has besides its text: it may tell the date."""
 
 
 @dataclass(frozen=True, slots=True)

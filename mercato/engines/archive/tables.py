@@ -18,7 +18,7 @@ from mercato.errors import described
 from mercato.model import Precision, years
 from mercato.sources import Declared
 from mercato.sources.dates import parse_moment
-from mercato.sources.jsonl import BODIES, FIELDS, body_of, declared_in, field, key_of, unread_date
+from mercato.sources.jsonl import BODIES, FIELDS, body_of, declared_in, field, key_of, page_beside, unread_date
 from mercato.sources.markup import as_page
 from mercato.sources.normalise import normalise
 
@@ -140,7 +140,11 @@ def page_of(fields: dict[str, Any], where: str, limits: Limits | None = None) ->
         data = as_page(data.decode())
     has_id = field(fields, "id") is not None
     unread = "" if declared.date else unread_date(fields)
-    return Page(where, key, data, declared, is_page, "utf-8" if isinstance(body, str) else None, has_id, unread)
+    beside = "" if declared.date else page_beside(fields)
+    if limits is not None and len(beside) > limits.page_bytes:
+        beside = ""
+    charset = "utf-8" if isinstance(body, str) else None
+    return Page(where, key, data, declared, is_page, charset, has_id, unread, beside)
 
 
 def _fetched(fields: dict[str, Any]) -> datetime | None:
