@@ -7,7 +7,7 @@ The register is the shipped one with 50,000 people more: from the CSV named, fro
 beside the repository, else names made by a seeded generator. Texts are our own samples and cases and, where present,
 the shared sentences. Articles are put together from them, 2,000 characters each, so that nearly every sentence of
 theirs is about a transfer; samples are our own articles as they stand, joined and cut to the same length. Everything
-is measured in one run on the same texts, so that ratios hold even where the machine is slow or busy. One-core rates
+takes turns with the index on the same texts, so that ratios hold where the machine's speed changes. One-core rates
 are by processor time, rates of several processes by the clock.
 """
 
@@ -17,6 +17,7 @@ import argparse
 import csv
 import dataclasses
 import json
+import math
 import os
 import platform
 import random
@@ -44,6 +45,9 @@ ARTICLE_CHARACTERS = 2_000
 ARTICLES = 144
 SENTENCES = 800
 SEED = 20250609
+STRETCH = 0.5  # seconds of work between two turns of the index, which take about a tenth of that
+PASSES_AT_ENDS = 10
+PROCESSOR, CLOCK = "processor", "clock"
 BEGIN, END = "<!-- figures: begin -->", "<!-- figures: end -->"
 
 
@@ -177,20 +181,59 @@ class Rate:
     ratio: float | None = None
 
 
-def timed(work: Callable[[], None], seconds: float, clock: Callable[[], float]) -> float:
-    """The median time of one run of `work`, over as many runs as fit into `seconds`, three at least."""
-    runs: list[float] = []
-    begin = time.perf_counter()
-    while len(runs) < 3 or time.perf_counter() - begin < seconds:
-        start = clock()
-        work()
-        runs.append(clock() - start)
-    return statistics.median(runs)
+class Watch:
+    """Adds up the time of what is done in its `with`: the processor's and that by the clock."""
+
+    def __init__(self) -> None:
+        self.seconds = {PROCESSOR: 0.0, CLOCK: 0.0}
+
+    def __enter__(self) -> None:
+        self._starts = time.process_time(), time.perf_counter()
+
+    def __exit__(self, *exc: object) -> None:
+        self.seconds[PROCESSOR] += time.process_time() - self._starts[0]
+        self.seconds[CLOCK] += time.perf_counter() - self._starts[1]
 
 
-def rate(what: str, corpus: Corpus, seconds: float, processes: int = 1) -> Rate:
-    """The rate that a time for the whole corpus comes to."""
-    return Rate(what, corpus.name, processes, len(corpus.rows) / seconds, corpus.size / seconds / 1e6)
+@dataclass(frozen=True)
+class Round:
+    """One pass of some work over a corpus, and the passes of the bare index that took turns with it."""
+
+    work: Watch
+    index: Sequence[Watch]
+
+    def index_pass(self, by: str) -> float:
+        """The median time of one pass of the index: it is so short that one pause would spoil a mean."""
+        return statistics.median(one.seconds[by] for one in self.index)
+
+
+def one_round(steps: Iterable[object], find: Callable[[], None], processes: int) -> Round:
+    """Go through the steps, with the index before, between and after them.
+
+    Other processes would work on while the index has its turn: with them it has none between, and more at the ends.
+    """
+    work = Watch()
+    index: list[Watch] = []
+    rest, is_over = iter(steps), False
+    stretch, passes = (STRETCH, 1) if processes == 1 else (math.inf, PASSES_AT_ENDS)
+    while True:
+        find()  # not timed: the work has driven it out of the processor's caches, which would flatter the ratio
+        for _ in range(passes):
+            index.append(Watch())
+            with index[-1]:
+                find()
+        if is_over:
+            return Round(work, index)
+        with work:
+            end = time.perf_counter() + stretch
+            is_over = all(time.perf_counter() < end for _ in rest)
+
+
+def rate(what: str, corpus: Corpus, rounds: Sequence[Round], by: str = PROCESSOR, processes: int = 1) -> Rate:
+    """The median speed of some rounds, and the median of their ratios."""
+    took = statistics.median(one.work.seconds[by] for one in rounds)
+    ratio = statistics.median(one.index_pass(by) / one.work.seconds[by] for one in rounds)
+    return Rate(what, corpus.name, processes, len(corpus.rows) / took, corpus.size / took / 1e6, ratio)
 
 
 def measure(corpus: Corpus, register: Register, reader: Reader, rules: Reader, seconds: float) -> Iterator[Rate]:
@@ -202,36 +245,31 @@ def measure(corpus: Corpus, register: Register, reader: Reader, rules: Reader, s
         for document in documents:
             register.index.find(document.text)
 
-    def read(by: Reader = reader) -> None:
-        for document in documents:
-            by.read(document)
+    def rounds(steps: Callable[[], Iterable[object]], processes: int = 1) -> list[Round]:
+        found: list[Round] = []
+        begin = time.perf_counter()
+        while len(found) < 3 or time.perf_counter() - begin < seconds:
+            found.append(one_round(steps(), find, processes))
+        return found
 
-    def make_documents() -> None:
-        for row in corpus.rows:
-            row_document(row)
-
-    index, index_by_clock = (timed(find, seconds, clock) for clock in (time.process_time, time.perf_counter))
-    yield dataclasses.replace(rate("name index alone", corpus, index), ratio=1.0)
-    for what, work in (
-        ("text to document", make_documents),
-        ("document to claims, rules alone", lambda: read(rules)),
-        ("document to claims", read),
-    ):
-        took = timed(work, seconds, time.process_time)
-        yield dataclasses.replace(rate(what, corpus, took), ratio=index / took)
-    took = timed(lambda: _read_all(lines, reader, 1), seconds, time.process_time)
-    yield dataclasses.replace(rate("line to line", corpus, took), ratio=index / took)
-    for processes in (1, 2):
-        took = timed(lambda n=processes: _read_all(lines, reader, n), seconds, time.perf_counter)  # type: ignore[misc]
-        yield dataclasses.replace(
-            rate("line to line, by the clock", corpus, took, processes), ratio=index_by_clock / took
-        )
+    alone = {
+        "text to document": rounds(lambda: map(row_document, corpus.rows)),
+        "document to claims, rules alone": rounds(lambda: map(rules.read, documents)),
+        "document to claims": rounds(lambda: map(reader.read, documents)),
+        "line to line": rounds(lambda: _read_all(lines, reader, 1)),
+    }
+    index = statistics.median(one.index_pass(PROCESSOR) for found in alone.values() for one in found)
+    yield Rate("name index alone", corpus.name, 1, len(corpus.rows) / index, corpus.size / index / 1e6, 1.0)
+    yield from (rate(what, corpus, found) for what, found in alone.items())
+    yield rate("line to line, by the clock", corpus, alone["line to line"], CLOCK)
+    yield rate("line to line, by the clock", corpus, rounds(lambda: _read_all(lines, reader, 2), 2), CLOCK, 2)
 
 
-def _read_all(lines: Sequence[bytes], reader: Reader, processes: int) -> None:
-    failed = [r for r in read_lines(lines, reader, LineOptions(), Pace(workers=processes)) if r.trouble]
-    if failed:
-        raise SystemExit(f"line {failed[0].number}: {failed[0].trouble}: {failed[0].detail}")
+def _read_all(lines: Sequence[bytes], reader: Reader, processes: int) -> Iterator[object]:
+    for reading in read_lines(lines, reader, LineOptions(), Pace(workers=processes)):
+        if reading.trouble:
+            raise SystemExit(f"line {reading.number}: {reading.trouble}: {reading.detail}")
+        yield reading
 
 
 def peak_megabytes(who: int) -> float:

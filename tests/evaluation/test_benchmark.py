@@ -5,7 +5,7 @@ from __future__ import annotations
 import importlib.util
 import sys
 from pathlib import Path
-from types import ModuleType
+from types import ModuleType, SimpleNamespace
 
 import pytest
 
@@ -67,6 +67,24 @@ def test_every_row_is_about_the_whole_corpus(bench: ModuleType) -> None:
         assert rate.ratio is not None
 
 
+def test_a_machine_that_slows_down_leaves_the_ratio(bench: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Reading takes a hundred times as long as the index, and from the fifth second on all takes twice as long."""
+    now = 0.0
+
+    def spend(seconds: float) -> list[object]:
+        nonlocal now
+        now += seconds if now < 5 else 2 * seconds
+        return []
+
+    monkeypatch.setattr(bench, "time", SimpleNamespace(process_time=lambda: now, perf_counter=lambda: now))
+    monkeypatch.setattr(bench, "row_document", lambda row: spend(0.1) or SimpleNamespace(**row))
+    names = SimpleNamespace(index=SimpleNamespace(find=lambda _: spend(0.001)))
+    reader = SimpleNamespace(read=lambda _: spend(0.1))
+    corpus = bench.Corpus("few", ({"id": "a", "text": "Kane to Bayern", "language": "en"},) * 20)
+    _, *rates = bench.measure(corpus, names, reader, reader, 0.0)
+    assert [rate.ratio for rate in rates] == pytest.approx([0.01] * 6)
+
+
 def test_a_failing_reader_is_no_fast_reader(bench: ModuleType) -> None:
     """A reader that gives up at once must not look quick."""
 
@@ -75,7 +93,7 @@ def test_a_failing_reader_is_no_fast_reader(bench: ModuleType) -> None:
             raise ValueError("no")
 
     with pytest.raises(SystemExit, match="reader failed"):
-        bench._read_all([b'{"id": "a", "text": "x", "language": "en"}'], Broken(), 1)
+        list(bench._read_all([b'{"id": "a", "text": "x", "language": "en"}'], Broken(), 1))
 
 
 def test_figures_go_between_the_marks(bench: ModuleType, tmp_path: Path) -> None:
