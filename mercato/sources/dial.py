@@ -151,10 +151,11 @@ class GuardedTransport(httpx2.HTTPTransport):
     """The usual transport with the guarded dial in place of its own."""
 
     def __init__(self, allowed: frozenset[str], seconds: float, connections: int = 4) -> None:
-        super().__init__(trust_env=False)
+        context = httpx2.create_ssl_context(trust_env=False)
+        super().__init__(verify=context, trust_env=False)  # else it loads all certificates once more
         self._pool.close()
         self._pool = httpcore2.ConnectionPool(
-            ssl_context=httpx2.create_ssl_context(trust_env=False),
+            ssl_context=context,
             max_connections=connections,
             # A connection has one deadline and one look-up behind it: it serves one request.
             max_keepalive_connections=0,
