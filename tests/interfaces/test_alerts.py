@@ -274,7 +274,7 @@ def hook(status: int = 200, **headers: str) -> Iterator[tuple[str, list[tuple[di
             pass
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
+    threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
     try:
         yield f"http://127.0.0.1:{server.server_port}/hook", got
     finally:

@@ -119,7 +119,7 @@ class Handler(BaseHTTPRequestHandler):
 def server(folder: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Server]:
     made = Server(("127.0.0.1", 0), Handler)
     made.folder, made.ranges = folder, []
-    threading.Thread(target=made.serve_forever, daemon=True).start()
+    threading.Thread(target=made.serve_forever, args=(0.01,), daemon=True).start()
     monkeypatch.setenv("MERCATO_HOME", str(tmp_path / "home"))
     monkeypatch.setenv("MERCATO_ALLOWED_HOSTS", "127.0.0.1")
     monkeypatch.setenv("MERCATO_REGISTER_SOURCE", f"http://127.0.0.1:{made.server_port}/")

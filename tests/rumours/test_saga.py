@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import Stage
+from mercato.model import Claim, Document, Stage
 from mercato.model.reports import Newness, ReportRole
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
@@ -19,12 +21,17 @@ from tests.rumours.saga import reports
 TO_MILAN = RumourFilter(person="Perin", to="AC Milan")
 
 
+@cache
+def read(document: Document) -> list[Claim]:
+    return reader().read(document)
+
+
 @pytest.fixture(params=["annotated", "read"])
 def saga(request: pytest.FixtureRequest, ledger: Ledger, register: Register) -> Ledger:
     """With the claims of the annotations, and with those that the reader finds in the texts."""
     for document, annotated in reports(register):
         assert document.published is not None
-        claims = reader().read(document) if request.param == "read" else annotated
+        claims = read(document) if request.param == "read" else annotated
         ledger.append(document, claims, seen_at=document.published.latest)
     return ledger
 

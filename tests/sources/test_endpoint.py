@@ -79,7 +79,7 @@ def serving(*does: Callable[[BaseHTTPRequestHandler, dict[str, Any]], None]) -> 
 
     http = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     http.daemon_threads = True
-    thread = threading.Thread(target=http.serve_forever, daemon=True)
+    thread = threading.Thread(target=http.serve_forever, args=(0.01,), daemon=True)
     thread.start()
     server.address = f"http://127.0.0.1:{http.server_port}/v1"
     try:
