@@ -47,6 +47,7 @@ SETS = {
     "held_out/deals": "corpus, deals",
     "held_out/sellers": "corpus, sellers",
     "held_out/tenures": "corpus, tenures",
+    "held_out/anaphors": "corpus, anaphors",
     "held_out/leads": "corpus, leads",
 }
 FIGURES = {
