@@ -20,6 +20,7 @@ from mercato.extraction.grammar.language import Language, languages, load_langua
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
 from mercato.extraction.learned.trace import Reading, Trace
+from mercato.extraction.mentions.anaphors import anaphors_of
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.capitals import as_written, plainly
 from mercato.extraction.mentions.glued import Unglued, unglued
@@ -145,6 +146,7 @@ class RuleReader:
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
         namer.name(text, rows, self.register.club_behind(document.outlet))
         outlets.name(text, rows)
+        anaphors_of(language.code).settle(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:
             document = replace(document, text=text)
         return document, rows

@@ -85,6 +85,8 @@ class Item(msgspec.Struct, eq=False, gc=False):
     key: str
     names: tuple[NameEntry, ...] = ()
     value: object = None
+    # Whether its words are not the name, and only point back to it: "the latter".
+    is_anaphor: bool = False
 
     def become(self, kind: ItemKind, value: object) -> None:
         """Makes it stand for a thing of that kind."""

@@ -94,7 +94,7 @@ class NameShapes:
         """Unknown names that nothing shows to be a person's ("joins Chorley", "o Leça"), for the learned step."""
         found = []
         for at, item in enumerate(items):
-            if is_of_somebody(text, items, at, self.language):
+            if item.is_anaphor or is_of_somebody(text, items, at, self.language):
                 continue
             if isinstance(item.value, PersonName) and not item.value.people:
                 first, *rest = item.value.name.split()
