@@ -126,3 +126,11 @@ def test_a_whole_name_ends_before_its_unknown_club() -> None:
 )
 def test_a_step_shows_a_doubtful_word_beside_it_to_be_a_name(language: str, text: str, names: list[str]) -> None:
     assert [claim.person.name for claim in steps(text, language=language)] == names
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [("Kauã Santos leaves Lille", "Kauã Santos"), ("Struggling Valencia want Tom Harkin", "Tom Harkin")],
+)
+def test_a_club_may_be_the_surname_of_who_opens_a_sentence(text: str, name: str) -> None:
+    assert people(text, "en") == [name]

@@ -7,6 +7,9 @@ import re
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import ANY
 from mercato.extraction.grammar.word_lists import last_names
+from mercato.extraction.mentions.likeness import likeness
+from mercato.extraction.mentions.name_company import is_strange
+from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.prefixes import with_prefixes
 from mercato.extraction.mentions.word_parts import WordParts
@@ -15,6 +18,7 @@ from mercato.register.index import fold_name
 
 _WORD = 20  # characters that hold a word of citing
 _LIKE_SURNAMES = (ItemKind.DATE, ItemKind.DEMONYM, ItemKind.WORD)
+_PLACES = (ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY)
 _NICKNAME = r"(?:['\"‘“„«](?:[a-z]{2} )?[A-ZÀ-Þ][\w ]{1,20}['\"’”“»]|\((?P<short>[A-ZÀ-Þ][a-z]{2,12})\))"
 _NICKNAMED = re.compile(rf"\b(?P<first>[A-ZÀ-Þ]\w{{1,20}}) {_NICKNAME} (?=[A-ZÀ-Þ])")
 # What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
@@ -26,13 +30,29 @@ def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Ite
     out: list[Item] = []
     for item in with_prefixes(text, _around_nicknames(text, items, parts), parts):
         pieces = 2 if len(out) > 1 and out[-1].key in ("-", "'", "’") else 1
-        if out and _goes_on(text, out[-pieces], item, parts):
+        if out and (_goes_on(text, out[-pieces], item, parts) or _is_opening_name(text, out, item, parts)):
             name, item.start = item.value, out[-pieces].start
             people = name.people if isinstance(name, PersonName) and " " in name.name else ()
             item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split()), people))
             del out[-pieces:]
         out += _as_pair(text, item, parts) or [item]
     return out
+
+
+def _is_opening_name(text: str, before: list[Item], second: Item, parts: WordParts) -> bool:
+    """ "Kauã Santos leaves": a sentence's first word looks like a name, and people are called as the place behind it.
+
+    Inside a sentence the first word's capital tells as much.
+    """
+    first = before[-1]
+    if second.kind not in _PLACES or first.kind is not ItemKind.WORD or text[first.end : second.start] != " ":
+        return False
+    given, last = text[first.start : first.end], text[second.start : second.end]
+    if not (opens(before, len(before) - 1) and given.isalpha() and is_strange(text, first, parts)):
+        return False
+    looks_given = not parts.is_surname(given) and likeness(parts.language.code).log_odds(given) > 0
+    is_rubric = text.startswith((":", "!"), second.end)  # "Tchau Santos:"
+    return fold_name(last) in last_names() and (parts.is_given_name(given) or (looks_given and not is_rubric))
 
 
 def _as_pair(text: str, item: Item, parts: WordParts) -> list[Item]:
