@@ -1,4 +1,4 @@
-"""Presidents and captains."""
+"""Presidents, owners and captains."""
 
 from __future__ import annotations
 
@@ -31,6 +31,9 @@ from tests.extraction.reading import steps
         ("fr", "Hollbeck n'est plus capitaine de Lille"),
         ("fr", "Hollbeck reste capitaine de Lille"),
         ("pt", "Hollbeck deixa a presidência do Lille"),
+        ("en", "Tobias Hollbeck agrees to sell Newcastle for £300m"),
+        ("fr", "Tobias Hollbeck prêt à vendre le FC Nantes"),
+        ("es", "El magnate Tobias Hollbeck ofrece 300 millones por el Valencia."),
     ],
 )
 def test_an_office_is_no_transfer_news(language: str, text: str) -> None:
@@ -48,6 +51,9 @@ def test_an_office_is_no_transfer_news(language: str, text: str) -> None:
         ("de", "Laut Präsident Marsh wechselt Hollbeck nach Lille."),
         ("de", "Am Montag hat der Präsident Hollbeck bei Lille entlassen."),
         ("en", "Hollbeck steps down as Lille manager"),
+        ("es", "Hollbeck será la próxima venta del Getafe."),
+        ("it", "Hollbeck lo compra il Torino per 5 milioni."),
+        ("pt", "Braga: Hollbeck colocado à venda pela SAD"),
     ],
 )
 def test_a_title_hides_no_step_beside_it(language: str, text: str) -> None:

@@ -6,6 +6,8 @@ offices:
     - "[head] <person>"
     - "<person> bleibt|wird|ist <length>|neuer|nicht_mehr? <club>|<country>? [head] von|des|der|bei|beim|.|,"
     - "<person> tritt|trat|hört|ist|wird|bleibt als <club>|<country>? [head] von|des|der|bei|beim|zurück|ab|auf|."
+    - "unternehmer|milliardär|anteilseigner|gesellschafter <person>"
+    - "<person> .. verkauft|kauft|übernimmt .. anteile"
   captains:
     - "<person> bleibt|wird|ist neuer|nicht_mehr? <club>? kapitän|kapitänin"
     - "<person> tritt|trat als <club>? kapitän|kapitänin .. zurück"

@@ -10,6 +10,10 @@ offices:
     - "<person> [aux]? [holds] as <club>? [head] of|at|after|.|,"
     - "<person> [aux]? named|appointed|elected|re-elected as? the? new? <club>? [head] of_<club>|at|after|.|,"
     - "appoint|appointed|elect|elected|name|named <person> as? their? new? [head] .|,"
+    - "businessman|billionaire|tycoon|investor|financier|shareholder <person>"
+    - "<person> .. sell|sells|selling|buy|buys|buying <club> .|,|for|to|from"
+    - "<person> has? completes|completed|agrees|agreed|launches|nears .. takeover of <club>"
+    - "<person> .. sell|sells|sold|buy|buys|bought .. stake|shares in <club>"
   captains:
     - "<person> [aux]? [holds] as <club>? captain|skipper"
     - "<person> [aux]? replace|replaces|replaced|succeed|succeeds <person> as <club>? captain|skipper"
