@@ -163,3 +163,24 @@ def test_the_club_that_heads_a_headline_on_suitors_is_his_own(language: str, tex
 )
 def test_unless_they_are_its_rivals(language: str, text: str) -> None:
     assert "move ?>Lens interest" in told(language, text, "stage")
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("it", "Everton, sfida al Fulham per Tom Harkin"),
+        ("es", "Duelo entre Everton y Fulham por Tom Harkin"),
+        ("pt", "Everton e Fulham em duelo por Tom Harkin"),
+        ("de", "Everton im Duell mit Fulham um Tom Harkin"),
+        ("fr", "Sochaux : duel entre Everton et Fulham pour Tom Harkin"),
+    ],
+)
+def test_clubs_that_vie_for_a_player_are_his_suitors(language: str, text: str) -> None:
+    assert {claim.to.name for claim in steps(text, language=language) if claim.to} == {"Everton", "Fulham"}
+
+
+@pytest.mark.parametrize(
+    "text", ["Primo derby Roma-Lazio per Luca Ferri", "Torino, sfida al Lecce per Luca Ferri: sarà titolare"]
+)
+def test_a_match_is_no_race(text: str) -> None:
+    assert not steps(text, language="it")

@@ -1,6 +1,6 @@
 """Wordings that settle a matter by themselves: "not yet official", "agreed with <club> to sell", "live on <outlet>".
 
-They are in a language's `wordings.yaml`, `owners.yaml` and `offices.yaml`, and are looked for in all words of a
+They are in a language's `wordings.yaml` and the other `_FILES`, and are looked for in all words of a
 sentence. They stand apart from the other tables: a word that those knew would change what the network sees.
 """
 
@@ -60,7 +60,7 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
-_FILES = ("wordings", "owners", "offices")
+_FILES = ("wordings", "owners", "offices", "ellipses")
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -115,10 +115,15 @@ MEANINGS = {
     "loans_back": Meaning("owners", Trait.AFFIRMS | Trait.NO_STAY),
     "loans_on": Meaning("owners", Trait.AFFIRMS),
     "sent_abroad": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
+    "races": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
     "rivals": Meaning("owners", Trait.OPENS),
     "presidents": Meaning("offices"),
     "no_titles": Meaning("offices"),
     "captains": Meaning("offices"),
+    "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
+    "alike": Meaning("ellipses"),
+    "unlike": Meaning("ellipses"),
+    "same_club": Meaning("ellipses"),
     "later_purchases": Meaning("terms"),
     "no_deals": Meaning("terms"),
     "no_fees": Meaning("terms"),

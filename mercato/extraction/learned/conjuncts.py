@@ -35,6 +35,11 @@ def align_conjuncts(odds: Odds) -> None:
                 _follow(odds, being, surest)
 
 
+def listed_with(trace: Trace, name: Mention) -> list[Mention]:
+    """A name and the people who follow it in a list."""
+    return next((listed[listed.index(name) :] for listed in _lists(trace) if name in listed), [name])
+
+
 def _best(odds: Odds, being: Being) -> float:
     return max((odds.claimed[at] for at, one in odds.his[being].items() if one.kind in STEP_KINDS), default=-math.inf)
 

@@ -17,6 +17,7 @@ from mercato.extraction.learned.add_ons import with_add_ons
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
 from mercato.extraction.learned.conjuncts import align_conjuncts
+from mercato.extraction.learned.ellipses import fill_ellipses
 from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
 from mercato.extraction.learned.further.questions import Told
@@ -32,6 +33,7 @@ from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.purchases import DEAL_OF, purchases_of
 from mercato.extraction.learned.qualifiers import Qualifiers
+from mercato.extraction.learned.respective import align_parallels
 from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
@@ -102,6 +104,8 @@ class Decisions:
         settle_owners(self._odds, wordings)
         settle_offices(self._odds, wordings)
         align_conjuncts(self._odds)
+        align_parallels(self._odds)
+        fill_ellipses(self._odds, wordings)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
         self._citing = Citing(found, likely)
         self._qualifiers = Qualifiers(found, wordings, likely)
@@ -113,7 +117,7 @@ class Decisions:
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
         self._sorts: list[int] = given["cue.sort"][given["tie.cue"]].tolist()
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
-        deals = {one: self._deal(found.all.index(one), one) for one in likely if one.kind in _LEAVING}
+        deals = {one: self._deal(found.all.index(one)) for one in likely if one.kind in _LEAVING}
         self._purchases = purchases_of(found, wordings, deals)
 
     def drafts(self, least: float) -> tuple[list[Told], Hanging]:
@@ -242,7 +246,7 @@ class Decisions:
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
         stage = None if kind in _FACTS else self._stage(self._odds.staged_as.get(at, at))
         purchase = self._purchases.get(candidate)
-        deal = DEAL_OF[purchase.name] if purchase else self._deal(at, candidate) if leaves else None
+        deal = DEAL_OF[purchase.name] if purchase else self._deal(at) if leaves else None
         priced = kind is ClaimKind.PRICE or (leaves and deal is not Deal.FREE)
         dated = kind in (ClaimKind.CONTRACT, ClaimKind.STAY) or deal in LOANS
         if kind is ClaimKind.MOVE and stage is Stage.DONE:
@@ -258,7 +262,7 @@ class Decisions:
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
         if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
             return None
-        grounds = self._grounds(candidate, ties, stage, (sum_ or date) if kind in _FACTS else None)
+        grounds = self._grounds(at, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
         role = self._role(at, candidate)
@@ -292,9 +296,11 @@ class Decisions:
         day = self.candidates.trace.resolver.day
         return isinstance(mention.value, str) and day is not None and mention.value < str(day.year)
 
-    def _grounds(self, candidate: Candidate, ties: range, stage: Stage | None, fact: Mention | None) -> Grounds:
+    def _grounds(self, at: int, stage: Stage | None, fact: Mention | None) -> Grounds:
         """Where a claim is told: a fact at its figure, a step where the network has looked most."""
-        told, staged = self._heeded(ties), self._stage_words.of(stage, ties) if stage else None
+        candidate, ties = self.candidates.all[at], self._ties(at)
+        told = self._heeded(ties)
+        staged = self._odds.told_by.get(at) or (self._stage_words.of(stage, ties) if stage else None)
         if candidate.kind is ClaimKind.MOVE:
             told = self._tokens[max(ties, key=lambda tie: self.scores.tells[tie])]
         return Grounds(self.document, self.candidates, candidate, fact.place if fact else told, staged)
@@ -341,7 +347,9 @@ class Decisions:
         stage = likeliest(self._qualifiers.left(candidate, likeliest(logits), heeded))
         return Stage.BID if stage is Stage.REJECTED and self._vetoes.is_outbid(candidate) else stage
 
-    def _deal(self, at: int, candidate: Candidate) -> Deal | None:
+    def _deal(self, at: int) -> Deal | None:
+        at = self._odds.dealt_as.get(at, at)
+        candidate = self.candidates.all[at]
         logits = dict(zip(DEALS, self.scores.deals[at].tolist(), strict=True))
         logits[None] -= _NO_DEAL
         logits |= dict.fromkeys(self._odds.deals_ruled_out.get(at) or self._vetoes.deals(candidate.being), -math.inf)

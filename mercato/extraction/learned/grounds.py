@@ -34,7 +34,7 @@ class Grounds:
     """Finds the words for a candidate around the `token` that tells it best; `staged` are those for its stage."""
 
     def __init__(
-        self, document: Document, candidates: Candidates, candidate: Candidate, token: int, staged: Phrase | None
+        self, document: Document, candidates: Candidates, candidate: Candidate, token: int, staged: Words | None
     ) -> None:
         self.document = document
         self.candidates = candidates
@@ -98,7 +98,7 @@ class Grounds:
         cited = [Evidence(EvidenceRole.SOURCE, link.span) for link in claim.attribution.chain if link.span]
         return (*kept, *new, *cited) if self.candidate.proposed else (*new, *kept, *cited)
 
-    def _is_a_suitors(self, words: Phrase) -> bool:
+    def _is_a_suitors(self, words: Words) -> bool:
         """Words are marked for a stage, of whatever kind: no stay rests on "was linked with"."""
         if self.candidate.kind is not ClaimKind.STAY:
             return False

@@ -16,7 +16,7 @@ from mercato.extraction.learned.votes import sureness, voice_in
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import STEP_KINDS, ClaimKind, Deal, Stage
+from mercato.model import ENDS, LADDER, STEP_KINDS, ClaimKind, Deal, Stage
 
 SURE = 2.0
 """Log-odds of what the words say outright."""
@@ -26,6 +26,8 @@ TOLD = 0.5
 """Of a claim that the words imply and the networks doubt."""
 COURTING = frozenset({"acquire", "pursue", "interest", "bid", "link", "radar"})
 """The frames of a club that is after somebody."""
+BEYOND_INTEREST = (*LADDER[1:], *ENDS)
+"""The stages to rule out where words tell a wish and no more."""
 _BRIEF = 2  # sentences
 
 
@@ -41,6 +43,10 @@ class Odds:
         self.deals_ruled_out: dict[int, Collection[Deal | None]] = {}
         self.staged_as: dict[int, int] = {}
         """For a candidate that the networks have overlooked, the one under which they have read its stage."""
+        self.dealt_as: dict[int, int] = {}
+        """Likewise for its deal."""
+        self.told_by: dict[int, Wording] = {}
+        """For a step that is not said again, the words in its place: "the same goes for"."""
         self.lent_by: dict[int, ClubName] = {}
         """For a loan that follows a purchase, the buyer: it does not set out from the person's home."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF
@@ -64,9 +70,17 @@ class Odds:
         clubs = [at for at, one in self.his[being].items() if one.club is not None and self.home[at] >= LIKELY]
         return max(clubs, key=self.home.__getitem__, default=None)
 
+    def steps(self, being: Being) -> list[int]:
+        """His moves, exits and stays that would be told."""
+        return [at for at, one in self.his[being].items() if one.kind in STEP_KINDS and self.claimed[at] >= LIKELY]
+
+    def is_in_one_sentence(self, being: Being | None) -> bool:
+        """Whether a single sentence speaks of him."""
+        return being is not None and len({mention.sentence for mention in self.candidates.mentions[being]}) == 1
+
     def has_step(self, being: Being) -> bool:
         """Whether a move, an exit or a stay of his would be told."""
-        return any(self.likely(being, kind) for kind in STEP_KINDS)
+        return bool(self.steps(being))
 
     def subject(self, wording: Wording) -> Being | None:
         """Whom it is about: the one that it names, else the only one of a likely step who is spoken of there."""
@@ -87,3 +101,9 @@ class Odds:
         """What speaks for one candidate speaks for another, whose club is then not the person's own."""
         self.claimed[right] = float(np.logaddexp(self.claimed[right], self.claimed[wrong]))
         self.claimed[wrong] = self.home[right] = -math.inf
+
+    def repeat(self, original: int, step: int) -> None:
+        """A step is told too, with the stage and the deal of another."""
+        self.claimed[step], self.home[step] = max(min(self.claimed[original], SURE), self.claimed[step]), -math.inf
+        self.staged_as[step] = self.staged_as.get(original, original)
+        self.dealt_as[step] = self.dealt_as.get(original, original)

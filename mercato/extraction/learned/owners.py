@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.items import ItemKind
-from mercato.extraction.learned.odds import COURTING, SURE, TOLD, Odds
+from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, SURE, TOLD, Odds
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
@@ -28,14 +28,19 @@ _NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 def settle_owners(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds in place."""
     corrections = {
-        "sellers": _seller, "sales": _sale, "sent_abroad": _sent_abroad,
+        "sellers": _seller, "sales": _sale, "sent_abroad": _sent_abroad, "races": _race,
         "longer_loans": _longer_loan, "loans_back": _loan_back, "loans_on": _loan_on,
     }  # fmt: skip
     for wording in wordings:
         if correct := corrections.get(wording.name):
             correct(odds, wording)
-    if odds.is_brief and not any(wording.name == "rivals" for wording in wordings):
+    if odds.is_brief and not any(_heads_a_race(odds, wording) for wording in wordings):
         _rubric(odds)
+
+
+def _heads_a_race(odds: Odds, wording: Wording) -> bool:
+    """Whether by these words the club that opens a text may be a suitor."""
+    return wording.name == "rivals" or (wording.name == "races" and not odds.trace.among(0, wording.start))
 
 
 def _rubric(odds: Odds) -> None:
@@ -51,6 +56,22 @@ def _rubric(odds: Odds) -> None:
             continue
         if odds.likeliest_home(being) in (None, own) and not odds.is_new_to(being, club):
             _leaves(odds, being, own)
+
+
+def _race(odds: Odds, wording: Wording) -> None:
+    """Of the clubs that vie for a player none has him. An article tells of old races too."""
+    being, resolver = _object(odds, wording), odds.trace.resolver
+    clubs = [one.value for one in wording.named if isinstance(one.value, ClubName)]
+    if being is None or not (odds.is_brief and resolver.is_player(being)):
+        return
+    if not (odds.has_step(being) or odds.trace.closes_sentence(odds.candidates.mentions[being][0])):
+        return  # "sfida al Lecce per X: sarà titolare"
+    if any(being.is_at(club) or resolver.was_at(being, club) for club in clubs):
+        return  # a match, or a tug of war with the seller
+    for at in (at for club in clubs if (at := odds.find(being, _MOVE, club)) is not None):
+        if odds.claimed[at] < TOLD and len(odds.trace.sentences) == 1:
+            odds.ruled_out[at] = BEYOND_INTEREST
+        odds.claimed[at], odds.home[at] = max(odds.claimed[at], TOLD), -math.inf
 
 
 def _seller(odds: Odds, wording: Wording) -> None:

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.wordings import MEANINGS
-from mercato.extraction.learned.odds import COURTING, LIKELY, SURE, Odds
+from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, LIKELY, SURE, Odds
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
@@ -20,7 +20,6 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
 from mercato.model import ENDS, LADDER, ClaimKind, Stage
 
-_BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 
 
@@ -104,12 +103,12 @@ class Parts:
         """A club that seeks another for a player is his own; the network hears "seeks" and takes it for a suitor."""
         club, being = wording.first(ClubName), wording.last(Being)
         own, leaving = self._odds.find(being, _MOVE, club), self._odds.find(being, _EXIT)
-        if being is None or club is None or own is None or leaving is None or not self._is_named_once(being):
+        if being is None or club is None or own is None or leaving is None or not self._odds.is_in_one_sentence(being):
             return  # where more is told of him, it may buy him and lend him on
         is_its = self._odds.likeliest_home(being) in (None, own) and not self._odds.is_new_to(being, club)
         if is_its and own in self._odds.likely(being, _MOVE):
             self._odds.hand_over(own, leaving)
-            self._odds.home[own], self._odds.ruled_out[leaving] = math.inf, _BEYOND_INTEREST
+            self._odds.home[own], self._odds.ruled_out[leaving] = math.inf, BEYOND_INTEREST
 
     def _parting(self, wording: Wording) -> None:
         """Who talks with a club about leaving is its player, where a brief text has no other club or player."""
@@ -134,7 +133,7 @@ class Parts:
     def _sporting(self, wording: Wording) -> None:
         """A goal is "signed" and an ankle "monitored": no move of one who is named for nothing else."""
         being, events = wording.last(Being), self._trace.events
-        is_all = self._is_named_once(being) and all(meets(*event.span, [wording]) for event in events)
+        is_all = self._odds.is_in_one_sentence(being) and all(meets(*event.span, [wording]) for event in events)
         if is_all and len(self._candidates.clubs) == 1:  # a club that watches another's player is a suitor
             for move in self._odds.likely(being, _MOVE):
                 self._odds.claimed[move] = -math.inf
@@ -235,7 +234,7 @@ class Parts:
             return
         for stay in self._odds.likely(being, _STAY):
             if self._odds.claimed[leaving] < LIKELY:
-                self._odds.ruled_out[leaving] = _BEYOND_INTEREST
+                self._odds.ruled_out[leaving] = BEYOND_INTEREST
             self._odds.hand_over(stay, leaving)
 
     def _kept(self, wording: Wording) -> None:
@@ -245,14 +244,19 @@ class Parts:
     def _stays(self, being: Being | None) -> None:
         """What speaks for somebody's exit speaks for his staying, where a single sentence tells of him."""
         staying, exits = self._odds.find(being, _STAY), self._odds.likely(being, _EXIT)
-        if exits and staying is not None and self._odds.claimed[staying] < LIKELY and self._is_named_once(being):
-            self._odds.ruled_out[staying] = _BEYOND_INTEREST
+        if (
+            exits
+            and staying is not None
+            and self._odds.claimed[staying] < LIKELY
+            and self._odds.is_in_one_sentence(being)
+        ):
+            self._odds.ruled_out[staying] = BEYOND_INTEREST
             self._odds.hand_over(exits[0], staying)
 
     def _wanted(self, wording: Wording) -> None:
         """In "before signing X they must sell" it is not X who is sold, nor is he given up who is turned to."""
         being = wording.last(Being)
-        if not self._is_named_once(being):
+        if not self._odds.is_in_one_sentence(being):
             return
         moves, exits = self._odds.likely(being, _MOVE), self._odds.likely(being, _EXIT)
         club = self._odds.likeliest_home(being)
@@ -276,7 +280,7 @@ class Parts:
     def _team_mate(self, wording: Wording) -> None:
         """In "will join Y at Leeds" Y is there already."""
         club, being = wording.last(ClubName), wording.last(Being)
-        there = self._odds.find(being, _MOVE, club) if club and self._is_named_once(being) else None
+        there = self._odds.find(being, _MOVE, club) if club and self._odds.is_in_one_sentence(being) else None
         others = (one for one in self._candidates.people if one is not being)
         is_joined = any(self._odds.find(one, _MOVE, club) in self._odds.likely(one, _MOVE) for one in others)
         if there is not None and is_joined:
@@ -293,9 +297,6 @@ class Parts:
 
     def _mentions(self, club: ClubName) -> list[Mention]:
         return self._candidates.mentions[club.key]
-
-    def _is_named_once(self, being: Being | None) -> bool:
-        return being is not None and len({mention.sentence for mention in self._candidates.mentions[being]}) == 1
 
     def _is_all_before(self, at: int, wording: Wording) -> bool:
         club = self._candidates.all[at].club

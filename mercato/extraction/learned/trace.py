@@ -131,6 +131,10 @@ class Trace:
         low, high = (bisect_left(self.mentions, number, key=lambda one: one.sentence) for number in (first, beyond))
         return [mention for mention in self.mentions[low:high] if mention.start < end and start < mention.end]
 
+    def closes_sentence(self, mention: Mention) -> bool:
+        """Whether no word follows it there."""
+        return not any(map(str.isalpha, self.text[mention.end : self.sentences[mention.sentence].row.end]))
+
     def _welcomes(self) -> bool:
         """Whether the writer greets somebody, and bids nobody farewell: a club's site tells of sales and rivals too."""
         quoted = list(quotations(self.text, 0, len(self.text)))

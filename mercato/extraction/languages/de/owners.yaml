@@ -42,5 +42,9 @@ owners:
   loans_on:
     - "und verleiht|parkt ihn|sie .. [an] <club>"
     - "und direkt|sofort|umgehend|zunächst|gleich [an] <club> verleihen|verliehen|weiterverliehen"
+  races:
+    - "<club> :|im? duell|zweikampf|wettstreit|wettlauf|konkurriert|buhlt mit <club> um"
+    - "duell|zweikampf|wettstreit|wettlauf|wettbieten zwischen <club> und <club> um"
+    - "neben <club> will|jagt|umwirbt|beobachtet auch <club>"
   rivals:
     - "auch|ebenfalls|konkurrenz|konkurrent|wunschspieler|transferziel|mischt|mit_<club>"

@@ -51,6 +51,9 @@ owners:
     - "and|before|then immediately? loan|loaned|loaning|lend him|her straight? out? to <club>"
     - "and|before|then immediately? send|sent|sending him|her straight? out? on loan to <club>"
     - "immediately be? loaned out? to <club>"
+  races:
+    - "race|battle|duel|fight between <club> and <club> for|to_sign"
+    - "<club> and <club> .. head-to-head|head_to_head|neck_and_neck for|to_sign"
   rivals:
     - "also|too|rival|rivals|competition|beat|hijack|target|with_<club>"
   sent_abroad:

@@ -38,6 +38,11 @@ owners:
   loans_on:
     - "y lo|le|la cede|cederá|cedió|presta|prestará a|al <club>"
     - "y|para cederlo|cederle|prestarlo a|al <club>"
+  races:
+    - "duelo|pugna|pelea|lucha|carrera|puja entre? <club> y|e|- <club> por"
+    - "<club> y|e <club> se? pugnan|pelean|compiten|luchan|pujan por"
+    - "<club> y|e <club> se disputan|rifan a"
+    - "<club> compite|pugna|competirá|rivaliza con <club> por"
   rivals:
     - "también|competencia|adelanta|entromete|objetivo|con_<club>"
   sent_abroad:

@@ -45,6 +45,11 @@ owners:
     - "et le|la prête|prêter [aussitot]? à|au <club>"
     - "prêté [aussitot] à|au <club>"
     - "[aussitot] prêté à|au <club>"
+  races:
+    - "duel|bataille|lutte entre? <club> et|- <club> pour"
+    - "<club> ,|:? est? en_concurrence|à_la_lutte|en_duel|duel avec <club> pour|sur"
+    - "<club> et <club> sont? en_concurrence|à_la_lutte|en_duel|au_coude-à-coude pour|sur"
+    - "<club> et <club> se_disputent|s'_arrachent"
   rivals:
     - "aussi|également|concurrence|concurrent|double|doublé|doubler|devance|devancé|cible|piste|avec_<club>"
   sent_abroad:

@@ -55,6 +55,11 @@ owners:
     - "e lo|la gira|girerà|manda|parcheggia subito? in_prestito? [a] <club>"
     - "e|per poi? girarlo|parcheggiarlo|mandarlo subito? in_prestito? [a] <club>"
     - "sarà|verrà|subito|e girato subito? in prestito [a] <club>"
+  races:
+    - "<club> ,|:? è? sfida|duello|derby_di_mercato|testa_a_testa di_mercato? al|alla|all'|con|col <club> per"
+    - "sfida|duello|derby_di_mercato|lotta|testa_a_testa|corsa_a_due|asta di_mercato? tra|fra? <club> e|ed|- <club> per"
+    - "<club> e|ed|- <club> ,|: è? sfida|duello|derby_di_mercato|testa_a_testa di_mercato? per"
+    - "<club> e|ed <club> si contendono|sfidano_per"
   rivals:
     - "anche|pure|concorrenza|sfida|insidia|sorpasso|inserisce|obiettivo|con_<club>|col_<club>"
   sent_abroad:

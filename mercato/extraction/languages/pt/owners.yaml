@@ -42,6 +42,11 @@ owners:
   loans_on:
     - "e empresta-o|cede-o|o_empresta|emprestá-lo|repassá-lo ao|à <club>"
     - "que será|vai_ser emprestado|cedido|repassado ao|à <club>"
+  races:
+    - "duelo|disputa|corrida|briga|luta entre <club> e <club> por|pelo"
+    - "<club> e <club> em_duelo|em_disputa|na_corrida|na_luta|brigam|duelam|lutam|travam_disputa|travam_duelo por|pelo"
+    - "<club> e <club> disputam"
+    - "<club> concorre|compete|rivaliza com <club> por|pelo"
   rivals:
     - "também|concorrência|concorrente|ultrapassa|atravessa|alvo|com_<club>"
   sent_abroad:
