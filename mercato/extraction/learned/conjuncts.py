@@ -70,7 +70,7 @@ def _lists(trace: Trace) -> Iterator[list[Mention]]:
         if joint in language.words["conjunctions"] and len(rest) < 2 and set(rest) <= language.preposition_roles.keys():
             yield [*run, following]
         # "Out of the plans of Arteta, Harkin and Marsh may go": behind a preposition a comma may end the phrase.
-        if joint != "," or rest or _before(trace, one) in language.preposition_roles:
+        if joint != "," or rest or word_before(trace, one) in language.preposition_roles:
             run = []
 
 
@@ -78,10 +78,10 @@ def _may_join_clauses(trace: Trace, listed: list[Mention]) -> bool:
     """ "Leeds sign Harkin and Marsh is delighted": there are words on both sides, and the one behind may be a verb."""
     behind = _WORD.match(trace.text, listed[-1].end)
     goes_on = behind is not None and behind[1] not in trace.language.preposition_roles
-    return goes_on and _before(trace, listed[0]).isalpha()
+    return goes_on and word_before(trace, listed[0]).isalpha()
 
 
-def _before(trace: Trace, name: Mention) -> str:
+def word_before(trace: Trace, name: Mention) -> str:
     """The word or mark before a name in its sentence, in small letters."""
     opening = trace.text[trace.sentences[name.sentence].row.start : name.start]
     return "".join(opening.rsplit(maxsplit=1)[-1:]).lower()

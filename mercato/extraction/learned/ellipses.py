@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 from mercato.extraction.grammar.word_lists import any_of
-from mercato.extraction.learned.conjuncts import listed_with
+from mercato.extraction.learned.conjuncts import listed_with, word_before
 from mercato.extraction.learned.odds import SURE, Odds
 from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.learned.wordings import Wording
@@ -22,7 +22,6 @@ from mercato.model import ClaimKind
 _MOVE = ClaimKind.MOVE
 _AGE = re.compile(r", \d\d\b,?")
 _PAUSE = re.compile("[,;:] ")
-_LAST_WORD = re.compile(r"(\w+) $")
 
 
 def fill_ellipses(odds: Odds, wordings: Sequence[Wording]) -> None:
@@ -54,8 +53,8 @@ def _likewise(odds: Odds, wording: Wording, name: Mention) -> None:
 
 def _opens_clause(trace: Trace, name: Mention) -> bool:
     """Whether it is no object: "et vise Marsh également"."""
-    before = _LAST_WORD.search(trace.text, trace.sentences[name.sentence].row.start, name.start)
-    return before is None or before[1].lower() in trace.language.words["conjunctions"] | trace.language.articles
+    before = word_before(trace, name)
+    return not before[-1:].isalnum() or before in trace.language.words["conjunctions"] | trace.language.articles
 
 
 def _antecedent(trace: Trace, wording: Wording) -> list[Mention]:
