@@ -111,6 +111,13 @@ def load_table(code: str, name: str, *, optional: bool = False) -> dict[str, Any
     return loaded  # type: ignore[no-any-return]
 
 
+def check_keys(code: str, name: str, keys: Iterable[str], known: tuple[str, ...]) -> None:
+    """Raises DataFileError where a file of a language has a key that is not `known`."""
+    if unknown := sorted(set(keys).difference(known)):
+        place = f"extraction/languages/{code}/{name}.yaml"
+        raise DataFileError(f"{place}, entry {unknown[0]!r}: unknown; known keys: {', '.join(known)}")
+
+
 def languages() -> tuple[str, ...]:
     """The codes of the languages that can be read, found by their folders."""
     return language_codes()

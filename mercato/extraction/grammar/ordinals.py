@@ -7,8 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from enum import Enum, auto
 from typing import NamedTuple
 
-from mercato.errors import DataFileError
-from mercato.extraction.grammar.language import Language, load_table
+from mercato.extraction.grammar.language import Language, check_keys, load_table
 from mercato.extraction.grammar.word_lists import any_like
 
 _PLACES = {"first": 0, "second": 1, "third": 2, "last": -1, "nearest": -1}
@@ -55,10 +54,8 @@ class OrdinalWords:
         """Raises DataFileError where its table has a wrong key."""
         table = load_table(language.code, "ordinals", optional=True)
         pronouns, adjectives = (table.get(key, {}) for key in _BY_PLACE)
-        for keys, known in ((table, (*_BY_PLACE, *_LISTS)), (pronouns | adjectives, tuple(_PLACES))):
-            if unknown := sorted(keys.keys() - set(known)):
-                place = f"extraction/languages/{language.code}/ordinals.yaml"
-                raise DataFileError(f"{place}, entry {unknown[0]!r}: unknown; known keys: {', '.join(known)}")
+        check_keys(language.code, "ordinals", table, (*_BY_PLACE, *_LISTS))
+        check_keys(language.code, "ordinals", pronouns | adjectives, tuple(_PLACES))
         self._pronouns, self._adjectives = _by_place(pronouns), _by_place(adjectives)
         self._any = any_like(frozenset().union(*pronouns.values(), *adjectives.values()))
         self._words = {key: frozenset(table.get(key, ())) for key in _LISTS}

@@ -77,7 +77,7 @@ def _antecedent(trace: Trace, wording: Wording) -> list[Mention]:
 def _alike(odds: Odds, wording: Wording, name: Mention) -> None:
     """ "Like Sevilla, Girona have bid". Somebody well known is named so for what he once did."""
     row = odds.trace.sentences[wording.sentence].row
-    is_famous = isinstance(name.value, Being) and any(person.shipped for person in name.value.people)
+    is_famous = isinstance(name.value, Being) and name.value.is_well_known
     if wording.start == row.start and not is_famous:
         _take_over(odds, wording, name, odds.trace.among(wording.end, row.end))
 

@@ -23,7 +23,7 @@ def settle_offices(odds: Odds, wordings: Sequence[Wording]) -> None:
 
 def _presides(odds: Odds, being: Being, wording: Wording) -> bool:
     """Not one who is known to play or to coach, nor one who was introduced without the title."""
-    if wording.name != "presidents" or being.positions or any(person.shipped for person in being.people):
+    if wording.name != "presidents" or being.positions or being.is_well_known:
         return False
     return odds.candidates.mentions[being][0].end > wording.start
 

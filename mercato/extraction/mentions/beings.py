@@ -61,6 +61,11 @@ class Being(msgspec.Struct, eq=False):
         return self.people[0] if len(self.people) == 1 else None
 
     @property
+    def is_well_known(self) -> bool:
+        """Whether they may be somebody who is shipped, not only imported."""
+        return any(person.shipped for person in self.people)
+
+    @property
     def ref(self) -> PersonRef:
         """The person as a claim speaks of them: the document's fullest name."""
         return PersonRef(self.name, self.person.id if self.person else None)

@@ -10,9 +10,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import product
 
-from mercato.errors import DataFileError
 from mercato.extraction.grammar.items import Item, ItemKind
-from mercato.extraction.grammar.language import Language, load_table
+from mercato.extraction.grammar.language import Language, check_keys, load_table
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 
@@ -30,9 +29,7 @@ class Passing:
     def __init__(self, language: Language) -> None:
         """Raises DataFileError where its table has a wrong key."""
         table = load_table(language.code, "passing", optional=True)
-        if unknown := sorted(table.keys() - _KEYS):
-            place = f"extraction/languages/{language.code}/passing.yaml"
-            raise DataFileError(f"{place}, entry {unknown[0]!r}: unknown; known keys: {', '.join(_KEYS)}")
+        check_keys(language.code, "passing", table, _KEYS)
         self._phrases = {key: _phrases(table.get(key, ())) for key in _KEYS}
         self._lengths = {len(phrase) for phrases in self._phrases.values() for phrase in phrases}
         self._articles = language.articles
