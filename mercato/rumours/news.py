@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 
-from mercato.model import AT_HAND, ENDS, LADDER, Certainty, Claim, Money, MoneyKind, Stage, rung
+from mercato.model import AT_HAND, ENDS, LADDER, LOANS, Certainty, Claim, Deal, Money, MoneyKind, Stage, rung
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import SURELY_READ
 from mercato.rumours.conflicts import SAME_FEE
@@ -72,7 +72,7 @@ def facts_of(report: Sourced, also: Iterable[Claim], names: Names) -> frozenset[
 
 def _facts(claim: Claim, names: Names) -> Iterable[str]:
     if claim.deal:
-        yield f"deal {claim.deal.value}"
+        yield _deal_fact(claim.deal)
     if claim.from_:
         yield from_fact(names.club_key(claim.from_))
     if claim.until:
@@ -97,6 +97,15 @@ def _facts(claim: Claim, names: Names) -> Iterable[str]:
 def from_fact(club: str) -> str:
     """The fact that the person would leave the club of this key."""
     return f"from {club}"
+
+
+def _deal_fact(deal: Deal) -> str:
+    return f"deal {deal.value}"
+
+
+def _with_implied(facts: frozenset[str]) -> frozenset[str]:
+    """Who has told of a loan with an option or an obligation has told of a loan."""
+    return facts if facts.isdisjoint(map(_deal_fact, LOANS)) else facts | {_deal_fact(Deal.LOAN)}
 
 
 def _sums(claim: Claim) -> set[Money]:
@@ -135,7 +144,7 @@ def news_of(
 def _is_recycled(report: Sourced, facts: frozenset[str], earlier: Sequence[Report]) -> bool:
     """Whether a window's first report only warms up what had been told by then: a look back may be told later."""
     told = [one for one in earlier if one.when.latest < report.when.latest]
-    if not told or not facts <= frozenset().union(*(one.facts for one in told)):
+    if not told or not facts <= _with_implied(frozenset().union(*(one.facts for one in told))):
         return False
     if told[-1].stage is Stage.REJECTED and report.when.latest - told[-1].when.latest < STALE_AFTER:
         return False  # that they will try again
@@ -170,7 +179,7 @@ def _hear(heard: Heard, report: Sourced, origin: str, facts: frozenset[str]) -> 
     new = tuple(item for item, holds in brought.items() if holds)
     late = heard.last_news is not None and at - heard.last_news >= STALE_AFTER
     heard.new[report.document_id] = new or (Newness.STALE if late else Newness.REPETITION,)
-    heard.facts |= facts
+    heard.facts |= _with_implied(facts)
     heard.sums |= sums
     heard.said[origin] = said | {stage: at} if stage and is_word else said
     if turns:

@@ -220,3 +220,18 @@ def test_a_relay_that_tells_less_than_its_source_had_does_not_revive_a_deal(
     tell(ledger, ("01", "Marca", step("agreed")), ("03", "AS", step("withdrawn")))
     tell(ledger, (day, "Bild", step("interest", fee, cites=[cited])))
     assert only(ledger, register).stage == stands
+
+
+@pytest.mark.parametrize("full", [Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION])
+def test_a_relay_with_a_bare_loan_is_no_news_and_reopens_nothing(
+    ledger: Ledger, register: Register, full: Deal
+) -> None:
+    tell(ledger, ("10", "Marca", step("agreed", deal=full)), ("11", "Bild", step("withdrawn")))
+    tell(ledger, ("12", "AS", step("agreed", deal=Deal.LOAN, cites=["Marca"])))
+    rumour = only(ledger, register)
+    assert (rumour.stage, rumour.reports[-1].new) == ("withdrawn", (Newness.REPETITION,))
+
+
+def test_an_option_is_news_after_a_bare_loan(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("talks", deal=Deal.LOAN)), ("02", "Marca", step("talks", deal=Deal.LOAN_OPTION)))
+    assert only(ledger, register).reports[-1].new == (Newness.NEW_FACT,)
