@@ -45,6 +45,10 @@ class KeptForecast(msgspec.Struct, frozen=True):
     chances: tuple[Chance, ...] = ()
     why_not: str = ""
 
+    def is_behind(self, rumour: Rumour) -> bool:
+        """Whether a rumour has had news since the day that this was said for."""
+        return rumour.last_news.when.latest > self.moment
+
     def of(self, rumour: Rumour) -> Chance | None:
         """The chance that a rumour comes true; None for a club the forecast did not name."""
         stay = next((chance for chance in self.chances if chance.outcome == STAY), None)

@@ -1,0 +1,21 @@
+"""Which forecast is shown, and what is said beside it."""
+
+from tests.rumours.made import move
+
+ADA = "Ada Novello"
+
+
+def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home):
+    def marked():
+        pages = (f"/rumour/{rumour['id']}", f"/person/{ADA}")
+        return ["before the latest news" in at_home.page(page) for page in pages]
+
+    # The window has to be open on the day on which the pages are asked for.
+    at_home.say("2099-07-01", "Marca", move(ADA, "Arsenal", "Roma"))
+    at_home.run("forecast", "--as-of", "2099-07-02")
+    (rumour,) = at_home.rows("rumours")
+    assert marked() == [False, False]
+    at_home.say("2099-07-10", "Bild", move(ADA, "Arsenal", "Roma", "agreed"))
+    assert marked() == [True, True]
+    at_home.run("forecast", "--as-of", "2099-07-11")
+    assert marked() == [False, False]
