@@ -85,7 +85,10 @@ class Asked:
 
 
 def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
-    """A forecast for everybody who is asked for and was reported on; the surest news first."""
+    """A forecast for everybody who is asked for and was reported on; the surest news first.
+
+    Those of one person stand together, the nearest window first.
+    """
     from mercato.forecasting.cases import CaseMaker
     from mercato.forecasting.forecasts import STALE_DAYS, forecast
     from mercato.register.seasons import check_name
@@ -93,16 +96,18 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
     maker = CaseMaker(world)
     day = asked.day or datetime.now(UTC).date()
     window = check_name(asked.window) if asked.window else None
-    found: list[Forecast] = []
+    found: list[list[Forecast]] = []
     for key, reports in _meant(world, asked.name, day).items():
         if asked.name is None and (day - max(report.published for report in reports)).days > STALE_DAYS:
             continue
         windows = [window] if window else _windows_for(maker, reports, day, by_name=bool(asked.name))
         cases = (maker.case(key, name, day) for name in windows)
-        found.extend(forecast(model, case) for case in cases if case is not None)
-    return sorted(
-        found, key=lambda said: -max((c.probability for c in said.chances if c.outcome != "stay"), default=-1)
-    )
+        found.append([forecast(model, case) for case in cases if case is not None])
+    return [said for his in sorted(found, key=_likeliest_move, reverse=True) for said in his]
+
+
+def _likeliest_move(forecasts: Sequence[Forecast]) -> float:
+    return max((c.probability for said in forecasts for c in said.chances if c.outcome != "stay"), default=-1)
 
 
 def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]:

@@ -1,8 +1,10 @@
 """Which forecast is shown, and what is said beside it."""
 
+from mercato.model import Timing
 from tests.rumours.made import move
 
 ADA = "Ada Novello"
+SUMMER = Timing(text="in the summer", window="2025-summer")
 
 
 def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home):
@@ -19,3 +21,10 @@ def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home):
     assert marked() == [True, True]
     at_home.run("forecast", "--as-of", "2099-07-11")
     assert marked() == [False, False]
+
+
+def test_a_persons_nearest_window_comes_first(at_home):
+    at_home.say("2025-01-02", "Marca", move(ADA, "Arsenal", "Roma", "agreed", when=SUMMER))
+    at_home.say("2025-01-02", "Bild", move(ADA, "Ajax", "Roma"))
+    rows = at_home.rows("forecast", ADA, "--as-of", "2025-01-03")
+    assert [row["window"] for row in rows] == ["2025-winter", "2025-summer"]
