@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 
 from mercato.interfaces.cli.main import main
+from tests.interfaces.home import Home
+from tests.rumours.made import move
 
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 GUIDES = sorted((DOCS / "guides").glob("*.md"))
@@ -82,3 +84,11 @@ def test_every_example_has_only_commands_and_options_that_exist() -> None:
         for arguments in commands(page):
             assert main([*arguments, "--help"]) == 0, (page.name, arguments)
     assert main(["rumours", "--none-such", "--help"]) != 0
+
+
+def test_the_rule_for_a_clubs_site_tells_of_a_collapse(at_home: Home) -> None:
+    at_home.say("2025-07-01", "Marca", move("Ada Novello", "AC Milan", "Roma", "agreed"))
+    at_home.say("2025-07-05", "Bild", move("Ada Novello", "AC Milan", "Roma", "withdrawn"))
+    add, check = (one for one in commands(DOCS / "guides" / "fan-site.md") if one[0] == "alerts")
+    at_home.run(*add)
+    assert re.findall("agreed|withdrawn", at_home.run(*check).out) == ["agreed", "withdrawn"]
