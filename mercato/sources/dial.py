@@ -35,7 +35,7 @@ _CLOSED = tuple(
 )
 # Before the last 32 bits of an address of ISATAP, a tunnel too; one more bit says whether the rest is unique.
 _ISATAP, _ISATAP_MASK = 0x00005EFE, 0xFDFFFFFF
-_ADVICE = "Only pages on the open internet are fetched; save this one and read the file."
+_ADVICE = "If the host is your own, name it in MERCATO_ALLOWED_HOSTS; a page can also be saved and read as a file."
 
 
 def is_open_internet(address: _IP) -> bool:

@@ -367,3 +367,8 @@ def test_the_parser_is_killed_and_the_next_document_is_read(hostile: Callable[[s
         with pytest.raises(DocumentSkipped, match="took the parser too long or too much memory"):
             worker.run("b", hostile, "b")
         assert worker.run("c", echo, "c") == "c"
+
+
+def test_a_refusal_tells_how_to_allow_ones_own_host() -> None:
+    with pytest.raises(SourceUnusable, match="MERCATO_ALLOWED_HOSTS"):
+        ask("http://192.168.1.5/feed.xml", LIMIT)
