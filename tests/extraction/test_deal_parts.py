@@ -120,7 +120,7 @@ def test_the_franconians_are_no_currency() -> None:
 
 
 @pytest.mark.parametrize(
-    ("table", "told"), [({"extras": ["bonus"]}, "known are called"), ({"called": "bonus"}, "list")]
+    ("table", "told"), [({"extras": ["bonus"]}, "known keys: called"), ({"called": "bonus"}, "list")]
 )
 def test_a_wrong_table_is_named(table: dict[str, Any], told: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(add_on_words, "load_table", lambda *_, **__: table)

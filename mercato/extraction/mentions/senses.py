@@ -12,7 +12,7 @@ from functools import lru_cache
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind
-from mercato.extraction.grammar.language import load_table
+from mercato.extraction.grammar.language import check_keys, load_table
 from mercato.extraction.grammar.lexicon import Lexicon
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import PersonName
@@ -71,10 +71,10 @@ def _around(text: str, items: list[Item], at: int) -> list[str]:
 def _phrases(code: str) -> dict[str, dict[str, list[Lexicon]]]:
     """By group and word. Raises DataFileError where a key or a pattern of the table is wrong."""
     found: dict[str, dict[str, list[Lexicon]]] = {group: {} for group in _GROUPS}
-    for group, entries in load_table(code, "senses", optional=True).items():
+    table = load_table(code, "senses", optional=True)
+    check_keys(code, "senses", table, _GROUPS)
+    for group, entries in table.items():
         place = f"extraction/languages/{code}/senses.yaml, entry {group!r}"
-        if group not in found:
-            raise DataFileError(f"{place}: unknown; known keys: {', '.join(_GROUPS)}")
         for entry in entries:
             lexicon = Lexicon({})
             for pattern in entry["phrases"]:
