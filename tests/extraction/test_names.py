@@ -55,6 +55,12 @@ from tests.extraction.reading import document, reader, steps
         ("fr", "Lens recrute. Le Racing veut un ailier.", ["Lens", "Lens"]),
         ("pt", "O Vitória vendeu um lateral ao Flamengo.", ["EC Vitória", "Flamengo"]),
         ("en", "Both Manchester clubs want him.", ["Manchester United", "Manchester City"]),
+        # A word that two names share.
+        ("en", "Sheffield United and Wednesday want him.", ["Sheffield United", "Sheffield Wednesday"]),
+        ("en", "Fulham like brothers Tom and Joe Marsh.", ["Fulham", "Tom Marsh", "Joe Marsh"]),
+        ("en", "Fulham like Jude and Jobe Bellingham.", ["Fulham", "Jude Bellingham", "Jobe Bellingham"]),
+        ("de", "Mainz holt die Zwillinge Lars und Sven Hartwig.", ["Mainz", "Lars Hartwig", "Sven Hartwig"]),
+        ("pt", "O Braga quer Pedro e Tiago Valente.", ["Braga", "Pedro", "Tiago Valente"]),
         # A nickname.
         ("en", "Reims may sell the Warriors midfielder.", ["Reims"]),
         ("en", "Braga won, and the Warriors want more.", ["Braga", "Braga"]),

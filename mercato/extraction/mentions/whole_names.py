@@ -12,6 +12,7 @@ from mercato.extraction.mentions.name_company import is_strange
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.prefixes import with_prefixes
+from mercato.extraction.mentions.shared_words import complete_names
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import Journalist
 from mercato.register.index import fold_name
@@ -36,6 +37,7 @@ def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Ite
             item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split()), people))
             del out[-pieces:]
         out += _as_pair(text, item, parts) or [item]
+    complete_names(text, out, parts)
     return out
 
 

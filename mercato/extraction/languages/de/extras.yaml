@@ -109,6 +109,8 @@ doubting: ["unklar ob"]
 open_questions: ["warum", "wieso", "weshalb", "wie", "wer", "wen", "was", "wann", "wo", "wohin", "welcher", "welche", "welchen"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["beziehungsweise", "bzw", "respektive"]
+# Behind one of these, two first names share a surname.
+siblings: ["brüder", "brüdern", "schwestern", "zwillinge", "zwillingen", "geschwister", "zwillingsbrüder"]
 # With one of these a move is not done yet.
 imminent: ["bald offiziell", "offiziell werden", "in den nächsten stunden"]
 # With one of these a move drags on: it is neither done nor given up.

@@ -137,6 +137,8 @@ until_then: ["before", "until"]
 open_questions: ["why", "how", "who", "what", "when", "where", "which"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectively"]
+# Behind one of these, two first names share a surname.
+siblings: ["brothers", "sisters", "twins", "siblings"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".
 retrospects: ["bought", "recruited"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".

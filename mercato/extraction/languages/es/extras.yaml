@@ -110,6 +110,8 @@ doubting: ["no se sabe si", "difícilmente"]
 open_questions: ["por qué", "cómo", "quién", "quiénes", "qué", "cuándo", "dónde", "cuál", "cuánto"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectivamente"]
+# Behind one of these, two first names share a surname.
+siblings: ["hermanos", "hermanas", "gemelos", "gemelas", "mellizos", "mellizas"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".
 retrospects: ["llegado", "fichado", "fichada", "incorporado", "incorporada", "comprado", "comprada", "ya pretendido", "cedido", "cedida"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".

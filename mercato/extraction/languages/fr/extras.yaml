@@ -111,6 +111,8 @@ doubting: ["on ignore si", "aurait pu", "auraient pu", "aurait dû", "auraient d
 open_questions: ["pourquoi", "comment", "qui", "quand", "où", "quel", "quelle", "quels", "combien"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectivement"]
+# Behind one of these, two first names share a surname.
+siblings: ["frères", "sœurs", "jumeaux", "jumelles"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".
 retrospects: ["arrivé", "recruté", "recrutée", "acheté", "achetée", "débarqué", "déjà pisté", "déjà ciblé", "déjà courtisé", "prêté", "prêtée"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".

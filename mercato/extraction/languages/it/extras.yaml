@@ -109,6 +109,8 @@ doubting: ["non si sa se", "chissà se", "difficilmente"]
 open_questions: ["perché", "come", "chi", "cosa", "quando", "dove", "quale", "quali", "quanto", "quanti"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["rispettivamente"]
+# Behind one of these, two first names share a surname.
+siblings: ["fratelli", "sorelle", "gemelli", "gemelle"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".
 retrospects: ["arrivato", "arrivata", "approdato", "approdata", "acquistato", "acquistata", "prelevato", "prelevata", "ingaggiato", "ingaggiata", "già cercato", "già seguito", "già trattato", "già accostato"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".

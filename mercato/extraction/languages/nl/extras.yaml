@@ -82,6 +82,8 @@ doubting: ["onduidelijk of"]
 open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectievelijk"]
+# Behind one of these, two first names share a surname.
+siblings: ["broers", "zussen", "tweeling"]
 durations:
   ending: ["afl*", "loopt", "eindig*", "rest", "terug*"]
   lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]

@@ -109,6 +109,8 @@ doubting: ["não se sabe se", "dificilmente"]
 open_questions: ["porquê", "por que", "como", "quem", "o que", "quando", "onde", "qual", "quais", "quanto"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respetivamente", "respectivamente"]
+# Behind one of these, two first names share a surname.
+siblings: ["irmãos", "irmãs", "gémeos", "gêmeos", "gémeas", "gêmeas"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".
 retrospects: ["contratado", "contratada", "chegado", "comprado", "comprada", "adquirido", "adquirida", "emprestado", "emprestada"]
 # Behind a relative pronoun one of these tells his present pay, and no term of a move: "who earns £90,000 a week".
