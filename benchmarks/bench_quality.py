@@ -48,6 +48,7 @@ SETS = {
     "held_out/sellers": "corpus, sellers",
     "held_out/tenures": "corpus, tenures",
     "held_out/anaphors": "corpus, anaphors",
+    "held_out/backgrounds": "corpus, backgrounds",
     "held_out/leads": "corpus, leads",
 }
 FIGURES = {
