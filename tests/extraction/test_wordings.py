@@ -12,7 +12,6 @@ import pytest
 from mercato.errors import DataFileError
 from mercato.extraction.grammar import wordings
 from mercato.extraction.grammar.language import languages
-from mercato.extraction.learned.wordings import wordings_of
 from mercato.model import Claim, Deal, Role
 from tests.extraction.reading import candidates, document, steps
 
@@ -29,7 +28,7 @@ def in_short(claim: Claim) -> str:
 
 
 def entries(text: str, language: str = "en") -> set[str]:
-    return {wording.name for wording in wordings_of(candidates(text, language).trace)}
+    return {wording.name for wording in candidates(text, language).wordings}
 
 
 @pytest.mark.parametrize("case", CASES, ids=lambda case: f"{case['language']}-{case['entry']}")
@@ -45,8 +44,9 @@ def test_a_wording_is_found_and_heeded(case: dict[str, str]) -> None:
         ("Leeds bid for Tom Harkin. Hull turned it down.", "It is unclear whether Hull turned it down."),
         ("Tom Harkin has failed a medical at Leeds.", "Leeds will pull out if Tom Harkin has failed a medical."),
         ("Tom Harkin did not pass a medical at Leeds.", "In 2019 Tom Harkin did not pass a medical at Leeds."),
+        ("Leeds rejected Tom Harkin's transfer request.", "Leeds rejected Tom Harkin's transfer request in 2019."),
     ],
-    ids=["negated", "in doubt", "supposed", "of old"],
+    ids=["negated", "in doubt", "supposed", "of old", "of old, said behind"],
 )
 def test_what_is_not_said_to_be_so_now_tells_nothing(plain: str, otherwise: str) -> None:
     assert entries(plain)
@@ -157,7 +157,6 @@ def test_who_has_been_there_since_his_youth_renews() -> None:
 @pytest.mark.parametrize(
     "text",
     [
-        "Leeds rejected Tom Harkin's transfer request in 2019.",
         "Reports that Leeds have rejected Tom Harkin's transfer request are false.",
         "Leeds rejected Tom Harkin's transfer request. Now they have sold him.",
     ],

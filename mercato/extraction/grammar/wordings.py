@@ -23,7 +23,7 @@ class Trait(Flag):
     AFFIRMS = auto()
     """A negation before them takes them back; other words hold with one, or need one."""
     HAPPENS = auto()
-    """They tell what has happened: void in a condition, in doubt, and behind a past year."""
+    """They tell what has happened: void where they are supposed or bygone (`learned/factuality.py`)."""
     OVERTAKES = auto()
     """They hold against a step of an earlier sentence."""
     NO_STAY = auto()
@@ -70,7 +70,7 @@ MEANINGS = {
     "unsettled": _qualifying(_DEALS, _OVER, _OPEN),
     "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED)),
     "unanswered": _qualifying(_DEALS, (_S.INTEREST, *_OVER), (_S.BID,)),
-    "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID)),
+    "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID), Trait.AFFIRMS),
     "untouched": _qualifying(_MOVES, (_S.TALKS, _S.DENIED), (_S.INTEREST,)),
     "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), Trait.AFFIRMS),
     "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS),
@@ -85,6 +85,7 @@ MEANINGS = {
     "recalled": _qualifying(_MOVES, (_S.WITHDRAWN,), (_S.DONE,), Trait.HAPPENS | Trait.AFFIRMS),
     "gone": _qualifying((ClaimKind.EXIT,), _OPEN, (_S.DONE,), _TURN | Trait.AFFIRMS),
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
+    "academies": Meaning("parts"),
     "buyers": Meaning("parts"),
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "exit_off": _at_home(ClaimKind.EXIT, _S.WITHDRAWN),
@@ -110,6 +111,7 @@ MEANINGS = {
     "unwanted": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS | Trait.NO_STAY),
     "wanted": Meaning("parts"),
     "sellers": Meaning("owners"),
+    "no_sellers": Meaning("owners"),
     "sales": Meaning("owners"),
     "longer_loans": Meaning("owners", Trait.NO_STAY),
     "loans_back": Meaning("owners", Trait.AFFIRMS | Trait.NO_STAY),
@@ -121,7 +123,7 @@ MEANINGS = {
     "no_titles": Meaning("offices"),
     "captains": Meaning("offices"),
     "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
-    "alike": Meaning("ellipses"),
+    "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),
     "same_club": Meaning("ellipses"),
     "later_purchases": Meaning("terms"),

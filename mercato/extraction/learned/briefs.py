@@ -23,7 +23,6 @@ from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.votes import sureness, voice_in
-from mercato.extraction.learned.wordings import wordings_of
 from mercato.model import STEP_KINDS, ClaimKind
 
 BRIEFS_FILE, BRIEFS_RECORD = "briefs.npz", "briefs.json"
@@ -60,7 +59,7 @@ def corrected(model: LinearModel, candidates: Candidates, scores: Scores) -> Sco
     Not so in a text with a wording that settles who takes which part: those rules mend the networks' own faults.
     """
     steps = list(steps_of(candidates, scores, (ClaimKind.EXIT, ClaimKind.STAY)))
-    if not steps or any(MEANINGS[wording.name].group == "parts" for wording in wordings_of(candidates.trace)):
+    if not steps or any(MEANINGS[wording.name].group == "parts" for wording in candidates.wordings):
         return scores
     claimed, stages = scores.claimed.copy(), scores.stages.copy()
     # The words of a move, and of a contract's end, are those of an exit too.

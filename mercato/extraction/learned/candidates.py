@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from functools import cache
+from functools import cache, cached_property
 from itertools import chain, islice
 
 import msgspec
@@ -36,6 +36,7 @@ from mercato.extraction.learned.layout import (
     Layout,
 )
 from mercato.extraction.learned.trace import Mention, Trace
+from mercato.extraction.learned.wordings import Wording, wordings_of
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
@@ -108,6 +109,11 @@ class Candidates:
         if not self._is_crowded():
             for being in self.people:
                 self._add(being)
+
+    @cached_property
+    def wordings(self) -> list[Wording]:
+        """The words of the document that hold against the networks."""
+        return wordings_of(self.trace)
 
     def is_named_in(self, party: Being | str, sentence: int) -> bool:
         """Whether a sentence speaks of a person, or of the club with this key."""

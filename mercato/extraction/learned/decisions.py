@@ -38,7 +38,6 @@ from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.learned.votes import VOICE, sureness, voice_in
-from mercato.extraction.learned.wordings import wordings_of
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.money_kinds import or_usual
 from mercato.model import (
@@ -95,7 +94,7 @@ class Decisions:
         self.scores = scores
         self.record = record
         self._voice = voice_in(found.trace)
-        wordings = wordings_of(found.trace)
+        wordings = found.wordings
         self._vetoes = Vetoes(found, wordings)
         self._other_expiries = expiries_of_others(found.trace, wordings)
         self._odds = Odds(found, wordings, scores)

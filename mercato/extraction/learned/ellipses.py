@@ -43,7 +43,7 @@ def _likewise(odds: Odds, wording: Wording, name: Mention) -> None:
     trace, here = odds.trace, odds.trace.sentences[wording.sentence]
     behind = trace.among(wording.start, here.row.end)
     has_clubs = any(isinstance(one.value, ClubName) and one.value.club and one is not name for one in behind)
-    if has_clubs or any(event.span[0] >= wording.end for event in here.events):
+    if has_clubs or here.row.is_question or any(event.span[0] >= wording.end for event in here.events):
         return
     if name.start > wording.start or _opens_clause(trace, name):
         before = _antecedent(trace, wording)
@@ -97,13 +97,13 @@ def _same_club(odds: Odds, wording: Wording, name: Mention) -> None:
     if not isinstance(being := name.value, Being) or being.club or odds.likeliest_home(being) is not None:
         return
     before = odds.trace.among(odds.trace.sentences[max(wording.sentence - 1, 0)].row.start, wording.start)
-    home = odds.likeliest_home(_model(odds, name, before[::-1]))
+    home = odds.likeliest_home(_peer(odds, name, before[::-1]))
     own = None if home is None else odds.find(being, _MOVE, odds.candidates.all[home].club)
     if own is not None and own not in odds.likely(being, _MOVE):
         odds.home[own] = SURE
 
 
-def _model(odds: Odds, name: Mention, near: Sequence[Mention]) -> Being | None:
+def _peer(odds: Odds, name: Mention, near: Sequence[Mention]) -> Being | None:
     """The first other person among the `near` names who takes a step."""
     people = (one.value for one in near if isinstance(one.value, Being) and one.value is not name.value)
     return next(filter(odds.has_step, people), None)
@@ -111,37 +111,37 @@ def _model(odds: Odds, name: Mention, near: Sequence[Mention]) -> Being | None:
 
 def _take_over(odds: Odds, wording: Wording, name: Mention, near: Sequence[Mention]) -> None:
     """Gives a name that is new to the text the news of the first of the `near` ones who has any."""
-    model = _model(odds, name, near)
+    peer = _peer(odds, name, near)
     clubs = [one.value for one in near if isinstance(one.value, ClubName)]
     is_news = any(isinstance(one.value, Event) or (odds.is_brief and one.sentence == 0) for one in near)
-    if model is None or not is_news:
+    if peer is None or not is_news:
         return
     repeated: dict[int, int] = {}
     if isinstance(name.value, ClubName) and odds.candidates.mentions[name.value.key] == [name]:
-        repeated = _as_suitor(odds, name.value, model, clubs)
-    elif isinstance(name.value, Being) and odds.is_in_one_sentence(name.value) and _is_all_near(odds, model, clubs):
-        repeated = _as_person(odds, name.value, model)
+        repeated = _as_suitor(odds, name.value, peer, clubs)
+    elif isinstance(name.value, Being) and odds.is_in_one_sentence(name.value) and _is_all_near(odds, peer, clubs):
+        repeated = _as_person(odds, name.value, peer)
     for original, step in repeated.items():
         odds.repeat(original, step)
         odds.told_by[step] = wording
 
 
-def _is_all_near(odds: Odds, model: Being, near: Iterable[ClubName]) -> bool:
+def _is_all_near(odds: Odds, peer: Being, near: Iterable[ClubName]) -> bool:
     """Whether there is no doubt which news of him is meant: in an article he has one step, to a club that is near."""
-    first, *others = (odds.candidates.all[at].club for at in odds.steps(model))
+    first, *others = (odds.candidates.all[at].club for at in odds.steps(peer))
     return odds.is_brief or (not others and (first is None or any(first.key == club.key for club in near)))
 
 
-def _as_person(odds: Odds, being: Being, model: Being) -> dict[int, int]:
-    """For each step of the model his own; he loses any other. Who leaves or stays as well is of the same club."""
-    his = {at: own for at, one in odds.his[model].items() if (own := odds.find(being, one.kind, one.club)) is not None}
-    home, is_player = odds.likeliest_home(model), odds.trace.resolver.is_player
-    repeated = {at: his[at] for at in odds.steps(model) if at in his and at != home}
-    if not repeated or (is_player(model) and not is_player(being)):  # the coach who thinks the same
+def _as_person(odds: Odds, being: Being, peer: Being) -> dict[int, int]:
+    """For each step of the peer his own; he loses any other. Who leaves or stays as well is of the same club."""
+    his = {at: own for at, one in odds.his[peer].items() if (own := odds.find(being, one.kind, one.club)) is not None}
+    home, is_player = odds.likeliest_home(peer), odds.trace.resolver.is_player
+    repeated = {at: his[at] for at in odds.steps(peer) if at in his and at != home}
+    if not repeated or (is_player(peer) and not is_player(being)):  # the coach who thinks the same
         return {}
     for wrong in odds.steps(being):
         odds.claimed[wrong] = -math.inf
-    if home in his and being.club is None and repeated.keys().isdisjoint(odds.likely(model, _MOVE)):
+    if home in his and being.club is None and repeated.keys().isdisjoint(odds.likely(peer, _MOVE)):
         odds.home[his[home]] = math.inf
     return repeated
 

@@ -16,6 +16,7 @@ from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, SURE, TOL
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.terms.deals import told_deals
 from mercato.model import AT_HAND, LOANS, ClaimKind, Deal, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
@@ -31,7 +32,10 @@ def settle_owners(odds: Odds, wordings: Sequence[Wording]) -> None:
         "sellers": _seller, "sales": _sale, "sent_abroad": _sent_abroad, "races": _race,
         "longer_loans": _longer_loan, "loans_back": _loan_back, "loans_on": _loan_on,
     }  # fmt: skip
+    void = {wording.sentence for wording in wordings if wording.name == "no_sellers"}
     for wording in wordings:
+        if wording.name == "sellers" and wording.sentence in void:
+            continue
         if correct := corrections.get(wording.name):
             correct(odds, wording)
     if odds.is_brief and not any(_heads_a_race(odds, wording) for wording in wordings):
@@ -148,7 +152,7 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
     """A loan that is extended renews nothing with the owner: it is a move to the borrower, the last club named."""
     being = odds.subject(wording)
     clubs, stays = _clubs(odds, being), odds.likely(being, _STAY)
-    if being is None or len(clubs) != 2 or odds.may_stay(being):
+    if being is None or len(clubs) != 2 or odds.may_stay(being) or _is_bought_instead(odds, wording):
         return
     named, moves = odds.find(being, _MOVE, wording.last(ClubName)), odds.likely(being, _MOVE)
     borrower = moves[0] if named is None and len(moves) == 1 else named
@@ -163,6 +167,14 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
     for wrong in (owner, *stays):
         odds.hand_over(wrong, borrower)
     odds.home[owner], odds.deals_ruled_out[borrower] = math.inf, _NO_LOANS
+
+
+def _is_bought_instead(odds: Odds, loan: Wording) -> bool:
+    """ "sign him permanently rather than extend his loan"."""
+    others = (event for event in odds.trace.events if not (meets(*event.span, [loan]) or event.aside or event.history))
+    is_bought = any(event.frame == "acquire" and event.stage is Stage.DONE for event in others)
+    forms = {mark.entry.name for sentence in odds.trace.sentences for mark in told_deals(sentence.marks)}
+    return is_bought or (Deal.PERMANENT in forms and loan.factuality(odds.trace).is_unreal())
 
 
 def _is_only_named(odds: Odds, club: ClubName, wording: Wording) -> bool:
@@ -211,7 +223,8 @@ def _lend(odds: Odds, being: Being, borrower: int, wording: Wording) -> bool:
 
 def _is_one_deal(odds: Odds, buyer: ClubName, loan: Wording) -> bool:
     """Whether a loan follows a purchase that is at hand, or is part of the buyer's plan: not "but he stays on loan"."""
-    if not _is_before(odds, buyer, loan.start):
+    factuality = loan.factuality(odds.trace)  # it may well be supposed: "provided that he is loaned back"
+    if factuality.is_unreal() or factuality.is_bygone() or not _is_before(odds, buyer, loan.start):
         return False
     before = (one for one in odds.trace.events if one.span[1] <= loan.start)
     if any(one.stage in AT_HAND and one.frame not in STAYING for one in before):

@@ -18,7 +18,8 @@ from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
-from mercato.model import ENDS, LADDER, ClaimKind, Stage
+from mercato.extraction.terms.deals import told_deals
+from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 
@@ -38,6 +39,7 @@ class Parts:
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
             "offering": self._offering, "partings": self._parting, "sporting": self._sporting,
+            "academies": self._academy,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -64,13 +66,25 @@ class Parts:
 
     def _former_club(self, wording: Wording) -> None:
         """A club that is named for nothing but his youth or an old loan is not his, unless the register says so."""
-        club = wording.last(ClubName)
-        if club is None or not all(meets(m.start, m.end, self._said["former_clubs"]) for m in self._mentions(club)):
+        club, past = wording.last(ClubName), self._said["former_clubs"] + self._said["academies"]
+        if club is None or not all(meets(m.start, m.end, past) for m in self._mentions(club)):
             return
         being = self._odds.subject(wording)
         at = self._odds.find(being, _MOVE, club)
         if being and at is not None and not self._trace.resolver.was_at(being, club):
             self._odds.home[at] = -math.inf
+
+    def _academy(self, wording: Wording) -> None:
+        """Who is sold, lent or under contract has a club: a text that names no other means the one that raised him."""
+        being = self._odds.subject(wording)
+        clubs = {at for at, one in self._odds.his[being].items() if one.club and not one.club.is_national}
+        first, *others = self._trace.sentences
+        is_lent = any(mark.entry.name in LOANS for mark in told_deals(first.marks))
+        is_sold = any(event.frame == "sell" for event in first.events)
+        is_plain = not (others or first.nodes.has("relatives"))  # else the loan may be of his youth too
+        has_club = (is_plain and (is_lent or is_sold)) or self._odds.likely(being, ClaimKind.CONTRACT)
+        if not has_club or len(clubs.difference(self._odds.likely(being, _MOVE))) > 1:
+            self._former_club(wording)
 
     def _own_club(self, wording: Wording) -> None:
         """No club is to another's liking: in "le Lillois plaît à Nice" it stands for its player."""
@@ -114,7 +128,13 @@ class Parts:
         """Who talks with a club about leaving is its player, where a brief text has no other club or player."""
         being = wording.sole_player(self._candidates, self._odds.has_step)
         own, leaving = self._only_club(being, wording), self._odds.find(being, _EXIT)
-        if own is not None and leaving is not None and not self._odds.likely(being, _STAY):
+        if own is None or leaving is None or self._odds.likely(being, _STAY):
+            return
+        sentence = self._trace.sentences[wording.sentence]
+        roles, behind = self._trace.language.preposition_roles, self._trace.text[wording.end : sentence.row.end].split()
+        is_goal = any(roles.get(word) == "goal" for word in behind[:1]) and self._is_all_behind(own, wording)
+        joins = any(one.frame == "join" and one.span[0] >= wording.end and one.buyers for one in sentence.events)
+        if not (is_goal or joins):
             self._odds.hand_over(own, leaving)
             self._odds.home[own] = math.inf
 
@@ -167,6 +187,8 @@ class Parts:
         moves = self._odds.likely(being, _MOVE)
         if buying is None or buying in moves or len(moves) != 1:
             return
+        if being and club and self._trace.resolver.is_settled_at(being, club):
+            return  # "talks with B over the sale of" is said from either side
         seller = self._candidates.all[moves[0]].club
         if seller and any(m.sentence == wording.sentence and m.start < wording.start for m in self._mentions(seller)):
             self._odds.hand_over(moves[0], buying)
@@ -239,7 +261,8 @@ class Parts:
 
     def _kept(self, wording: Wording) -> None:
         """ "rule out selling X" has all the words of an exit."""
-        self._stays(self._odds.subject(wording))
+        if not wording.factuality(self._trace).is_unreal():
+            self._stays(self._odds.subject(wording))
 
     def _stays(self, being: Being | None) -> None:
         """What speaks for somebody's exit speaks for his staying, where a single sentence tells of him."""
@@ -272,6 +295,8 @@ class Parts:
         chosen = self._odds.find(being, _MOVE, club) if club else None
         if being is None or club is None or chosen is None or self._mentions(club)[0].start < wording.start:
             return
+        if self._odds.likely(being, _STAY) and self._odds.may_stay(being):
+            return  # he has chosen his own
         losers = [at for at in self._odds.likely(being, _MOVE) if at != chosen and self._is_all_before(at, wording)]
         if losers and not self._trace.resolver.is_settled_at(being, club):
             self._odds.claimed[chosen], self._odds.home[chosen] = max(self._odds.claimed[chosen], SURE), -math.inf
@@ -297,6 +322,10 @@ class Parts:
 
     def _mentions(self, club: ClubName) -> list[Mention]:
         return self._candidates.mentions[club.key]
+
+    def _is_all_behind(self, at: int, wording: Wording) -> bool:
+        club = self._candidates.all[at].club
+        return club is not None and self._mentions(club)[0].start >= wording.end
 
     def _is_all_before(self, at: int, wording: Wording) -> bool:
         club = self._candidates.all[at].club

@@ -10,12 +10,18 @@ from collections.abc import Collection, Sequence
 from mercato.extraction.grammar.wordings import MEANINGS, Qualifier, Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading
-from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
-from mercato.model import STEP_KINDS, Money, Stage
+from mercato.model import ENDS, STEP_KINDS, Money, Stage
 
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
+_OF_ANY_SUITOR = frozenset({"refused", "given_up", "raised"})
+_CAVEATS = frozenset({"unsettled", "unannounced", "far_off", "planned"})
+_LASTING = frozenset(
+    {("bid", Stage.BID), ("agree", Stage.ADVANCED), ("reject", Stage.REJECTED), ("withdraw", Stage.WITHDRAWN)}
+)
+"""Steps that are taken or not, by frame and stage. That a deal is "close" is an opinion, and may be contradicted."""
 
 
 class Qualifiers:
@@ -52,10 +58,8 @@ class Qualifiers:
         later = (draft for sentence in sentences[number + 1 :] for draft in sentence.drafts)
         if any(draft.being is candidate.being and draft.stage is not None for draft in later):
             return (stage,)
-        earlier = (draft for sentence in sentences[:number] for draft in sentence.drafts)
-        is_close = any(one.being is candidate.being and one.stage is stage is Stage.ADVANCED for one in earlier)
-        if wording.name == "planned" and is_close:
-            return (stage,)  # he may have agreed, and the offer be still to come
+        if _is_a_caveat(wording, candidate, stage, sentences):
+            return (stage,)
         if wording.name == "untouched" and _is_borne_out(stage, wording, sentences):
             return (stage,)
         return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
@@ -66,7 +70,12 @@ class Qualifiers:
         his = [candidate for candidate in self._steps if candidate.being is being]
         named = [one for one in his if one.club and self._candidates.is_named_in(one.club.key, wording.sentence)]
         found = his if len(his) == 1 else named
-        return found[0] if len(found) == 1 else None
+        if len(found) != 1:
+            return None
+        factuality = wording.factuality(self._candidates.trace)
+        may_be_anothers = wording.name in _OF_ANY_SUITOR and wording.sentence > 0 and not named
+        is_void = (may_be_anothers and factuality.has_third_party()) or factuality.is_of_a_side_matter()
+        return None if is_void else found[0]
 
 
 def _is_raise(later: Mention, first: Mention) -> bool:
@@ -74,6 +83,24 @@ def _is_raise(later: Mention, first: Mention) -> bool:
     if not (isinstance(more, Money) and isinstance(sum_, Money)):
         return False
     return later.start > first.start and more.currency == sum_.currency and more.low > sum_.low
+
+
+def _is_a_caveat(wording: Wording, candidate: Candidate, stage: Stage, sentences: Sequence[Reading]) -> bool:
+    """Whether a step before the words has reached the `stage`: a refused bid stays one though "they won't give up"."""
+    if wording.name not in _CAVEATS:
+        return False
+    earlier = (draft for sentence in sentences[: wording.sentence] for draft in sentence.drafts)
+    is_reached = any(one.being is candidate.being and one.stage is stage for one in earlier)
+    if is_reached and (stage is Stage.REJECTED or (stage is Stage.ADVANCED and wording.name == "planned")):
+        return True
+    _, start, _ = _clause(wording, sentences[wording.sentence])
+    near = sentences[max(wording.sentence - 1, 0) : wording.sentence + 1]
+    before = (event for sentence in near for event in sentence.events if event.span[1] <= start)
+    taken = (one for one in before if not (one.negated or one.unreached or one.aside or one.governors))
+    his = (one for one in taken if candidate.being in dict(one.people) and one.entry.form != "future")
+    if wording.name == "unannounced":  # what has been signed is done, announced or not
+        return any(one.stage is stage is Stage.DONE and one.entry.form in ("past", "pp") for one in his)
+    return any((one.frame, stage) in _LASTING for one in his)
 
 
 def _is_borne_out(stage: Stage, wording: Wording, sentences: Sequence[Reading]) -> bool:
@@ -93,8 +120,8 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
     affirmed = (event for event in sentence.events if not (event.negated or event.unreached or event.aside))
     others = [event for event in affirmed if not start <= event.span[0] < end and event.stage is not Stage.INTEREST]
     match wording.name:
-        case "unannounced":
-            return True
+        case "unannounced":  # "verlängert wohl nicht"
+            return stage not in ENDS or not any(one.negated and meets(*one.span, [wording]) for one in sentence.events)
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key

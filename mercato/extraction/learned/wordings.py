@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from itertools import islice, pairwise, product
-from typing import NamedTuple, TypeVar
+from itertools import islice, pairwise, product, takewhile
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
-from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
-from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.grammar.wordings import MEANINGS, Trait, load_wordings
-from mercato.extraction.learned.candidates import Candidates
+from mercato.extraction.learned.factuality import Factuality
 from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
+
+if TYPE_CHECKING:
+    from mercato.extraction.learned.candidates import Candidates
 
 _Value = TypeVar("_Value")
 _MOST = 200  # of a document: bounds the time on hostile input; a long article has a dozen
@@ -44,6 +45,10 @@ class Wording(NamedTuple):
         """The last club, person or source that it names: the one that it is about."""
         return next((one.value for one in reversed(self.named) if isinstance(one.value, sort)), None)
 
+    def factuality(self, trace: Trace) -> Factuality:
+        """What the words around it make of it."""
+        return Factuality(trace, trace.sentences[self.sentence], self.start, self.end)
+
     def sole_player(self, candidates: Candidates, has_step: Callable[[Being], bool]) -> Being | None:
         """Who is spoken of in its sentence, else just before; None of several. Coaches count only with a step."""
         is_player = candidates.trace.resolver.is_player
@@ -60,20 +65,19 @@ def meets(start: int, end: int, wordings: Sequence[Wording]) -> bool:
 
 
 def wordings_of(trace: Trace) -> list[Wording]:
-    """In the order of the text: the longest at each word, those inside a longer one too; none that is only supposed."""
+    """In the order of the text: the longest at each word, those inside a longer one too; none that is void."""
     if not load_wordings(trace.language.code):
         return []
     mentions: dict[int, list[Mention]] = defaultdict(list)
     for mention in trace.mentions:
         mentions[mention.sentence].append(mention)
     found = (one for number in range(len(trace.sentences)) for one in _in_sentence(trace, number, mentions[number]))
-    told = (one for one in found if not one.has(Trait.HAPPENS) or _is_news(one, trace, mentions[one.sentence]))
-    return list(islice(told, _MOST))
+    return [one for one in islice(found, _MOST) if not one.has(Trait.HAPPENS) or one.factuality(trace).is_news()]
 
 
 def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iterator[Wording]:
     lexicons, negations = load_wordings(trace.language.code), trace.language.negations
-    words = _all_words(trace, number)
+    words, contrasts = _all_words(trace, number), trace.language.words["contrasts"]
     keys = [word.key for word in words]
     for (at, first), lexicon in product(enumerate(words), lexicons):
         if first.key not in lexicon.branches or (match := lexicon.match(keys, at)) is None:
@@ -82,7 +86,8 @@ def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iter
         # A mark that closes a pattern only shows that the phrase is whole.
         end = next((word.end for word in reversed(words[at:after]) if word.key not in _CLOSING), first.end)
         named = tuple(m for m in mentions if m.hides > m.start and first.start < m.end and m.start < end)
-        is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(keys[max(at - _NEGATED, 0) : at])
+        before = takewhile(lambda key: key not in contrasts, reversed(keys[max(at - _NEGATED, 0) : at]))
+        is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(before)
         for entry in entries:
             wording = Wording(entry.name, number, first.start, end, named)
             if not (is_negated and wording.has(Trait.AFFIRMS)) and not (number and wording.has(Trait.OPENS)):
@@ -99,15 +104,3 @@ def _all_words(trace: Trace, number: int) -> list[Item]:
         reached = item.end
     kept = [word for word, after in pairwise(words) if not (after.key in _NAMES and word.key in language.articles)]
     return [*kept, words[-1]]
-
-
-def _is_news(wording: Wording, trace: Trace, beside: Sequence[Mention]) -> bool:
-    """Whether it stands in no condition, behind no "unclear whether", and behind no year that is gone by."""
-    row, day = trace.sentences[wording.sentence].row, trace.resolver.day
-    clauses = (m.value for m in beside if isinstance(m.value, Clause) and not (m.value.is_aim or m.value.recalled_by))
-    if any(clause.span[0] < wording.start < clause.span[1] for clause in clauses):
-        return False
-    if any_of(trace.language.words.get("doubting", frozenset())).search(trace.text, row.start, wording.start):
-        return False
-    years = (m.value[:4] for m in beside if isinstance(m.value, str) and m.start < wording.start)
-    return day is None or all(year >= str(day.year) for year in years)

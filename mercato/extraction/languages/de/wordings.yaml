@@ -8,6 +8,9 @@ lists:
   von: ["von", "vom", "des"]
   vorige: ["vergangene saison", "vergangenen saison", "letzte saison", "letzten saison", "vorsaison", "zuletzt", "rückrunde"]
   # What stands between a verb and its other half: a few words, and a few more around each name.
+  dauer: ["noch", "bereits", "schon", "nur", "zweimal", "mehrfach", "<length>", "für ..", "ein ..", "eine .."]
+  war: ["ist", "war", "wurde"]
+  er: ["er", "sie", "<person>", "der .."]
   mitte: ["..", ".. <person> ..", ".. <club> ..", ".. <person> .. <club> ..", ".. <club> .. <person> .."]
   klub: ["der klub", "der club", "der verein", "die <demonym>", "beide klubs", "beide vereine"]
   deal: ["wechsel", "transfer", "deal", "verpflichtung", "leihe"]
@@ -207,19 +210,20 @@ parts:
   signed_on:
     - "unterschreibt|unterschrieb für ein_weiteres_jahr|eine_weitere_saison [bei] <club>"
     - "für ein_weiteres_jahr|eine_weitere_saison [bei] <club> unterschrieben"
-  former_clubs:
+  academies:
     - "ausgebildet [bei] <club>"
     - "ausgebildet wurde .. [bei] <club>"
     - "[bei] <club> ausgebildete|ausgebildeten"
     - "[bei] <club> ausgebildet wurde|worden? .|,"
     - "stammt aus der|dem [jugend] [von] <club> .|,"
     - "durchlief .. [jugend] [von] <club>"
+  former_clubs:
     - "karriere|laufbahn begann .. [bei] <club>"
     - "fußballspielen|profidebüt lernte|erlernte|gab|feierte .. [bei]|für <club>"
     - "einst|früher [bei]|für <club>"
     - "einst|früher spielte er .. [bei]|für <club>"
     - "vor <length>|jahren spielte er .. [bei]|für <club>"
-    - "[vorige] .. an <club> ausgeliehen|verliehen"
+    - "[vorige] [war]? [er]? [dauer]? an <club> ausgeliehen|verliehen"
     - "[vorige] .. leihbasis|leihweise|leihgabe [bei]|für <club>"
   kept:
     - "verkauf|abgang von <person> ist|sei .. kein thema"
@@ -326,7 +330,7 @@ terms:
     - "stand fest"
     - "[schwung] zu? verleihen|verliehen|verleiht"
     - "verleiht|verleihen|verlieh dem|seinem|ihrem interesse|werben|wunsch|angriff|spiel"
-    - "[bisher] .. an <club> ausgeliehen|verliehen"
+    - "[bisher] [war]? [er]? [dauer]? von_<club>|vom_<club>? an <club> ausgeliehen|verliehen"
     - "[bisher] .. leihbasis|leihweise|leihgabe [bei]|für <club>"
     - "[bisher] nur? ausgeliehen|verliehen"
     - "war .. [bisher] [mitte] ausgeliehen|verliehen"

@@ -32,6 +32,11 @@ owners:
     - "<club> [have]? bank|banked|pocket|pocketed|receive|received .. <money> for"
     - "<club> [have]? transfer-list|transfer-listed <person>"
     - "<club> [have]? block|blocked <person> 's? move|exit ."
+  no_sellers:
+    - "[offer] from agents|intermediaries"
+    - "<person> [offer] boost|blow|response|verdict|answer|decision|update|green_light"
+    - "have|has had .. enquiries|inquiries .. rejected|rebuffed|turned_down|knocked_back"
+    - "turn|turned down paying"
   longer_loans:
     - "[extend] his|her|the|<person>_'s|<person>? loan [spell]? at|with|to <club>"
     - "[extend] the? loan of .. <person> at|with|to <club>"

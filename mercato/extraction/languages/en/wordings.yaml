@@ -208,16 +208,17 @@ parts:
   sporting:
     - "monitor|monitoring|assess|assessing the fitness of <person>"
     - "monitor|monitoring|assess|assessing <person> 's fitness|injury|ankle|knee|hamstring|calf|groin"
+  academies:
+    - "came through the ranks|academy at <club>"
+    - "<club> academy graduate <person>"
   former_clubs:
     - "on loan at|with <club> [back]"
     - "[back] on loan at|with <club>"
-    - "came through the ranks|academy at <club>"
     - "who began|started his|her career at|with <club>"
     - "who started|cut out|his|her teeth? at|with <club>"
     - "had a loan spell at|with <club>"
     - "previously played for <club>"
     - "once of <club>"
-    - "<club> academy graduate <person>"
   kept:
     - "consider|considers|deem|deems|regard|regards|see|view <person> as? untouchable|unsellable"
     - "rule|rules|ruled out selling <person>"
@@ -303,7 +304,7 @@ terms:
     - "optional purchase|buyout|buy"
     - "with the|a chance|opportunity to buy|purchase"
     - "entitled|option|right to [buy_him]"
-    - "with an|the? option .|,"
+    - "with an|the? option .|,|but"
     - "can|could then? [buy_him]"
   obligations:
     - "mandatory|compulsory|obligatory|automatic <money>? purchase|buy|buyout|option"

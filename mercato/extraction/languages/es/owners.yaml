@@ -27,6 +27,9 @@ owners:
     - "venta de <person>"
     - "venta de <person> .. en|para <club> ."
     - "traspaso|pase|transferencia de <person> a|al [fuera]"
+  no_sellers:
+    - "[oferta] a un club|equipo"
+    - "[oferta] de|del los? agente|agentes|intermediarios|representante"
   longer_loans:
     - "[amplía] la|el|su cesión|préstamo de_<person>? a|al|en <club>"
     - "[amplía] la|el|su cesión|préstamo"

@@ -223,9 +223,10 @@ parts:
   sporting:
     - "gol|tanto|doblete|triplete firmado por <person>"
     - "sigue|vigila de_cerca? la|el lesión|tobillo|rodilla|estado_físico de <person>"
-  former_clubs:
+  academies:
     - "formado|formada en <club>"
     - "formado|formada|formó|criado|surgido|surgió en|de [cantera] de|del <club>"
+  former_clubs:
     - "excanterano|excanterana de|del <club>"
     - "[cedido] en|al <club> [pasada]|[antaño]"
     - "[pasada] estuvo|jugó? [cedido] en|al <club>"

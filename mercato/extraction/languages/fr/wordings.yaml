@@ -204,6 +204,8 @@ parts:
   sporting:
     - "but|doublé|triplé signé par? <person>"
     - "surveille de_près? la|le|l' cheville|genou|cuisse|état_de_santé de|d' <person>"
+  academies:
+    - "a|avait fait ses classes [a] <club>"
   former_clubs:
     - "prêté|prêt [a] <club> [passee]"
     - "prêté [passee] [a] <club>"
@@ -212,7 +214,6 @@ parts:
     - ", ancien|ancienne de|du|d' <club>"
     - "passé|passée par <club> ,|et <club>"
     - "passé|passée par <club> , <club> et <club>"
-    - "a|avait fait ses classes [a] <club>"
     - "a porté le|les maillot|couleurs [de] <club> il y a"
     - "bourreau [de] <club>"
   kept:

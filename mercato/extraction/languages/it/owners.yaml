@@ -39,6 +39,9 @@ owners:
   sales:
     - "cessione|vendita|partenza di <person>"
     - "trasferimento|passaggio di <person> in <country>"
+  no_sellers:
+    - "[offerta] degli|dagli|dell'|dall' agenti|agente|intermediari|entourage"
+    - "l' obiettivo <club>|si_allontana|sfuma"
   longer_loans:
     - "[prolunga] il|del prestito di_<person>? [a]|con|col <club>"
     - "[prolunga] il|del prestito"

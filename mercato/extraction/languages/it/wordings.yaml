@@ -194,7 +194,7 @@ parts:
   sporting:
     - "gol|rete|doppietta|tripletta firmato|firmata da? <person>"
     - "monitora|monitorano|monitorando le condizioni fisiche? di <person>"
-  former_clubs:
+  academies:
     - "cresciuto|formatosi [in] <club> ."
     - "cresciuto|formatosi [in] <club> , <person>|è|ha|arriva|firmerà"
     - "cresciuto|formatosi nel|nelle|nella [vivaio] [di] <club>"
@@ -202,6 +202,7 @@ parts:
     - "scuola <club>"
     - "prodotto [di] <club>"
     - "prodotto del|della|delle [vivaio] [di] <club>"
+  former_clubs:
     - "( ex <club>"
     - "in prestito [a] <club> [scorsa]"
     - "[scorsa] in prestito [a] <club>"

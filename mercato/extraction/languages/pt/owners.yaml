@@ -29,6 +29,10 @@ owners:
   sales:
     - "venda de <person>"
     - "transferência|ida de <person> para o|a? [fora]"
+  no_sellers:
+    - "tem|teve [proposta] recusada|rejeitada"
+    - "[proposta] a um? clube|time"
+    - "[proposta] de|dos empresários|agentes|intermediários [por]"
   longer_loans:
     - "[renova] o|do|de? empréstimo de_<person>? [ao] <club>"
     - "[renova] o|do|de? empréstimo"

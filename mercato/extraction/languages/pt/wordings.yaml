@@ -214,10 +214,11 @@ parts:
   sporting:
     - "golo|gol|bis assinado por <person>"
     - "monitora|monitoriza|acompanha o|a tornozelo|joelho|lesão|condição_física de <person>"
-  former_clubs:
+  academies:
     - "revelado|revelada|lançado|lançada pelo|pela <club> ,|e|.|que"
     - "formado|formada [em]|pelo|pela <club> .|que"
     - "formado|formada|revelado|revelada [base] do|da <club>"
+  former_clubs:
     - "cria [base]? do|da <club> ,? que|e .. está|estava|joga|jogava|atua|atuava [em]"
     - "com|teve passagem|passagens pelo|pela|por <club>"
     - "já passou pelo|pela|por <club>"
