@@ -19,6 +19,7 @@ from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import book_of, ledger_place
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import STEP_KINDS, Stage
+from mercato.model.counting import counted
 from mercato.settings import alerts_path, home
 
 if TYPE_CHECKING:
@@ -215,7 +216,7 @@ def _round(
         new = take_in(book, rules, outbox, since=since, forecasts=forecasts)
     done = send_due(outbox, datetime.now(UTC), watch=watch)
     counts = ", ".join(f"{count} {state}" for state, count in sorted(done.ended.items()))
-    say(f"{len(rules)} rules, {new} new alerts; {counts or 'nothing to send'}")
+    say(f"{counted(len(rules), 'rule')}, {counted(new, 'new alert')}; {counts or 'nothing to send'}")
     if done.unsure_before:
         say(f"{done.unsure_before} were being sent when the program last ended: `mercato alerts log` shows them")
     return bool(done.ended[State.FAILED] or done.ended[State.UNSURE])

@@ -17,6 +17,7 @@ from mercato.interfaces.cli.options import json_option, ledger_option, reader_op
 from mercato.interfaces.cli.output import cost_told, print_json, print_lines, say
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
+from mercato.model.counting import counted
 from mercato.settings import SOURCES, WATCH, watch_path
 
 if TYPE_CHECKING:
@@ -125,7 +126,7 @@ def summary(totals: Totals) -> str:
     looks = kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED] + failed
     return (
         f"mercato: {looks:,} looks at sources ({failed:,} failed), {kinds[EventKind.READ]:,} articles read "
-        f"({totals.documents_new:,} new), {totals.claims:,} claims, {kinds[EventKind.SKIPPED]:,} skipped, "
+        f"({totals.documents_new:,} new), {counted(totals.claims, 'claim')}, {kinds[EventKind.SKIPPED]:,} skipped, "
         f"{kinds[EventKind.AGAIN]:,} put off"
     )
 
@@ -154,8 +155,8 @@ def _show_event(event: Event) -> None:
     if event.kind is EventKind.UNCHANGED:
         return
     moment = datetime.fromtimestamp(event.at, UTC)
-    counted = {EventKind.POLLED: f"{event.count} new", EventKind.READ: f"{event.count} claims"}.get(event.kind, "")
-    detail = ", ".join(part for part in (counted, event.detail) if part)
+    count = {EventKind.POLLED: f"{event.count} new", EventKind.READ: counted(event.count, "claim")}.get(event.kind, "")
+    detail = ", ".join(part for part in (count, event.detail) if part)
     print_lines([f"{moment:%H:%M:%S}  {event.kind.value:<11}  {one_line(event.address)}  {one_line(detail)}".rstrip()])
     sys.stdout.flush()
 
