@@ -14,10 +14,6 @@ from tests.ledger.conftest import cluster
 __all__ = ["cluster"]
 
 
-def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", "slow: runs only where MERCATO_FAULTS says how many faults to try")
-
-
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     if not os.environ.get("MERCATO_FAULTS"):
         skip = pytest.mark.skip(reason="set MERCATO_FAULTS to the number of faults to try (500, 2000)")
