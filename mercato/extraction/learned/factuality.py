@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import NamedTuple
 
 from mercato.extraction.conditions.clauses import Clause
@@ -53,7 +53,7 @@ class Factuality:
 
     def is_news(self) -> bool:
         """Whether nothing speaks against it, not even a past year anywhere before them."""
-        follows_year = any(year < self._start for year in self._past_years())
+        follows_year = any(year < self._start for year in self._past_years)
         return not (follows_year or self._is_supposed() or self.is_unreal() or self.is_bygone())
 
     def _is_supposed(self) -> bool:
@@ -73,7 +73,7 @@ class Factuality:
 
         A text that opens with last summer has no other news: "Leeds wanted him last summer, but he chose Hull".
         """
-        years = list(self._past_years())
+        years = self._past_years
         if any(year < self._start and "," not in self._text[year : self._start] for year in years):
             return True
         # "last season's top scorer" dates nothing.
@@ -113,11 +113,10 @@ class Factuality:
         answers = any_of(self._words["contrasts"]).search(self._text, at, self._end)
         return gap.count(",") <= (1 if answers or at - self._row.start <= _FRONTED else 0)
 
-    def _past_years(self) -> Iterator[int]:
-        day = self._trace.resolver.day
-        for mention in self._trace.among(self._row.start, self._row.end):
-            if day and isinstance(mention.value, str) and mention.value[:4] < str(day.year):
-                yield mention.start
+    @cached_property
+    def _past_years(self) -> list[int]:
+        day, mentions = self._trace.resolver.day, self._trace.among(self._row.start, self._row.end)
+        return [one.start for one in mentions if day and isinstance(one.value, str) and one.value[:4] < str(day.year)]
 
     def _fronted_times(self) -> Iterator[int]:
         """ "In July the talks came to nothing": a month or a season opens a sentence in the past tense."""

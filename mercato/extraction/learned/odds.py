@@ -65,6 +65,10 @@ class Odds:
         """Those of his candidates of a kind that would be told."""
         return [at for at, one in self.his[being].items() if one.kind is kind and self.claimed[at] >= LIKELY]
 
+    def clubs(self, being: Being | None) -> dict[int, ClubName]:
+        """Those that somebody may join or leave, by their candidates. A country that bids is no team."""
+        return {at: one.club for at, one in self.his[being].items() if one.club and not one.club.is_national}
+
     def likeliest_home(self, being: Being | None) -> int | None:
         """The candidate whose club is his own, if any is likely to be."""
         clubs = [at for at, one in self.his[being].items() if one.club is not None and self.home[at] >= LIKELY]

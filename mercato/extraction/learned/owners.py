@@ -84,7 +84,7 @@ def _seller(odds: Odds, wording: Wording) -> None:
     own, leaving = odds.find(being, _MOVE, wording.first(ClubName)), odds.find(being, _EXIT)
     if being is None or own is None or leaving is None or odds.likeliest_home(being) not in (None, own):
         return
-    for country in set(odds.likely(being, _MOVE)) - _clubs(odds, being).keys() - {own}:
+    for country in set(odds.likely(being, _MOVE)) - odds.clubs(being).keys() - {own}:
         if odds.trace.resolver.is_player(being):  # a coach may well be wanted by its team
             odds.hand_over(country, own)
     _leaves(odds, being, own)
@@ -118,7 +118,7 @@ def _opens_undated(odds: Odds, wording: Wording) -> bool:
 def _sale(odds: Odds, wording: Wording) -> None:
     """A sale is told from the side of the one club that a brief text has named before it, unless that wants him."""
     being = _object(odds, wording)
-    clubs = _clubs(odds, being)
+    clubs = odds.clubs(being)
     if being is None or not odds.is_brief or len(clubs) != 1:
         return
     ((own, club),) = clubs.items()
@@ -131,7 +131,7 @@ def _sent_abroad(odds: Odds, wording: Wording) -> None:
     """Who is sold or lent to a country has left, and not for its team; where that opens a text with no other club."""
     being = wording.last(Being)
     own, leaving = odds.find(being, _MOVE, wording.first(ClubName)), odds.find(being, _EXIT)
-    if own is None or leaving is None or len(_clubs(odds, being)) > 1 or not _opens_undated(odds, wording):
+    if own is None or leaving is None or len(odds.clubs(being)) > 1 or not _opens_undated(odds, wording):
         return
     for move in odds.likely(being, _MOVE):
         odds.claimed[move] = -math.inf
@@ -151,7 +151,7 @@ def _leaves(odds: Odds, being: Being, own: int) -> None:
 def _longer_loan(odds: Odds, wording: Wording) -> None:
     """A loan that is extended renews nothing with the owner: it is a move to the borrower, the last club named."""
     being = odds.subject(wording)
-    clubs, stays = _clubs(odds, being), odds.likely(being, _STAY)
+    clubs, stays = odds.clubs(being), odds.likely(being, _STAY)
     if being is None or len(clubs) != 2 or odds.may_stay(being) or _is_bought_instead(odds, wording):
         return
     named, moves = odds.find(being, _MOVE, wording.last(ClubName)), odds.likely(being, _MOVE)
@@ -205,7 +205,7 @@ def _loan_on(odds: Odds, wording: Wording) -> None:
 
 def _lend(odds: Odds, being: Being, borrower: int, wording: Wording) -> bool:
     """Whether one club has bought him before these words: then he makes two moves, and the first is no loan."""
-    clubs = _clubs(odds, being)
+    clubs = odds.clubs(being)
     buyers = [at for at in odds.likely(being, _MOVE) if at in clubs and at != borrower]
     if len(buyers) != 1 or not _is_one_deal(odds, clubs[buyers[0]], wording):
         return False
@@ -245,8 +245,3 @@ def _object(odds: Odds, wording: Wording) -> Being | None:
     phrase = next((node for node in behind if node.people), None)
     is_next = phrase is not None and phrase.start - wording.end <= _NEXT
     return wording.last(Being) or (phrase.people[0].being if phrase and is_next else None)
-
-
-def _clubs(odds: Odds, being: Being | None) -> dict[int, ClubName]:
-    """Those that somebody may join or leave, by their candidates. A country that bids is no team."""
-    return {at: one.club for at, one in odds.his[being].items() if one.club and not one.club.is_national}

@@ -77,7 +77,7 @@ class Parts:
     def _academy(self, wording: Wording) -> None:
         """Who is sold, lent or under contract has a club: a text that names no other means the one that raised him."""
         being = self._odds.subject(wording)
-        clubs = {at for at, one in self._odds.his[being].items() if one.club and not one.club.is_national}
+        clubs = set(self._odds.clubs(being))
         first, *others = self._trace.sentences
         is_lent = any(mark.entry.name in LOANS for mark in told_deals(first.marks))
         is_sold = any(event.frame == "sell" for event in first.events)
