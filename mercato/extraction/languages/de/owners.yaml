@@ -26,8 +26,6 @@ owners:
   sales:
     - "verkauf|abgang von <person>"
     - "transfer|wechsel von <person> nach|ins|in_die [ausland]"
-  no_sellers:
-    - "weckt das? interesse der|des <club>"
   longer_loans:
     - "verlängert|verlängern|verlängerung die|das|den|der|des|seine? [leihe] von_<person>? [an] <club>"
     - "verlängert|verlängern|verlängerung die|das|den|der|des|seine? [leihe]"

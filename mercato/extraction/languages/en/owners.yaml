@@ -36,7 +36,6 @@ owners:
     - "[offer] from agents|intermediaries"
     - "<person> [offer] boost|blow|response|verdict|answer|decision|update|green_light"
     - "have|has had .. enquiries|inquiries .. rejected|rebuffed|turned_down|knocked_back"
-    - "turn|turned down paying"
   longer_loans:
     - "[extend] his|her|the|<person>_'s|<person>? loan [spell]? at|with|to <club>"
     - "[extend] the? loan of .. <person> at|with|to <club>"

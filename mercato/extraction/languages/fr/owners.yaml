@@ -32,7 +32,6 @@ owners:
     - "transfert de|d' <person> en|au|aux <country>"
   no_sellers:
     - "proposition|offre d'|des agents|intermédiaires"
-    - "la piste s' envole|éloigne"
   longer_loans:
     - "[prolonge] le|du|son prêt de_<person>|d'_<person>? à|au <club>"
     - "[prolonge] le|du|son prêt"
