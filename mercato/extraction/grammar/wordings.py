@@ -30,6 +30,10 @@ class Trait(Flag):
     """Words of staying among them tell of no stay."""
     OPENS = auto()
     """They count in the first sentence only: an article is full of them."""
+    CAVEAT = auto()
+    """They tell what is still missing, and undo no step that was taken."""
+    ANY_SUITOR = auto()
+    """They may be said of a suitor without a name: "a bid from Turkey was turned down"."""
 
 
 class Qualifier(NamedTuple):
@@ -65,18 +69,19 @@ _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
 _TURN = Trait.HAPPENS | Trait.OVERTAKES
+_AHEAD = Trait.AFFIRMS | Trait.CAVEAT
 
 MEANINGS = {
-    "unsettled": _qualifying(_DEALS, _OVER, _OPEN),
-    "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED)),
+    "unsettled": _qualifying(_DEALS, _OVER, _OPEN, Trait.CAVEAT),
+    "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED), Trait.CAVEAT),
     "unanswered": _qualifying(_DEALS, (_S.INTEREST, *_OVER), (_S.BID,)),
-    "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID), Trait.AFFIRMS),
+    "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID), _AHEAD),
     "untouched": _qualifying(_MOVES, (_S.TALKS, _S.DENIED), (_S.INTEREST,)),
-    "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), Trait.AFFIRMS),
-    "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS),
+    "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), _AHEAD),
+    "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS | Trait.ANY_SUITOR),
     "too_low": _qualifying(_MOVES, (_S.BID,), (_S.REJECTED,), _TURN | Trait.AFFIRMS),
     "refused_before": _qualifying(_MOVES, (_S.INTEREST,), (_S.REJECTED,), Trait.OVERTAKES),
-    "given_up": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.WITHDRAWN,), _TURN),
+    "given_up": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.WITHDRAWN,), _TURN | Trait.ANY_SUITOR),
     "denied": _qualifying(_MOVES, (_S.INTEREST,), (_S.DENIED,), _TURN),
     "bid_again": _qualifying(_MOVES, (_S.REJECTED,), (_S.BID,), _TURN),
     "accepted": _qualifying(_MOVES, (_S.REJECTED,), (_S.ADVANCED, _S.AGREED), _TURN | Trait.AFFIRMS),
@@ -135,7 +140,7 @@ MEANINGS = {
     "offered_ends": Meaning("terms"),
     "old_ends": Meaning("terms"),
     "plain_loans": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
-    "raised": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
+    "raised": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS | Trait.ANY_SUITOR),
     "starts": Meaning("terms"),
     "bound_since": Meaning("terms"),
     "wage_shares": Meaning("terms"),

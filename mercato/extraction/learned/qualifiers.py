@@ -16,8 +16,6 @@ from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
 from mercato.model import ENDS, STEP_KINDS, Money, Stage
 
 _PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
-_OF_ANY_SUITOR = frozenset({"refused", "given_up", "raised"})
-_CAVEATS = frozenset({"unsettled", "unannounced", "far_off", "planned"})
 _LASTING = frozenset(
     {("bid", Stage.BID), ("agree", Stage.ADVANCED), ("reject", Stage.REJECTED), ("withdraw", Stage.WITHDRAWN)}
 )
@@ -73,7 +71,7 @@ class Qualifiers:
         if len(found) != 1:
             return None
         factuality = wording.factuality(self._candidates.trace)
-        may_be_anothers = wording.name in _OF_ANY_SUITOR and wording.sentence > 0 and not named
+        may_be_anothers = wording.has(Trait.ANY_SUITOR) and wording.sentence > 0 and not named
         is_void = (may_be_anothers and factuality.has_third_party()) or factuality.is_of_a_side_matter()
         return None if is_void else found[0]
 
@@ -87,7 +85,7 @@ def _is_raise(later: Mention, first: Mention) -> bool:
 
 def _is_a_caveat(wording: Wording, candidate: Candidate, stage: Stage, sentences: Sequence[Reading]) -> bool:
     """Whether a step before the words has reached the `stage`: a refused bid stays one though "they won't give up"."""
-    if wording.name not in _CAVEATS:
+    if not wording.has(Trait.CAVEAT):
         return False
     earlier = (draft for sentence in sentences[: wording.sentence] for draft in sentence.drafts)
     is_reached = any(one.being is candidate.being and one.stage is stage for one in earlier)
