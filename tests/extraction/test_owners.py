@@ -44,6 +44,14 @@ def test_the_only_club_may_be_the_seller(language: str, text: str, stage: str) -
         ("es", "El Lille acepta subir su oferta por {}."),
         ("es", "La venta de {} al Lille está a punto de cerrarse."),
         ("pt", "Lille aceita aumentar proposta por {}."),
+        ("en", "Lille have received an offer from agents for {}."),
+        ("en", "Lille receive {} bid boost."),
+        ("en", "Lille have had enquiries for {} rejected."),
+        ("es", "El Lille recibe una oferta de los agentes por {}."),
+        ("fr", "Lille a reçu une proposition des agents pour {}."),
+        ("it", "Il Lille ha ricevuto un'offerta dagli agenti per {}."),
+        ("pt", "Lille tem proposta recusada por {}."),
+        ("pt", "Lille recebe proposta de empresários por {}."),
     ],
 )
 def test_like_words_leave_it_the_buyer(language: str, text: str) -> None:
@@ -79,6 +87,11 @@ def test_an_old_offer_is_no_news(when: str) -> None:
 )
 def test_a_longer_loan_renews_no_contract(language: str, text: str) -> None:
     assert told(language, text, "deal") == {"move Lille>Fulham loan"}
+
+
+def test_the_purchase_of_another_player_ends_no_loan() -> None:
+    text = "Lille have extended {}'s loan at Fulham. They have signed Joe Marsh."
+    assert "move Lille>Fulham loan" in told("en", text, "deal")
 
 
 @pytest.mark.parametrize(

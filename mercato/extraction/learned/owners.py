@@ -152,7 +152,7 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
     """A loan that is extended renews nothing with the owner: it is a move to the borrower, the last club named."""
     being = odds.subject(wording)
     clubs, stays = odds.clubs(being), odds.likely(being, _STAY)
-    if being is None or len(clubs) != 2 or odds.may_stay(being) or _is_bought_instead(odds, wording):
+    if being is None or len(clubs) != 2 or odds.may_stay(being) or _is_bought_instead(odds, being, wording):
         return
     named, moves = odds.find(being, _MOVE, wording.last(ClubName)), odds.likely(being, _MOVE)
     borrower = moves[0] if named is None and len(moves) == 1 else named
@@ -169,10 +169,11 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
     odds.home[owner], odds.deals_ruled_out[borrower] = math.inf, _NO_LOANS
 
 
-def _is_bought_instead(odds: Odds, loan: Wording) -> bool:
+def _is_bought_instead(odds: Odds, being: Being, loan: Wording) -> bool:
     """ "sign him permanently rather than extend his loan"."""
     others = (event for event in odds.trace.events if not (meets(*event.span, [loan]) or event.aside or event.history))
-    is_bought = any(event.frame == "acquire" and event.stage is Stage.DONE for event in others)
+    his = (event for event in others if not event.people or being in dict(event.people))
+    is_bought = any(event.frame == "acquire" and event.stage is Stage.DONE for event in his)
     forms = {mark.entry.name for sentence in odds.trace.sentences for mark in told_deals(sentence.marks)}
     return is_bought or (Deal.PERMANENT in forms and loan.factuality(odds.trace).is_unreal())
 
