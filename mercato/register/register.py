@@ -14,6 +14,7 @@ from mercato.register.seasons import Calendar
 from mercato.register.titles import unspaced
 
 _SHORTEST_RESPACED = 8  # letters; every country has its "TV 2" and its "Canal 9"
+_KOREAS = frozenset({"KOR", "PRK"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -214,7 +215,7 @@ class Register:
             # Names of one or two letters in other people's lists ("Xu", "J.") would be found everywhere.
             least = 1 if person.shipped else 3
             if len(person.name) >= least:
-                for spelling in spellings(person.name):
+                for spelling in (*spellings(person.name), *_korean_forms(person)):
                     yield NameEntry(NameKind.PERSON, person.id, spelling)
             if len(person.full_name) >= least and person.full_name != person.name:
                 yield from (NameEntry(NameKind.PERSON, person.id, s) for s in spellings(person.full_name))
@@ -247,6 +248,17 @@ def _translated(club: Club) -> list[Name]:
     initials = [first for first, _, rest in parts if rest in towns and sum(map(str.isupper, first)) > 1]
     made = (Name(f"{first} {town.text}", town.language) for first in initials for town in abroad)
     return [name for name in dict.fromkeys(made) if name not in club.names]
+
+
+def _korean_forms(person: Person) -> tuple[str, ...]:
+    """Kim Min-jae is also "Min-jae Kim", "Kim Minjae" and "Minjae Kim": each club and paper has its habit."""
+    if _KOREAS.isdisjoint(person.nationality) or len(pieces := person.name.replace("-", " ").split()) != 3:
+        return ()
+    family = pieces.pop(-1 if "-" in person.name.split()[0] else 0)
+    givens = ("-".join(pieces).capitalize(), "".join(pieces).capitalize())
+    forms = (form for given in givens for form in (f"{family} {given}", f"{given} {family}"))
+    known = {fold_name(name.text) for name in (Name(person.name), *person.names)}
+    return tuple(form for form in forms if fold_name(form) not in known)
 
 
 def _named(kind: NameKind, id_: str, names: Iterable[Name]) -> Iterator[NameEntry]:
