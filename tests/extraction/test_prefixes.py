@@ -24,6 +24,13 @@ DAY = "2025-07-10"
         ("de", "Zorzettos Wechsel zu Fulham ist perfekt.", "Zorzetto"),
         ("es", "Son cedido al Betis.", "Son"),  # a plain word too, but a step follows
         ("fr", "Lens a fait une offre pour le Diable Rouge Tom Harkin.", "Tom Harkin"),
+        ("es", "Iván De Los Santos ficha por el Lille.", "Iván De Los Santos"),
+        ("es", "Mikel San José ficha por el Lille.", "Mikel San José"),
+        ("it", "Gaetano Russi firma con il Lille.", "Gaetano Russi"),
+        ("pt", "Lille contrata Wellington Zorzetto.", "Wellington Zorzetto"),
+        ("de", "Park Sang-Woo wechselt zu Lille.", "Park Sang-Woo"),
+        ("de", "Mainz holt Do-hyun Yoon.", "Do-hyun Yoon"),
+        ("en", "Kim Tae Won signs for Lille.", "Kim Tae Won"),
     ],
 )
 def test_it_is_one_person_with_the_whole_name(language: str, text: str, person: str) -> None:
@@ -50,3 +57,20 @@ def test_it_is_one_person_with_the_whole_name(language: str, text: str, person: 
 )
 def test_the_club_left(language: str, text: str, seller: str | None) -> None:
     assert [claim.from_ and claim.from_.name for claim in steps(text, DAY, language)] == [seller]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Ulsterman Ben Marsh signs for Lille."),
+        ("it", "Nacim El Zorzani firma con il Lille."),
+        ("de", "Louey Ben Zorzat wechselt zu Lille."),
+    ],
+)
+def test_a_strange_word_before_a_name_is_no_seller(language: str, text: str) -> None:
+    assert [claim.from_ for claim in steps(text, DAY, language)] == [None]
+
+
+def test_a_korean_is_the_same_man_in_any_order_of_his_names() -> None:
+    names = ("Hwang Hee-chan", "Hwang Heechan", "Heechan Hwang", "Hee Chan Hwang")
+    assert [claim.person.id for name in names for claim in steps(f"Lille want {name}.", DAY)] == ["Q18551518"] * 4

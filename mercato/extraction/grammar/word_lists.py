@@ -46,6 +46,12 @@ def bystanders() -> frozenset[str]:
     return frozenset(listed_words("lists/bystanders.txt"))
 
 
+def is_korean_given_name(name: str) -> bool:
+    """ "Jong-woo", "Dae Won": any two syllables of a small stock make one, so no list has them all. Not "so-so"."""
+    syllables = name.lower().replace("-", " ").split()
+    return len(syllables) == len(set(syllables)) == 2 and name_words()["korean_syllables"].issuperset(syllables)
+
+
 def is_persons_name(name: str) -> bool:
     """Whether an unknown name has a first name and a last, and no word that outlets have."""
     first, *others = name.lower().split()

@@ -32,10 +32,23 @@ spanish_america: [arg, bol, chi, col, ecu, mex, par, per, uru, ven]
 pairs: [manchester clubs, manchester sides, manchester-klubs, clubs de manchester, clubes de manchester, due milanesi, milan clubs]
 # Small words that may stand inside a person's name.
 particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, lo, el, al, bin, ibn, ten, ter, von, zu, st, san, ben, abu, mc, mac, "o", e, y, af]
+# As they are written: what opens a surname behind a first name, whatever the word behind it is by itself;
+prefixes: ["al-", "el-", "St. ", "van 't ", "van ’t ", "van ", "van der ", "van den ", "de los ", "De los ", "De Los ", "Dal ", "Dalla ", "Dalle ", "Degli ", "Delle ", "Delli "]
+# what opens one that stands alone, where it can be no preposition;
+lone_prefixes: [Da, De, Di, Del, Della, Degli, De la, De las, De los]
+# and what an apostrophe joins to one.
+elided_prefixes: [D, Dell]
+# A Korean name is a family name and a first name of two syllables; both in their usual Latin spellings.
+korean_families: [ahn, an, bae, baek, byun, cha, cho, choe, choi, chun, chung, eom, gang, go, goh, gwon, ha, han, heo, hong, hwang, im, jang, jeon, jeong, ji, jin, jo, joo, ju, jung,
+  kang, ki, kim, ko, koo, kwak, kwon, lee, lim, moon, na, nam, noh, oh, paik, pak, park, ri, ryu, seo, seol, shim, shin, sim, son, song, suk, um, won, yang, yoo, yoon, yu, yun]
+korean_syllables: [bae, beom, bin, bo, bum, byeong, byung, chan, chang, cheol, chu, chul, chung, dae, do, dong, du, eun, geon, geun, gi, gu, gue, gun, gwang, gyeong, gyu, ha, hae, han, hee,
+  heung, ho, hong, hoon, hui, hun, hwa, hwan, hye, hyeok, hyeon, hyeong, hyo, hyuk, hyun, hyung, il, in, ja, jae, jeong, ji, jin, jo, jong, joo, joon, ju, jun, jung, kang, keun, ki, kwang, kwon,
+  kyu, kyung, mi, min, mo, moon, myeong, myung, nam, ri, sang, se, seo, seok, seon, seong, seop, seung, shin, si, sik, so, soo, su, suk, sun, sung, tae, ui, uk, ung, won, woo, wook, woong,
+  yeon, yeong, yong, yoon, young, yu, yun]
 # Surnames in which a club's name stands behind a small word.
 particled: [dos santos, van den bosch]
 # Given names that are also the name of a country, club or city: with a capitalised word after it they are a person's.
-given_names: [odd, alexandra, aslan, charlotte, donny, larissa, rosario, salvador, pau, romain, vasco, ado, albion, dane, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
+given_names: [odd, derry, kobe, orlando, wellington, alexandra, aslan, charlotte, donny, larissa, rosario, salvador, pau, romain, vasco, ado, albion, dane, will, mark, jordan, israel, chad, georgia, paris, chelsea, milan, florence, brooklyn, austin, santiago, valencia, everton, monaco, roma, carolina, virginia, alexandria, sydney, lorient, vienna, india, holland, norwich, vitoria, boston, lincoln, preston, barnsley, lazio, reading, bradford, burnley, sevilla, cordoba, leon, denver, houston, dallas]
 # Articles that a club's nickname keeps in other languages.
 articles: [les, los, las, die, der, os, gli, il, la, le, el]
 # Names of outlets in which those of many others end.

@@ -8,7 +8,7 @@ from __future__ import annotations
 from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.likeness import likeness
-from mercato.extraction.mentions.name_company import is_strange
+from mercato.extraction.mentions.name_company import is_strange, opens_before_name
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.sentences import Sentence
@@ -64,7 +64,7 @@ def _may_be_name(text: str, items: list[Item], at: int, parts: WordParts, has_so
         return True
     if item.kind is not ItemKind.WORD or not is_strange(text, item, parts) or word.rpartition("-")[2].islower():
         return False
-    if item.key in language.towns or item.key in name_words()["articles"]:
+    if item.key in language.towns or item.key in name_words()["articles"] or opens_before_name(text, items, at, parts):
         return False
     before = items[at - 1]
     is_either = before.key in language.articles and before.key in language.preposition_roles  # the Portuguese "a"

@@ -43,6 +43,13 @@ def opens_as_several(text: str, items: list[Item], parts: WordParts) -> bool:
     return first.kind is ItemKind.WORD and not plural and not parts.is_mere_word(first.key)
 
 
+def opens_before_name(text: str, items: list[Item], at: int, parts: WordParts) -> bool:
+    """ "Ulsterman Ben Marsh", "Sveinn Aron Marsh": a sentence's first word that belongs to the person behind it."""
+    if at > 0 or len(items) < 2 or items[1].kind is not ItemKind.PERSON:
+        return False
+    return text[items[0].end : items[1].start] == " " and not items[0].key.endswith(parts.genitive)
+
+
 def stands_like_a_club(text: str, items: list[Item], at: int, parts: WordParts) -> bool:
     """Whether a word with a capital follows an article or a preposition, or opens a sentence as a club's name can."""
     language = parts.language
@@ -50,7 +57,7 @@ def stands_like_a_club(text: str, items: list[Item], at: int, parts: WordParts) 
     if before in language.articles or before in language.words.get("joined_articles", ()):
         return not parts.nouns
     placed = before in language.preposition_roles if at else "bare_clubs" in language.words["switches"]
-    return placed and is_strange(text, items[at], parts)
+    return placed and is_strange(text, items[at], parts) and not opens_before_name(text, items, at, parts)
 
 
 def is_staff_or_agency(text: str, name: Item, language: Language) -> bool:

@@ -5,17 +5,20 @@ from __future__ import annotations
 import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
-from mercato.extraction.grammar.word_lists import last_names, name_words
+from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.grammar.word_lists import is_korean_given_name, last_names, name_words
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register.index import fold_name
 
 _LAST = r"(?P<last>[A-ZÀ-Þ][^\W\d_]{2,20})(?![\w-])"
 _FIRST = r"(?P<first>[A-ZÀ-Þ][^\W\d_]{1,20})"
-_BEHIND_GIVEN_NAME = re.compile(rf"\b{_FIRST} (?P<prefix>[ae]l-|St\. |van ['’]t |van |de los ){_LAST}")
+_BEHIND_GIVEN_NAME = re.compile(rf"\b{_FIRST} (?P<prefix>{one_of(name_words()['prefixes'])}){_LAST}")
 _BEHIND_NICKNAME = re.compile(rf"['\"‘“«]{_FIRST}['\"’”»] {_LAST}")
-_BEHIND_PARTICLE = re.compile(rf"\b(?P<first>D[aei]|Del|Della|Degli)(?: las?| los)? {_LAST}")
-_ELIDED = re.compile(rf"\b(?:D|Dell)['’]{_LAST}")
+_BEHIND_PARTICLE = re.compile(rf"\b(?P<first>{one_of(name_words()['lone_prefixes'])}) {_LAST}")
+_ELIDED = re.compile(rf"\b(?:{one_of(name_words()['elided_prefixes'])})['’]{_LAST}")
+_FAMILIES = one_of(map(str.title, name_words()["korean_families"]))
+_BEHIND_FAMILY = re.compile(rf"\b(?:{_FAMILIES}) (?P<given>[A-Z][a-z]{{1,5}}(?:-\w| [A-Z])[a-z]{{1,5}})(?![\w-])")
 
 
 def with_prefixes(text: str, items: list[Item], parts: WordParts) -> list[Item]:
@@ -38,6 +41,10 @@ def with_prefixes(text: str, items: list[Item], parts: WordParts) -> list[Item]:
             _join(items, found, found[0], parts)
     for found in _ELIDED.finditer(*sentence):
         if _is_person(items, found.start("last")):
+            _join(items, found, found[0], parts)
+    for found in _BEHIND_FAMILY.finditer(*sentence):
+        # In a headline with every word in capitals the syllables may be words: "Is Son So Young?"
+        if is_korean_given_name(found["given"]) and not all(map(parts.is_word, found["given"].split())):
             _join(items, found, found[0], parts)
     return items
 

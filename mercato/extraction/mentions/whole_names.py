@@ -20,6 +20,7 @@ from mercato.register.index import fold_name
 _WORD = 20  # characters that hold a word of citing
 _LIKE_SURNAMES = (ItemKind.DATE, ItemKind.DEMONYM, ItemKind.WORD)
 _PLACES = (ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY)
+_OF_ORIGIN = (ItemKind.CITY, ItemKind.COUNTRY, ItemKind.DEMONYM, ItemKind.GROUND)
 _NICKNAME = r"(?:['\"‘“„«](?:[a-z]{2} )?[A-ZÀ-Þ][\w ]{1,20}['\"’”“»]|\((?P<short>[A-ZÀ-Þ][a-z]{2,12})\))"
 _NICKNAMED = re.compile(rf"\b(?P<first>[A-ZÀ-Þ]\w{{1,20}}) {_NICKNAME} (?=[A-ZÀ-Þ])")
 # What stands between a first name and the rest, by what that name was taken for: "Romano Schmid", "Nicolo' Zaniolo".
@@ -83,6 +84,8 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
         return parts.is_given_name(text[first.start : first.end]) and not is_cited
     if not isinstance(first.value, PersonName):
         return False
+    if between == " " and _is_called_like_a_place(text, first, second, parts):
+        return True
     if second.kind in _LIKE_SURNAMES:
         return between == " " and _is_surname_of(first.value, second, text, parts)
     if second.kind in (ItemKind.COUNTRY, ItemKind.CITY):  # "Claude-Maurice" is from no island
@@ -98,6 +101,13 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     may_join = not second.value.is_well_known or (bool(first.value.people) and not first.value.is_well_known)
     behind_first_names = between == " " and parts.is_given_name(last) and may_join
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
+
+
+def _is_called_like_a_place(text: str, first: Item, second: Item, parts: WordParts) -> bool:
+    """ "Pedro Lima" is not Pedro. Only where any other noun would need an article: not "Pedro Spain recall"."""
+    if second.kind not in _OF_ORIGIN or parts.nouns or not parts.joined:
+        return False
+    return text[second.start : second.end].istitle() and parts.is_given_name(text[first.start : first.end])
 
 
 def _is_surname_of(name: PersonName, item: Item, text: str, parts: WordParts) -> bool:

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.word_lists import given_names, last_names, name_words
+from mercato.extraction.grammar.word_lists import given_names, is_korean_given_name, last_names, name_words
 from mercato.extraction.mentions.likeness import likeness
 from mercato.extraction.mentions.names import PersonName
 from mercato.model.languages import common_words
@@ -123,6 +123,8 @@ class WordParts:
 
     def _is_double_name(self, first: str, tail: str, before: str) -> bool:
         """ "Jean-Luc", "Joe Rankin-Costello": no compound, as its second part is no word."""
+        if is_korean_given_name(f"{first}-{tail}"):
+            return True
         if self.is_given_name(first) and self.is_given_name(tail):
             return tail not in self.vocabulary
         return self.is_given_name(before) and not (self.is_word(self._head(tail)) or self.is_noun(tail))
@@ -286,6 +288,8 @@ class WordParts:
         Among the many of an imported list somebody is called like any word ("Im", "Con"): there such a word counts not.
         """
         first, hyphen, second = word.partition("-")
+        if hyphen and is_korean_given_name(word):
+            return True
         if hyphen and {fold_name(first), fold_name(second)} <= self._given:
             return not self.is_surname(word)  # "Jan-Niklas", but "Alexander-Arnold"
         folded = fold_name(word)
