@@ -220,7 +220,7 @@ class AttributionReader:
         if at == 0:
             return False
         labelled = items[at - 1].key == ":" and any(i.key in ("(", "[") for i in items[max(0, at - 4) : at])
-        if not labelled and items[at - 1].key not in ("(", "[", "via", "/"):
+        if not labelled and items[at - 1].key not in ("(", "[", "/", *name_words()["credits"]):
             return False
         return any(i.key in (")", "]") for i in items[at + 1 : at + 8])
 

@@ -92,11 +92,11 @@ class FigureReader:
         return re.compile(rf"{count}(?:{units})\b(?P<later>(?:{half})\b)?", re.I)
 
     def _date_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
-        months = one_of(self.months)
+        months, nth = one_of(self.months), one_of(data.get("day_suffixes", ()))
         links = rf"(?:\s(?:{one_of(data['date_links'])}))?" if data.get("date_links") else ""
         return re.compile(
-            rf"\b(?:(?P<day>[0-3]?\d)(?:st|nd|rd|th|º|\.)?{links}\s)?(?P<month>{months})\b\.?"
-            rf"(?:\s(?P<day2>[0-3]?\d)(?:st|nd|rd|th)?\b(?!\d),?)?(?:{links},?\s(?P<year>20[0-4]\d|19[5-9]\d))?"
+            rf"\b(?:(?P<day>[0-3]?\d)(?:{nth}|\.?[º°]|\.)?{links}\s)?(?P<month>{months})\b\.?"
+            rf"(?:\s(?P<day2>[0-3]?\d)(?:{nth})?\b(?!\d),?)?(?:{links},?\s(?P<year>20[0-4]\d|19[5-9]\d))?"
             rf"|\b(?P<alone>20[0-4]\d|19[5-9]\d)\b(?![-–/]\d{{2,4}}\b)|\b(?P<season>20[0-4]\d)[-–/](?P<seasonend>\d{{2,4}})\b",
             re.I,
         )

@@ -83,5 +83,7 @@ awards: ["ballon d'or", pallone d'oro, balón de oro, bola de ouro, golden boot,
 club_links: [and, of, the, "&", en, sur, am, im, an]
 # Labels, with their colon: the transfer section of any site, though an outlet is called so, and the word before a credit.
 labels: ["calciomercato:", "fichajes:", "fonte:", "fuente:", "source:", "quelle:", "bron:"]
+# What stands before the relay in a credit of any language: "(Bild, via Goal)".
+credits: [via]
 # Languages whose nicknames are adjectives, and stand with an "s" or without: "el club colchonero".
 bent_nicknames: [it, es, fr, pt, nl]

@@ -135,6 +135,7 @@ months:
   oct: 10
   nov: 11
   dec: 12
+day_suffixes: ["st", "nd", "rd", "th"]
 date_links: ["of"]
 # Times without a figure. `means`: season_end, summer_this, summer_coming, summer_next, january_coming, january_next,
 # month_end:N, month_next, year_end, now, past.

@@ -81,6 +81,7 @@ loose:
     year: ["par an", "chaque année", "annuel"]
     season: ["par saison", "chaque saison"]
 months: {janvier: 1, février: 2, mars: 3, avril: 4, mai: 5, juin: 6, juillet: 7, août: 8, septembre: 9, octobre: 10, novembre: 11, décembre: 12}
+day_suffixes: ["er"]
 date_links: ["de l'an"]
 times:
   season_end: ["en fin de saison", "à la fin de la saison", "à l' issue de la saison", "au terme de la saison", "fin de saison", "à la fin de l' exercice", "en fin d' exercice", "à l' issue de l' exercice", "à la fin de cette saison", "d' ici la fin de la saison", "jusqu' à la fin de la saison", "au terme de cette saison", "à l' issue de cette saison", "reste|restant de la saison"]
