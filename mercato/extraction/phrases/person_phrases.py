@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.mentions.names import ClubName, PersonName
+from mercato.extraction.phrases.former_clubs import former_before
 from mercato.extraction.phrases.nodes import ClubMention, Node, NodeKind, PersonMention, phrase_node
 from mercato.extraction.phrases.noun_lists import last_word
 from mercato.extraction.phrases.phrase_tools import (
@@ -51,7 +52,9 @@ class PersonPhrases(PhraseTools):
         low = at
         while low > 0 and not used[low - 1] and cells[low].start - cells[low - 1].end <= 1:
             cell = cells[low - 1]
-            if cell.categories & MODIFIERS or cell.tag in PLACES or cell.tag is ItemKind.AGE:
+            if (former := former_before(cells, low - 1, used)) is not None:
+                low = former
+            elif cell.categories & MODIFIERS or cell.tag in PLACES or cell.tag is ItemKind.AGE:
                 low -= 1
             elif cell.tag is ItemKind.CLUB:
                 if low == at and named and not self._describes(cells, low - 1):
@@ -83,8 +86,6 @@ class PersonPhrases(PhraseTools):
         cell = cells[low - 1]
         if cell.key == "," and before_name and self._ends_description(cells, low - 2, used):
             return True
-        if cell.key == "," and low >= 2 and cells[low - 2].tag in (ItemKind.CLUB, ItemKind.COUNTRY):
-            return cells[low].tag in (ItemKind.CLUB, ItemKind.COUNTRY) and self._former_before(cells, low - 2)
         if self.describes_after and self._joins_club(cells, low - 1):
             return True
         return cell.key == "-" and low >= 2 and "former" in cells[low - 2].categories
@@ -194,18 +195,13 @@ class PersonPhrases(PhraseTools):
         if after.tag is ItemKind.CLUB and before.tag is ItemKind.COUNTRY:
             return at + 1 < head
         if after.tag is ItemKind.CLUB and before.tag is ItemKind.CLUB:
-            return self._leads_to_target(cells, at + 2, head) or self._former_before(cells, at - 1)
+            return self._leads_to_target(cells, at + 2, head)
         if "former" in after.categories or "former" in before.categories:
             return bool(before.categories & MODIFIERS)
         return bool(before.categories & HEADS and after.categories & MODIFIERS)
 
     def _leads_to_target(self, cells: list[Node], at: int, head: int) -> bool:
         return any("target_nouns" in cells[index].categories for index in range(at, head))
-
-    def _former_before(self, cells: list[Node], at: int) -> bool:
-        while at > 0 and (cells[at].tag in (ItemKind.CLUB, ItemKind.COUNTRY) or cells[at].key in (",", "and")):
-            at -= 1
-        return "former" in cells[at].categories
 
     def _absorb(self, cells: list[Node], low: int, head: int, mention: PersonMention) -> None:
         """Takes into the mention what stands before its head: clubs with their relation, age, position, country."""
