@@ -20,11 +20,15 @@ from scipy.special import betaln
 from scipy.stats import beta
 
 from mercato.forecasting.cases import CaseMaker, World
+from mercato.forecasting.firsts import breaking
+from mercato.forecasting.kept import filed
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, club_key, end_of
 from mercato.forecasting.reports import Report, Source
 from mercato.model import LOANS, ClaimKind, ClubRef, Stage
 from mercato.register import Register
+from mercato.rumours.names import Names
+from mercato.rumours.paths import author_of
 from mercato.rumours.spellings import Spellings
 
 FEWEST = 10
@@ -101,9 +105,10 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     It is judged in the window that it is for. Who looks back on a closed window, or on a move that was made,
     foretells nothing; nor does who tells of a return from loan.
     """
-    maker, moment = CaseMaker(world), end_of(as_of)
+    maker, moment, names = CaseMaker(world), end_of(as_of), Names(world.register)
     found = []
-    for (person, _, window), tellings in _tellings(maker, as_of).items():
+    for (person, _, window), named in _tellings(maker, as_of).items():
+        tellings = _with_authors(named, names)
         counted = _counted(tellings)
         last = max((one.report for one in counted), key=lambda report: report.known)
         if any(last.claim_id == back.claim_id for back in world.returns(last.node, moment)):
@@ -115,7 +120,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         outcome = maker.outcome(case, as_of)
         move = outcome.joined(club) if happened else None
         known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
-        firsts = _firsts(tellings)
+        firsts = _firsts(tellings, names)
         for source, report, _ in counted:
             if since <= report.day <= until and not _is_after_the_event(report, club, outcome):
                 lead, first = (known - report.published).days, source in firsts
@@ -153,10 +158,25 @@ def _counted(tellings: Sequence[_Telling]) -> list[_Telling]:
     return [*first.values(), *(one for one in backing.values() if one is not first[one.source])]
 
 
-def _firsts(tellings: Sequence[_Telling]) -> set[Source]:
-    """Who had a story first, on their own word. As in the rumours, a denial is no origin."""
-    told = [one for one in tellings if one.report.stage is not Stage.DENIED]
-    return {one.source for one in told if one.is_own and one.report.published_at == told[0].report.published_at}
+def _with_authors(tellings: Sequence[_Telling], names: Names) -> list[_Telling]:
+    """A journalist who is cited for a story has also told it in the articles under his name."""
+    heard = {one.source.key: one.source for one in tellings}
+    found = []
+    for one in tellings:
+        found.append(one)
+        if not one.report.cited and (author := heard.get(filed(author_of(one.report.entry, names)))):
+            found.append(one._replace(source=author))
+    return found
+
+
+def _firsts(tellings: Sequence[_Telling], names: Names) -> set[Source]:
+    """Who had a story first, on their own word: the origin that such a report names, else its own house."""
+    broke = breaking({one.report.claim_id: one.report for one in tellings}.values(), names)
+    return {
+        source
+        for source, report, is_own in tellings
+        if (first := broke.get(report.document_id)) and (not first.cites or (is_own and report.cited))
+    }
 
 
 def _is_after_the_event(report: Report, club: ClubRef, outcome: Outcome) -> bool:

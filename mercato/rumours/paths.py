@@ -187,10 +187,15 @@ def _in_full(cited: str, titles: Mapping[str, tuple[str, ...]], names: Names) ->
     return longer[0] if len(longer) == len(alike) == 1 else alike[0]
 
 
+def author_of(entry: Entry, names: Names) -> str:
+    """The key of the journalist in its byline; empty where it has none."""
+    return names.link_key(Link(LinkKind.JOURNALIST, entry.source.author)) if entry.source.author else ""
+
+
 def _staff(report: Sourced, names: Names) -> Iterator[tuple[str, str]]:
     """Journalists with their outlets, as a report has them: its author, and "Phil Hay (The Athletic)"."""
-    if author := report.entries[0].source.author:
-        yield names.link_key(Link(LinkKind.JOURNALIST, author)), report.own
+    if author := author_of(report.entries[0], names):
+        yield author, report.own
     for link in (link for entry in report.entries for link in entry.claim.attribution.chain):
         if link.employer:
             yield names.link_key(link), names.outlet_key(link.employer, None)
@@ -357,6 +362,12 @@ def _publish(nodes: dict[str, OriginNode], report: Sourced, independent: bool) -
     nodes[report.own] = replace(node, independent=node.independent or independent)
 
 
+def first_nodes(nodes: Sequence[OriginNode]) -> list[OriginNode]:
+    """Of sources in the order of time the earliest independent one, and those that may have been as early."""
+    told = [node for node in nodes if node.independent]
+    return [node for node in told if node.when.overlaps(told[0].when)]
+
+
 def lead_of(nodes: Sequence[OriginNode], earliest: Report) -> Lead:
     """Who was first among the independent sources, and by how much at the least and at the most.
 
@@ -365,8 +376,7 @@ def lead_of(nodes: Sequence[OriginNode], earliest: Report) -> Lead:
     told = sorted((node for node in nodes if node.independent), key=lambda n: (n.when.latest, n.key))
     if not told:
         return Lead(())
-    first = told[0]
-    tied = [node for node in told if node.when.overlaps(first.when)]
+    first, tied = told[0], first_nodes(told)
     rest = [node for node in told if node not in tied]
     names = tuple(node.name for node in tied)
     is_older = earliest.when.latest < first.when.latest and not earliest.when.overlaps(first.when)
