@@ -62,12 +62,19 @@ class Entry:
         return self.since.added if self.since else None
 
     @property
-    def order(self) -> tuple[datetime, datetime, int, int]:
+    def has_publisher(self) -> bool:
+        """Whether anything tells who published it; a saved page may not."""
+        return bool(self.source.address or self.source.outlet)
+
+    @property
+    def order(self) -> tuple[datetime, bool, datetime, int, int]:
         """Entries stand in the order in which they were surely there; what is known by the month stands at its end.
 
         Of two at one time the one that tells more of its sources comes first: a copy drops credits, it adds none.
+        One without a publisher comes last: it may be the other, saved.
         """
-        return self.when.latest, self.source.seen_at, -len(self.claim.attribution.sources), self.number
+        cited = len(self.claim.attribution.sources)
+        return self.when.latest, not self.has_publisher, self.source.seen_at, -cited, self.number
 
     @property
     def is_rumour(self) -> bool:

@@ -12,7 +12,7 @@ _TIMED = (Precision.SECOND, Precision.MINUTE)
 
 
 def without_moved(entries: Sequence[Entry], names: Names) -> list[Entry]:
-    """Without those of a text that says of a person, word for word, what its article said at an earlier address."""
+    """Without those of a text that repeats of a person what its article said at an earlier address, or at none."""
     texts: dict[tuple[str, str], list[Entry]] = {}
     for entry in sorted(entries, key=lambda entry: (entry.source.seen_at, entry.source.id)):
         texts.setdefault((entry.source.id, entry.node), []).append(entry)
@@ -29,7 +29,7 @@ def _mark(entry: Entry, names: Names) -> object:
     """Its article and its words; None where they can't be told. A day alone tells no article: that takes a title."""
     head, claim = entry.source, entry.claim
     is_timed = head.published is not None and head.published.precision in _TIMED
-    if not (head.address and head.published and claim.evidence and (is_timed or head.title)):
+    if not (entry.has_publisher and head.published and claim.evidence and (is_timed or head.title)):
         return None
     article = names.outlet_key(head.outlet, head.address), head.published, is_timed or head.title
     return article, entry.node, claim.kind, entry.club, claim.stage, frozenset(one.span.text for one in claim.evidence)

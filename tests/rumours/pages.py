@@ -15,8 +15,8 @@ WANTED = "Arsenal want Ollie Watkins."
 
 def sees(ledger: Ledger, seen: str, *lines: str, page: str = "as.com/a", **head: Any) -> None:
     """Append its text as seen at a moment of 2025."""
-    head = {"outlet": page.partition("/")[0], "date": "2025-07-01T06:00Z"} | head
-    text = document_from_text("\n\n".join(lines), key=page, address=f"https://{page}", **head)
+    head = {"outlet": page.partition("/")[0], "date": "2025-07-01T06:00Z", "address": f"https://{page}"} | head
+    text = document_from_text("\n\n".join(lines), key=page, **head)
     claims = []
     for found in re.finditer(r"(?m)^([\w ]+) want ([\w ]+)\.$", text.text):
         words = (Evidence(EvidenceRole.STAGE, text.span(*found.span())),)

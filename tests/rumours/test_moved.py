@@ -34,3 +34,15 @@ def test_how_many_reports(ledger: Ledger, register: Register, first: dict, secon
     assert sum(len(rumour.reports) for rumour in held.rumours()) == count
     assert (held.rumours() == before) is (count == 1)
     assert len(reports_from(ledger.claims(), held.names, Judged(), KnownBy.SEEN, lambda _: ()).reports) == count
+
+
+@pytest.mark.parametrize(
+    ("saved", "outlets"), [({}, ["AS"]), ({"outlet": None}, ["AS", "unknown"]), ({"outlet": "Bild"}, ["Bild", "AS"])]
+)
+def test_an_article_does_not_follow_its_saved_page(
+    ledger: Ledger, register: Register, saved: dict, outlets: list[str]
+) -> None:
+    sees(ledger, "07-02T08", WANTED, page="as.com/saved", address=None, **saved)
+    sees(ledger, "07-02T09", WANTED)
+    (rumour,) = book(ledger, register).rumours()
+    assert [report.outlet for report in rumour.reports] == outlets
