@@ -49,6 +49,13 @@ def test_what_means_nothing_is_misuse(run: Run, asked: tuple[str, ...]) -> None:
     assert isinstance(run(*asked).exception, Misused)
 
 
+@pytest.mark.parametrize(("stage", "line"), [("done", "done"), ("bid", "window closed · stage: bid")])
+def test_a_stage_is_told_from_the_status(run: Run, tmp_path: Path, stage: str, line: str) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Fulham", "Lazio", stage))
+    assert f"\n{line} · window closes" in run("rumour", "Novello").stdout
+
+
 def test_a_rumour_tells_who_denied_it_and_the_ids_of_its_rivals(run: Run, tmp_path: Path) -> None:
     with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
         say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Fulham", "Lazio"))

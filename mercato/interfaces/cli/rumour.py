@@ -83,14 +83,15 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     yield _title(found)
     closes = f"{found.closes}" if found.closes_certain else f"about {found.closes}"
     left = f"{counted(standing.days_left, 'day')} left" if standing.days_left >= 0 else "closed"
-    stage = found.stage.value if found.stage else "no stage"
+    step = found.stage.value if found.stage else "none"
+    stage = "" if step == standing.status.value else f" · stage: {step}"
     momentum = f" · {standing.momentum.value}" if standing.is_open else ""
     deadline = (
         f"followed until {closes}; no deadline binds a {found.post}"
         if found.post
         else f"window closes {closes} ({left})"
     )
-    yield f"{standing.status.value} · {stage} · {deadline}{momentum}"
+    yield f"{standing.status.value}{stage} · {deadline}{momentum}"
     if found.inferred_from and not found.outcome:
         yield f"no report has a move completed; the new club is inferred from {found.inferred_from[:SHORT_ID]}"
     if found.may_be_misread:
