@@ -26,7 +26,8 @@ from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, club_key, end_of
 from mercato.forecasting.reports import Report, Source
 from mercato.model import LOANS, ClaimKind, ClubRef, Stage
-from mercato.register import Register
+from mercato.register import Outlet, Register
+from mercato.register.lookup import LANGUAGE_NAMES
 from mercato.rumours.names import Names
 from mercato.rumours.paths import author_of
 from mercato.rumours.spellings import Spellings
@@ -209,7 +210,7 @@ def records(told: Iterable[Told], register: Register, fewest: int = FEWEST) -> l
         by_source[one.source.key].append(one)
     counts = {source: count(_for(rumours)) for source, rumours in by_source.items()}
     groups = {source: _group(register, source) for source in by_source}
-    priors = _priors(counts, groups)
+    priors = _priors(counts, groups, register)
     made = [_record(rumours, groups[source], priors[source], fewest) for source, rumours in by_source.items()]
     return sorted(made, key=lambda record: (-record.all.n, record.name))
 
@@ -260,14 +261,24 @@ def _split(told: Iterable[Told], key: Callable[[Told], str]) -> dict[str, Count]
 
 def _group(register: Register, source: str) -> str:
     """The kind and language of a source; journalists under the outlet they write for, where the register knows it."""
-    journalist = register.journalists.get(source)
-    if journalist is not None:
-        return f"journalist of {journalist.outlets[0]}" if journalist.outlets else "journalist"
+    if source in register.journalists:
+        paper = _paper(register, source)
+        return f"journalist of {paper.name}" if paper else "journalist"
     outlet = register.outlets.get(source)
-    return f"{outlet.kind.value} in {outlet.language or 'any language'}" if outlet else "unlisted"
+    if outlet is None:
+        return "unlisted"
+    language = outlet.language or "any language"
+    return f"{outlet.kind.value} in {LANGUAGE_NAMES.get(language, language)}"
 
 
-def _priors(counts: Mapping[str, Count], groups: Mapping[str, str]) -> dict[str, tuple[float, float]]:
+def _paper(register: Register, source: str) -> Outlet | None:
+    journalist = register.journalists.get(source)
+    return register.outlets.get(journalist.outlets[0]) if journalist and journalist.outlets else None
+
+
+def _priors(
+    counts: Mapping[str, Count], groups: Mapping[str, str], register: Register
+) -> dict[str, tuple[float, float]]:
     """For each source the mean and the strength (in rumours) that its own counts are mixed with."""
     mean, strength = fit_beta(list(counts.values()))
     totals: dict[str, Count] = defaultdict(Count)
@@ -278,9 +289,7 @@ def _priors(counts: Mapping[str, Count], groups: Mapping[str, str]) -> dict[str,
     for source in counts:
         total = totals[groups[source]]
         group = (total.true + _GROUP_STRENGTH * mean) / (total.n + _GROUP_STRENGTH)
-        outlet = groups[source].removeprefix("journalist of ")
-        paper = counts.get(outlet)
-        if paper is not None and outlet != groups[source]:
+        if (outlet := _paper(register, source)) and (paper := counts.get(outlet.id)):
             group = (paper.true + strength * mean) / (paper.n + strength)
         priors[source] = (group, strength)
     return priors

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from mercato.forecasting.store import ForecastStore
     from mercato.ledger import Ledger, LedgerView
 
-RECORD_COLUMNS = ("source", "group", "rumours", "true", "rate", "90 %", "first", "copies", "denied", "lead", "unknown")
+RECORD_COLUMNS = ("source", "group", "rumours", "true", "rate", "90 %", "first", "later", "denied", "lead", "unknown")
 RATE_NOTE = (
     "The rate is an estimate, not true/rumours: it is drawn toward that of the source's group, "
     "the more the fewer its rumours."

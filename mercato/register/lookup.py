@@ -140,7 +140,10 @@ def _reason(entry: NameEntry, name: str, record: Record) -> str:
 
 LANGUAGE_NAMES = {
     "en": "English", "it": "Italian", "es": "Spanish", "de": "German", "fr": "French", "pt": "Portuguese",
-    "nl": "Dutch",
+    "nl": "Dutch", "ar": "Arabic", "bg": "Bulgarian", "bs": "Bosnian", "ca": "Catalan", "cs": "Czech", "da": "Danish",
+    "el": "Greek", "fi": "Finnish", "he": "Hebrew", "hr": "Croatian", "hu": "Hungarian", "ja": "Japanese",
+    "no": "Norwegian", "pl": "Polish", "ro": "Romanian", "ru": "Russian", "sl": "Slovene", "sr": "Serbian",
+    "sv": "Swedish", "tr": "Turkish", "zh": "Chinese",
 }  # fmt: skip
 
 

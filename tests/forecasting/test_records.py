@@ -8,6 +8,7 @@ import pytest
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.records import Count, fit_beta, records, told_by
 from mercato.forecasting.reports import KnownBy
+from mercato.interfaces.forecasting import RECORD_COLUMNS, record_row
 from mercato.model import Attribution, Link, LinkKind, Stage
 from mercato.register import load_shipped
 from tests.forecasting.made import moved, read_late, said, textless_world, world
@@ -138,3 +139,17 @@ def test_who_began_with_a_refused_bid_answers_for_the_agreement_told_later(joine
 def test_who_tells_what_another_had_only_denied_is_no_copy(before, firsts):
     claims = [said("P0 Q", "Bexley", DAY, before, "fair.example"), said("P0 Q", "Bexley", date(2021, 7, 9))]
     assert record_of(claims, [moved("P0 Q", "Bexley")]).firsts.n == firsts
+
+
+@pytest.mark.parametrize(
+    ("outlet", "group"), [("gazzetta.it", "newspaper in Italian"), ("David Ornstein", "journalist of The Athletic")]
+)
+def test_a_group_is_told_in_names_not_codes(outlet, group):
+    here = textless_world([said("P0 Q", "Bexley", DAY, outlet=outlet)], [], load_shipped(), KnownBy.PUBLISHED)
+    assert [one.group for one in records(told_by(here, DAY, LATER, LATER), here.register)] == [group]
+
+
+def test_who_came_second_on_his_own_word_is_not_said_to_copy():
+    claims = [said("P0 Q", "Bexley", DAY, outlet="fair.example"), said("P0 Q", "Bexley", date(2021, 7, 9))]
+    row = record_row(record_of(claims, [moved("P0 Q", "Bexley")]))
+    assert RECORD_COLUMNS[row.index("1/1")] == "later"

@@ -68,7 +68,7 @@ def records(
 def source(
     ledger_file: Path | str | None, as_json: bool, by_date: bool, name: str, since: date | None, until: date | None
 ) -> None:
-    """The record of one outlet or journalist: counts, rate, interval, firsts and copies, by club, stage and month."""
+    """The record of one outlet or journalist: counts, rate, interval, first and later, by club, stage and month."""
     import difflib
 
     from mercato.model.folding import fold
