@@ -38,8 +38,12 @@ def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint])
 
 
 def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:
-    """The forms of the deal, the latest said first."""
-    return tuple(dict.fromkeys(e.claim.deal for e in reversed(entries) if e.claim.deal))
+    """The forms of the deal, the latest said first. A bare loan after one with a purchase is that one, told briefly."""
+    forms: list[Deal] = []
+    for deal in filter(None, (entry.claim.deal for entry in entries)):
+        if not (deal is Deal.LOAN and forms and forms[-1] in LOANS):
+            forms.append(deal)
+    return tuple(dict.fromkeys(reversed(forms)))
 
 
 def is_told_as_return(entries: Sequence[Entry]) -> bool:

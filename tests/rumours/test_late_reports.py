@@ -67,6 +67,20 @@ def test_later_talk_does_not_change_the_form_of_a_signing(
     assert (rumour.deals, rumour.fees) == ((done,), ())
 
 
+@pytest.mark.parametrize(
+    ("said", "forms"),
+    [
+        ("loan+option loan loan", "loan+option"),
+        ("loan+option loan+obligation loan", "loan+obligation loan+option"),
+        ("loan loan+option", "loan+option loan"),
+        ("loan+option permanent loan", "loan permanent loan+option"),
+    ],
+)
+def test_a_bare_loan_does_not_drop_the_option(ledger: Ledger, register: Register, said: str, forms: str) -> None:
+    tell(ledger, *((f"1{day}", "Marca", step("talks", deal=Deal(form))) for day, form in enumerate(said.split())))
+    assert " ".join(only(ledger, register).deals) == forms
+
+
 @pytest.mark.parametrize(("day", "stands"), [("09", "withdrawn"), ("25", "interest")])
 def test_mere_interest_just_after_a_collapse_does_not_undo_it(
     ledger: Ledger, register: Register, day: str, stands: str
