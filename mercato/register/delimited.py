@@ -11,6 +11,7 @@ from functools import cached_property
 from pathlib import Path
 
 from mercato.errors import DataFileError
+from mercato.model.cells import filled
 
 WESTERN = "Windows-1252"
 _DELIMITERS = ",;\t"
@@ -96,7 +97,8 @@ class Delimited:
         try:
             text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
             cells = [
-                " ".join(cell.split()) for cell in next(csv.reader([text], delimiter=self._delimiter, strict=True))
+                filled(" ".join(cell.split()))
+                for cell in next(csv.reader([text], delimiter=self._delimiter, strict=True))
             ]
         except UnicodeDecodeError as error:
             return Fault(at + 1, f"not {self.encoding} at byte {error.start + 1} of the line")

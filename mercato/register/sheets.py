@@ -265,8 +265,9 @@ def _transfermarkt(ids: str) -> str:
 
 
 def _whole(cell: str) -> str:
-    """A whole number; spreadsheets make 1998.0 of it."""
-    return cell.removesuffix(".0")
+    """A whole number; spreadsheets make 1998.0 of it, and 0 of a formula that finds an empty cell."""
+    number = cell.removesuffix(".0")
+    return "" if number == "0" else number
 
 
 def _day(cell: str, what: str, to_come: bool = False) -> str:

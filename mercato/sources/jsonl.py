@@ -14,6 +14,7 @@ import msgspec
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document, document_id
+from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
@@ -205,7 +206,7 @@ def field(row: Mapping[str, Any], meaning: str) -> str | None:
         value = row.get(name)
         # Scrapers put even a single value into a list.
         values = value if isinstance(value, list) and (meaning == "author" or len(value) == 1) else [value]
-        if words := "; ".join(filter(None, map(_words, values))):
+        if words := filled("; ".join(filter(None, map(_words, values)))):
             return words
     return None
 

@@ -353,3 +353,10 @@ def test_two_lists_that_count_their_rows_make_no_one_of_two_strangers(store, pla
     assert report.merged == 1
     assert "is Zzyzx Qwertz in another list" in report.unreadable[0].reason
     assert not register.people["1"].names
+
+
+def test_marks_for_empty_cells_are_empty(store, place, write) -> None:
+    rows = ("NA,Zzyzx Qwertz,NA,NA", "NA,Yxcv Asdf,2001,NA", "#N/A,#N/A,#N/A,#N/A", ",Na,2002,0", ",Nan,2002,0")
+    report, register = read(store, write("people.csv", "id,name,birth_year,tm_id", *rows), place)
+    assert (report.rows, report.added) == (4, 4)
+    assert not any(person.tm_id for person in register.people.values() if not person.shipped)

@@ -235,3 +235,9 @@ def test_a_source_that_is_an_address_names_its_site(source: str, outlet: str, is
 def test_an_id_may_be_a_float_that_is_exactly_a_whole_number() -> None:
     found = read(lines(*({"id": id_, "text": "one"} for id_ in (1.0, 1.5, 1.9e18, float("nan")))))
     assert [one.key for one in found if isinstance(one, Document)] == ["1"]
+
+
+@pytest.mark.parametrize("mark", ["NA", "N/A", "#N/A", "nan", "None", "NULL", "\\N"])
+def test_a_mark_for_an_empty_cell_is_no_outlet_and_no_address(mark: str) -> None:
+    document = row_document({"id": "a", "text": "One."} | dict.fromkeys(("url", "outlet", "title", "author"), mark))
+    assert (document.text, document.address, document.outlet, document.author) == ("One.", None, None, None)
