@@ -11,10 +11,11 @@ from typing import Any
 
 import msgspec
 
-from mercato.errors import DataFileError, SourceUnusable
+from mercato.errors import DataFileError, DocumentSkipped, SourceUnusable
 from mercato.evaluation.matching import ClaimRow
 from mercato.model import ClaimKind, Deal, Document, Role, Stage
 from mercato.sources import document_from_text
+from mercato.sources.decoding import decode
 
 _EXAMPLE = '{"id": "a", "claims": [{"kind": "move", "person": "Perin", "to": "AC Milan"}]}'
 
@@ -50,7 +51,7 @@ class _Annotation(msgspec.Struct):
 def json_rows(path: Path) -> Iterator[tuple[int, dict[str, Any]]]:
     """Line number and row of each line. Raises DataFileError at the first that is no JSON object."""
     try:
-        with path.open(encoding="utf-8") as lines:
+        with path.open(encoding="utf-8-sig") as lines:
             for number, line in enumerate(lines, 1):
                 if line.strip():
                     yield number, _json_object(path, number, line)
@@ -110,7 +111,10 @@ class TextIndex:
                 self._add_rows(path)
 
     def _add_plain(self, path: Path) -> None:
-        text = path.read_text(encoding="utf-8", errors="replace")
+        try:
+            text = decode(path.read_bytes(), str(path))
+        except (DocumentSkipped, OSError):
+            return  # an annotation of it is named as one without a text
         for name in {path.stem, path.stem.removesuffix("_article")}:
             self._rows[name] = {"id": name, "text": text}
 
