@@ -11,7 +11,10 @@ from typing import Any
 from mercato.errors import DataFileError
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
-_SHARED = ("agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages")
+_SHARED = (
+    "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
+    "captions",
+)  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
 _LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", "walls", "bylines", "photo", *_DATES)
@@ -25,7 +28,7 @@ class Cues:
     `links`, `starts`, `path`, `follow`, `photo`, `date_label`, `place_date` and `dated` are matched at a block's start;
     `wall`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one that ends a line) and
     `behind_date` are searched. `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
-    The words that are no patterns are in lower case.
+    `caption_class` is searched in an element's class. The words that are no patterns are in lower case.
     """
 
     links: re.Pattern[str]
@@ -45,6 +48,7 @@ class Cues:
     dated: re.Pattern[str]
     named_dates: tuple[re.Pattern[str], ...]
     further_page: re.Pattern[str]
+    caption_class: re.Pattern[str]
     inside: tuple[str, ...]
     whole: frozenset[str]
     boxes: frozenset[str]
@@ -205,6 +209,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         ),
         named_dates=_named_dates(shared["ordinals"], shared["date_joiners"]),
         further_page=re.compile(rf"(?:(?:{_either(shared['pages'])})[-/])?\d\d?"),
+        caption_class=re.compile(rf"(?i:caption)|(?i:{_either(shared['captions'])})(?![a-z])"),
         inside=tuple(sorted({word.lower() for word in every["inside"]})),
         whole=frozenset(word.lower() for word in every["whole"] + every["boxes"] + every["adverts"]),
         boxes=frozenset(word.lower() for word in every["boxes"]),

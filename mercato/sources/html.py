@@ -37,7 +37,7 @@ _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-re
 # The extraction of the main text knows these styles too, but only in their usual spelling.
 _NOT_SHOWN = re.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", re.IGNORECASE)
 _LEVELS_TO_PICTURE = 3
-_CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd")
+_CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd", "dt", "td")
 _WHITE = re.compile(r"\s+")
 _Part = tuple[BlockKind | None, str]
 
@@ -175,16 +175,18 @@ def _keep_captions(tree: Any) -> None:
         if place is caption:
             paragraph.tail, caption.tail = caption.tail, None
             parent.remove(caption)
+        elif caption.tag != "figcaption":
+            caption.clear(keep_tail=True)  # a table, for one, is not dropped
 
 
 def _picture_of(caption: Any) -> Any:
     """The element that holds picture and caption together, else the caption itself."""
     near = list(caption.iterancestors())[:_LEVELS_TO_PICTURE]
-    return next((one for one in reversed(near) if one.tag == "figure" or _says_caption(one)), caption)
+    return next((one for one in reversed(near) if one.tag in ("figure", "dl") or _says_caption(one)), caption)
 
 
 def _says_caption(element: Any) -> bool:
-    return "caption" in (element.get("class") or "").lower()
+    return cues().caption_class.search(element.get("class") or "") is not None
 
 
 def _is_called_caption(element: Any) -> bool:

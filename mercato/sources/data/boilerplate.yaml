@@ -27,6 +27,7 @@
 #   ordinals     what is hung on the number of a day ("1st", "1er")
 #   date_joiners small words between day, month and year
 #   pages        words before the number of an article's further page, in its address ("/seite-2")
+#   captions     what templates call a caption in its class, other than by HTML's own word
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
 also_outlets: ["Bild:"]
 platforms: [Twitter, X.com, on X, su X, en X, auf X, sur X, no X, op X, Facebook, Instagram, TikTok, WhatsApp, Telegram, YouTube, Threads, Bluesky, Google, Twitch, social media]
@@ -35,6 +36,7 @@ pairing: ["&", e, "y"]
 ordinals: [st, nd, rd, th, er, º]
 date_joiners: [de, of]
 pages: [page, comment-page, pagina, seite]
+captions: [cutline, didascalia, bildunterschrift, bildtext, pie-de-foto, pie-foto, piefoto, legende, legenda, bijschrift, onderschrift, spip_doc_titre, spip_doc_descriptif]
 agencies:
   - Getty Images
   - Getty

@@ -1,0 +1,37 @@
+"""What publishing systems put into an article: captions, embedded posts, cards on names."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.sources.html import document_from_html
+from tests.sources.test_blocks import MORE, PROSE
+from tests.sources.test_html import parts
+
+NEWS = "Roma have agreed to sign Nico Varenga from Lazio."
+
+
+def told(inside: str = "", below: str = "") -> list[tuple[str, str]]:
+    """The blocks on Varenga of a page with this in the middle of its article, and below it."""
+    article = f"<article><h1>A keeper</h1><p>{PROSE} {MORE}</p>{inside}<p>{MORE} {PROSE}</p></article>"
+    document = document_from_html(f"<html><body>{article}{below}</body></html>".encode(), key="test")
+    return [part for part in parts(document) if "Varenga" in part[1]]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<table class="tr-caption-container"><tr><td><img></td></tr><tr><td class="tr-caption">{}</td></tr></table>',
+        '<div><img><p class="didascalia">{}</p></div>',
+        '<div><img><div class="Bildunterschrift">{}</div></div>',
+        '<div><img><span class="article__legende">{}</span></div>',
+        '<dl><dt><img></dt><dt class="spip_doc_titre"><strong>{}</strong></dt></dl>',
+    ],
+)
+def test_a_caption_is_no_paragraph(form: str) -> None:
+    assert told(form.format(NEWS)) == [("caption", NEWS)]
+
+
+@pytest.mark.parametrize("name", ["legendary", "tag-legenden"])
+def test_a_longer_word_names_no_caption(name: str) -> None:
+    assert told(f'<p class="{name}">{NEWS}</p>') == [("paragraph", NEWS)]
