@@ -135,7 +135,12 @@ def _drop_unmeant(tree: Any) -> None:
 
 
 def _drop_hidden(tree: Any) -> None:
-    """Take out words that are not shown. A `div` stays: a page that comes in parts first hides its article in one."""
+    """Take out words that are not shown, and the numbers of footnotes.
+
+    A `div` stays, and a `template` outside a paragraph: a page that comes in parts first hides its article in one.
+    """
+    for element in tree.xpath("//*[@role='tooltip'] | //template[ancestor::p] | //sup[a[starts-with(@href, '#')]]"):
+        element.clear(keep_tail=True)
     for element in list(tree.iter("p", "li", "span")):
         if element.get("hidden") in ("", "hidden") or _NOT_SHOWN.search(element.get("style") or ""):
             element.clear(keep_tail=True)

@@ -35,3 +35,19 @@ def test_a_caption_is_no_paragraph(form: str) -> None:
 @pytest.mark.parametrize("name", ["legendary", "tag-legenden"])
 def test_a_longer_word_names_no_caption(name: str) -> None:
     assert told(f'<p class="{name}">{NEWS}</p>') == [("paragraph", NEWS)]
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        '<a href="/v">Nico Varenga<span role="tooltip">Age 26, worth €70m</span></a>',
+        "Nico Varenga<template><span>Age 26</span></template>",
+        'Nico Varenga<sup class="fn"><a href="#note-1">1</a></sup>',
+    ],
+)
+def test_what_hangs_on_a_name_is_no_part_of_it(name: str) -> None:
+    assert told(f"<p>{NEWS.replace('Nico Varenga', name)}</p>") == [("paragraph", NEWS)]
+
+
+def test_raised_letters_stay() -> None:
+    assert told("<p>Varenga arrive le 1<sup>er</sup> juin.</p>") == [("paragraph", "Varenga arrive le 1er juin.")]
