@@ -5,6 +5,7 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Iterator
+from itertools import takewhile
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -37,6 +38,7 @@ _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-re
 # The extraction of the main text knows these styles too, but only in their usual spelling.
 _NOT_SHOWN = re.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", re.IGNORECASE)
 _LEVELS_TO_PICTURE = 3
+_IN_FRAME = 3  # elements: the post, its script, a caption
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd", "dt", "td")
 _WHITE = re.compile(r"\s+")
 _Part = tuple[BlockKind | None, str]
@@ -98,6 +100,7 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         join_posts(tree)
         drop_links(tree)
         _keep_captions(tree)
+        _keep_posts(tree)
         untag_sentences(tree)
         repeat_spanning_cells(tree)
         return head, _main_parts(tree, address), tree.get("lang")
@@ -182,6 +185,19 @@ def _keep_captions(tree: Any) -> None:
             parent.remove(caption)
         elif caption.tag != "figcaption":
             caption.clear(keep_tail=True)  # a table, for one, is not dropped
+
+
+def _keep_posts(tree: Any) -> None:
+    """Take quoted posts out of the frames that editors put around them, which are dropped with what is in them."""
+    for post in tree.xpath("//blockquote[contains(@class, 'twitter-tweet')]"):
+        if frames := list(takewhile(_is_frame, post.iterancestors())):
+            frames[-1].addprevious(post)
+
+
+def _is_frame(element: Any) -> bool:
+    """Whether an element is a figure or an embedding. One with paragraphs may be the article ("has-embeds")."""
+    is_embedding = element.tag == "div" and "embed" in (element.get("class") or "").lower()
+    return element.tag == "figure" or (is_embedding and len(element) <= _IN_FRAME and element.find("p") is None)
 
 
 def _picture_of(caption: Any) -> Any:

@@ -51,3 +51,20 @@ def test_what_hangs_on_a_name_is_no_part_of_it(name: str) -> None:
 
 def test_raised_letters_stay() -> None:
     assert told("<p>Varenga arrive le 1<sup>er</sup> juin.</p>") == [("paragraph", "Varenga arrive le 1er juin.")]
+
+
+POST = f'<blockquote class="twitter-tweet"><p>{NEWS}</p>— Ugo Penna (@ugopenna) July 1, 2025</blockquote>'
+
+
+@pytest.mark.parametrize(
+    "frame",
+    [
+        '<figure class="wp-block-embed"><div class="wp-block-embed__wrapper"> {} <script></script></div></figure>',
+        '<figure class="kg-card kg-embed-card">{}<figcaption>His post</figcaption></figure>',
+        '<div class="embed-twitter">{}</div>',
+    ],
+)
+def test_a_post_is_read_in_its_frame_as_without(frame: str) -> None:
+    assert told(frame.format(POST)) == told(POST) != []
+    assert not told(f'<div class="related">{frame.format(POST)}</div>')
+    assert not told(below=f'<div class="sidebar">{frame.format(POST)}</div>')
