@@ -28,6 +28,7 @@ _FORM = re.compile(r"(?:index\.)?(?:amp|print|lite)(?:\.html|/\d\d?)?")
 _ID = re.compile(r"[a-z]{0,3}[\da-f-]{5,40}")
 _ID_NAME = re.compile(r"(?:(?i:article|story|news|post|item)_?)?(?i:id)")
 _HEADLINE_WORDS = 3
+_ARCHIVED = re.compile(r"https?://web\.archive\.org/web/\d{1,14}(?:[a-z]{2}_)?/(?:(https?)://?)?(.+)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,6 +124,12 @@ def target_of(address: str) -> str:
     names = tracking().services.get(host_of(address).removeprefix("www."), ())
     targets = (canonical_address(value) for name, value in parse_qsl(urlsplit(address).query) if name in names)
     return next(filter(None, targets), address)
+
+
+def original_of(address: str) -> str | None:
+    """The address of which this is the Wayback Machine's copy, if it is one."""
+    found = _ARCHIVED.fullmatch(address)
+    return canonical_address(f"{found[1] or 'http'}://{found[2]}") if found else None
 
 
 def is_search_service(address: str) -> bool:

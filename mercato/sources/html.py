@@ -13,7 +13,7 @@ from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
 from mercato.sources.bylines import author_in, moment_in, publisher
-from mercato.sources.canonical import leads_away
+from mercato.sources.canonical import leads_away, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
@@ -301,7 +301,9 @@ def _assemble(
         text=text,
         blocks=blocks,
         address=address,
-        outlet=publisher(declared.outlet or head.outlet or (_host(site) if site else None), author),
+        outlet=publisher(
+            declared.outlet or head.outlet or (_host(original_of(site) or site) if site else None), author
+        ),
         title=next((words for kind, words in parts if kind is BlockKind.HEADLINE), None),
         author=author or author_in(text, blocks),
         published=parse_moment(declared.date or "") or _published(head, moment_in(text, blocks), declared),

@@ -15,7 +15,7 @@ import msgspec
 from mercato.errors import DocumentSkipped
 from mercato.model import Document, document_id
 from mercato.model.cells import filled
-from mercato.sources.canonical import canonical_address
+from mercato.sources.canonical import canonical_address, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.markup import as_page, is_html
@@ -168,11 +168,12 @@ def _read_html(name: str, key: str, html: str, declared: Declared) -> Document:
 def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
     """What a row says of its document, else what was declared. A date that can't be read counts as left out."""
     date, outlet = field(row, "date"), field(row, "outlet") or declared.outlet
-    source, article = _site_and_article("" if outlet else field(row, "source") or "")
+    address, source = field(row, "url") or declared.address, field(row, "source") or ""
+    source, article = _site_and_article("" if outlet else original_of(address or source) or source)
     return Declared(
         title=field(row, "title") or declared.title,
         date=date if date and parse_moment(date) else declared.date,
-        address=field(row, "url") or declared.address or article,
+        address=address or article,
         outlet=outlet or source.removeprefix("www.") or None,
         language=field(row, "language") or declared.language,
         author=field(row, "author") or declared.author,

@@ -241,3 +241,18 @@ def test_an_id_may_be_a_float_that_is_exactly_a_whole_number() -> None:
 def test_a_mark_for_an_empty_cell_is_no_outlet_and_no_address(mark: str) -> None:
     document = row_document({"id": "a", "text": "One."} | dict.fromkeys(("url", "outlet", "title", "author"), mark))
     assert (document.text, document.address, document.outlet, document.author) == ("One.", None, None, None)
+
+
+@pytest.mark.parametrize("text", ["Milan want Mattia Perin.", "<p>Milan want Mattia Perin.</p>"])
+@pytest.mark.parametrize(
+    ("copied", "outlet"),
+    [
+        ("20250704101010/https://www.desk.example/sport/2", "desk.example"),
+        ("20250704id_/http://desk.example:80/sport/2", "desk.example"),
+        ("2025/https://x.com/ugopenna/status/1", "x.com/ugopenna"),
+    ],
+)
+def test_a_web_archive_is_not_the_outlet_of_its_copies(text: str, copied: str, outlet: str) -> None:
+    row = {"id": "a", "text": text, "url": f"https://web.archive.org/web/{copied}", "domain": "web.archive.org"}
+    assert (row_document(row).outlet, row_document(row).address) == (outlet, row["url"])
+    assert row_document(row | {"outlet": "The Desk"}).outlet == "The Desk"

@@ -68,3 +68,10 @@ def test_a_post_is_read_in_its_frame_as_without(frame: str) -> None:
     assert told(frame.format(POST)) == told(POST) != []
     assert not told(f'<div class="related">{frame.format(POST)}</div>')
     assert not told(below=f'<div class="sidebar">{frame.format(POST)}</div>')
+
+
+@pytest.mark.parametrize(("host", "outlet"), [("web.archive.org", "desk.example"), ("any.example", "any.example")])
+def test_a_page_out_of_the_web_archive_is_its_sites(host: str, outlet: str) -> None:
+    head = f'<link rel="canonical" href="https://{host}/web/20250704101010/https://www.desk.example/sport/2">'
+    page = f"<html><head>{head}</head><body><article><p>{PROSE} {MORE}</p></article></body></html>"
+    assert document_from_html(page.encode(), key="test").outlet == outlet
