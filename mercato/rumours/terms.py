@@ -40,9 +40,13 @@ def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint])
 def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:
     """The forms of the deal, the latest said first. A bare loan after one with a purchase is that one, told briefly."""
     forms: list[Deal] = []
-    for deal in filter(None, (entry.claim.deal for entry in entries)):
-        if not (deal is Deal.LOAN and forms and forms[-1] in LOANS):
-            forms.append(deal)
+    loan_stands = False
+    for claim in (entry.claim for entry in entries):
+        if claim.deal and not (claim.deal is Deal.LOAN and loan_stands):
+            forms.append(claim.deal)
+            loan_stands = claim.deal in LOANS
+        if claim.stage in (Stage.REJECTED, Stage.WITHDRAWN):
+            loan_stands = False
     return tuple(dict.fromkeys(reversed(forms)))
 
 

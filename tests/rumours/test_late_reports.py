@@ -249,3 +249,9 @@ def test_a_relay_with_a_bare_loan_is_no_news_and_reopens_nothing(
 def test_an_option_is_news_after_a_bare_loan(ledger: Ledger, register: Register) -> None:
     tell(ledger, ("01", "Marca", step("talks", deal=Deal.LOAN)), ("02", "Marca", step("talks", deal=Deal.LOAN_OPTION)))
     assert only(ledger, register).reports[-1].new == (Newness.NEW_FACT,)
+
+
+def test_a_bare_loan_after_a_refused_obligation_is_another_offer(ledger: Ledger, register: Register) -> None:
+    tell(ledger, ("01", "Marca", step("rejected", deal=Deal.LOAN_OBLIGATION)))
+    tell(ledger, ("12", "Marca", step("agreed", deal=Deal.LOAN)))
+    assert only(ledger, register).deals == (Deal.LOAN, Deal.LOAN_OBLIGATION)
