@@ -39,7 +39,7 @@ class Reason(StrEnum):
 
 _ADVICE = {
     Reason.EMPTY: "Give a text with words in it.",
-    Reason.BINARY: "Give plain text, HTML or JSON Lines; documents of other kinds must be turned into text first.",
+    Reason.BINARY: "Give plain text, HTML or JSON Lines; `mercato archive` reads Parquet, WARC and .jsonl.gz.",
     Reason.TOO_LARGE: "Split it, or set MERCATO_MAX_BYTES to a higher number of bytes.",
     Reason.SCRIPTS_ONLY: "Where scripts put the text there, save the page from a browser and read that file.",
     Reason.BROKEN_PAGE: "Save the page as plain text and read that.",
