@@ -44,10 +44,14 @@ class KeptForecast(msgspec.Struct, frozen=True):
     model: str
     chances: tuple[Chance, ...] = ()
     why_not: str = ""
+    said_at: datetime | None = None
+    """When it was written down. `moment` is the end of a day, which may have had hours to run."""
 
     def is_behind(self, rumour: Rumour) -> bool:
-        """Whether a rumour has had news since the day that this was said for."""
-        return rumour.last_news.when.latest > self.moment
+        """Whether a rumour has had news since the day that this was said for, or since it was written down."""
+        came_in = (report.seen_at for report in rumour.reports if report.is_news)
+        is_unheard = self.said_at is not None and any(seen > self.said_at for seen in came_in)
+        return is_unheard or rumour.last_news.when.latest > self.moment
 
     def of(self, rumour: Rumour) -> Chance | None:
         """The chance that a rumour comes true; None for a club the forecast did not name."""
@@ -111,20 +115,20 @@ class Kept:
 
         Of several forecasts of one moment the one written down last holds.
         """
-        sql = 'SELECT body FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? ORDER BY moment, rowid'
-        rows = self._rows(sql, (filed(person), window, _until(until)))
-        found = [msgspec.json.decode(str(body), type=KeptForecast) for (body,) in rows]
+        sql = 'SELECT body, said_at FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ?'
+        rows = self._rows(f"{sql} ORDER BY moment, rowid", (filed(person), window, _until(until)))
+        found = [_forecast(*row) for row in rows]
         last = {said.moment: said for said in found if until is None or said.moment <= until}
         return list(last.values())
 
     def latest(self, person: str, window: str, until: datetime | None = None) -> KeptForecast | None:
         """The last that was said of a person and a window by a moment."""
         sql = (
-            'SELECT body FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? AND moment <= ? '
+            'SELECT body, said_at FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? AND moment <= ? '
             "ORDER BY moment DESC, rowid DESC LIMIT 1"
         )
         rows = self._rows(sql, (filed(person), window, _until(until), _until(until)))
-        return msgspec.json.decode(str(rows[0][0]), type=KeptForecast) if rows else None
+        return _forecast(*rows[0]) if rows else None
 
     def history_of(self, rumour: Rumour, people: Sequence[str], until: datetime | None) -> list[KeptForecast]:
         """The `history` of a rumour's window under all keys that its person has had, one forecast for each moment."""
@@ -141,7 +145,7 @@ class Kept:
     ) -> list[tuple[str, KeptForecast]]:
         """Forecasts with their ids, the latest moment first. `people` are keys; none of them means everybody."""
         keys = [filed(key) for key in people]
-        sql = "SELECT id, body FROM forecast WHERE said_at <= ? AND moment <= ?"
+        sql = "SELECT id, body, said_at FROM forecast WHERE said_at <= ? AND moment <= ?"
         parameters: list[str | int] = [_until(until), _until(until)]
         if keys:
             one = "person = ? OR substr(person, 1, ?) = ?"  # a name without a club means it at every club
@@ -150,7 +154,7 @@ class Kept:
         if window is not None:
             sql, parameters = f'{sql} AND "window" = ?', [*parameters, window]
         rows = self._rows(f"{sql} ORDER BY moment DESC, rowid LIMIT ?", (*parameters, limit))
-        return [(str(id_), msgspec.json.decode(str(body), type=KeptForecast)) for id_, body in rows]
+        return [(str(id_), _forecast(*row)) for id_, *row in rows]
 
     def whole(self, name: str, until: datetime | None = None) -> tuple[datetime, Any] | None:
         """RECORDS, SCORES or BACKTEST as last said by a moment, with that moment; None where it never was."""
@@ -186,6 +190,11 @@ class Kept:
 def filed(key: str) -> str:
     """A rumour's key as forecasts file it: an id, or the folded name ("name@club" for one of several of a name)."""
     return key.removeprefix(_PLAIN)
+
+
+def _forecast(body: object, said_at: object) -> KeptForecast:
+    said = msgspec.json.decode(str(body), type=KeptForecast)
+    return msgspec.structs.replace(said, said_at=datetime.fromisoformat(str(said_at)))
 
 
 def _was_its_club(rumour: Rumour, outcome: str) -> bool:

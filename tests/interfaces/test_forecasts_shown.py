@@ -1,5 +1,8 @@
 """Which forecast is shown, and what is said beside it."""
 
+import pytest
+
+from mercato.forecasting import store
 from mercato.model import Timing
 from tests.rumours.made import move
 
@@ -7,20 +10,35 @@ ADA = "Ada Novello"
 SUMMER = Timing(text="in the summer", window="2025-summer")
 
 
-def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home):
+@pytest.fixture
+def forecast_at(at_home, monkeypatch):
+    def run(moment):
+        monkeypatch.setattr(store, "_now", lambda: f"{moment}:00+00:00")
+        at_home.run("forecast", "--as-of", moment[:10])
+
+    return run
+
+
+def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home, forecast_at):
     def marked():
         pages = (f"/rumour/{rumour['id']}", f"/person/{ADA}")
         return ["before the latest news" in at_home.page(page) for page in pages]
 
     # The window has to be open on the day on which the pages are asked for.
     at_home.say("2099-07-01", "Marca", move(ADA, "Arsenal", "Roma"))
-    at_home.run("forecast", "--as-of", "2099-07-02")
+    forecast_at("2099-07-02T09:00")
     (rumour,) = at_home.rows("rumours")
     assert marked() == [False, False]
     at_home.say("2099-07-10", "Bild", move(ADA, "Arsenal", "Roma", "agreed"))
     assert marked() == [True, True]
-    at_home.run("forecast", "--as-of", "2099-07-11")
+    forecast_at("2099-07-11T09:00")
     assert marked() == [False, False]
+    at_home.say("2099-07-11T10:00:00Z", "Kicker", move(ADA, "Arsenal", "Roma", "agreed"))
+    assert marked() == [True, True]
+    forecast_at("2099-07-11T11:00")
+    assert marked() == [False, False]
+    at_home.say("2099-07-11T12:00:00Z", "Kicker", move(ADA, "Ajax", "Roma", "bid"))
+    assert marked() == [False, True]
 
 
 def test_a_persons_nearest_window_comes_first(at_home):

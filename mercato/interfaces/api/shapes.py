@@ -196,6 +196,7 @@ class ForecastRecord(BaseModel):
     model: str
     chances: list[ChanceRecord]
     why_not: str
+    said_at: str
 
 
 class ChanceSaid(BaseModel):
