@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from mercato.interfaces.wording.claims import fields
-from mercato.model import Evidence, EvidenceRole, Money, MoneyKind, Span, Terms
+from mercato.model import ClaimKind, Evidence, EvidenceRole, Money, MoneyKind, Span, Terms
 from tests.interfaces.conftest import hostile_document
+from tests.rumours.made import move
 
 
 def test_the_words_of_the_fee_do_not_stand_for_another_amount() -> None:
@@ -15,3 +16,11 @@ def test_the_words_of_the_fee_do_not_stand_for_another_amount() -> None:
     claim = replace(hostile_document()[1][0], fee=fee, terms=Terms((fee, worth)), evidence=evidence)
     words = {field.name: field.words for field in fields(claim)}
     assert (words["fee"], words["valuation"]) == (("£40m",), ())
+
+
+def test_a_release_clause_is_not_shown_as_an_asking_price(at_home) -> None:
+    clause = Money(80e6, 80e6, "GBP", MoneyKind.RELEASE_CLAUSE)
+    at_home.say("2025-01-02", "Marca", move("Ada Novello", None, stage=None) | {"kind": ClaimKind.PRICE, "fee": clause})
+    page = at_home.page("/person/Ada Novello")
+    assert "GBP 80,000,000 (release clause)" in page
+    assert "asking price" not in page

@@ -76,7 +76,7 @@ def published(report: Report) -> str:
 
 _OF_ONE_CLUB = {
     ClaimKind.EXIT: "leaves", ClaimKind.STAY: "stays with", ClaimKind.CONTRACT: "contract with",
-    ClaimKind.PRICE: "asking price of", ClaimKind.SPELL: "at",
+    ClaimKind.PRICE: "price at", ClaimKind.SPELL: "at",
 }  # fmt: skip
 
 

@@ -179,8 +179,7 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     staged = any(item.role is role.STAGE for item in claim.evidence)
     yield "stage", claim.stage.value if claim.stage else "", (role.STAGE if staged else role.TRIGGER,)
     yield "deal", form(claim), (role.DEAL, role.LOAN_RETURN)
-    to_buy = " to buy" if claim.fee and claim.fee.kind in PURCHASES else ""
-    yield "fee", money(claim.fee) + to_buy if claim.fee else "", (role.FEE,)
+    yield "fee", _fee(claim.fee) if claim.fee else "", (role.FEE,)
     yield "until", claim.until or "", (role.UNTIL,)
     yield "certainty", claim.certainty.value, (role.HEDGE,)
     yield "quoted", voices(claim), (role.VOICE,)
@@ -218,6 +217,13 @@ def event(condition: Condition) -> str:
             return f"{name} {stays}{f' with {club}' if club else ''}"
         case _:
             return ""
+
+
+def _fee(amount: Money) -> str:
+    """An amount, and what it is where it is no plain fee."""
+    if amount.kind in PURCHASES:
+        return f"{money(amount)} to buy"
+    return money(amount) if amount.kind is MoneyKind.FEE else f"{money(amount)} ({amount.kind.value.replace('_', ' ')})"
 
 
 def _cost(claim: Claim) -> str:
