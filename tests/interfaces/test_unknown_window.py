@@ -54,3 +54,11 @@ def test_a_late_country_keeps_its_rumour_open_and_the_id_by_the_common_deadline_
     (found,) = at_home.rows("rumours")
     assert found["window"] == "2012-winter"
     assert at_home.rows("rumour", rumour_id(found["person"], ClaimKind.MOVE, found["club"], "2012-summer")) == [found]
+
+
+def test_a_forecast_tells_the_days_that_it_assumed_for_the_buyer(at_home):
+    at_home.say("2012-01-10", "Marca", move("Ada Novello", "LA Galaxy"))
+    (found,) = at_home.rows("rumours")
+    note = at_home.run("forecast", "--as-of", "2012-01-11").err
+    assert "2012-winter (USA: " in note
+    assert f" to {found['closes']})" in note

@@ -90,7 +90,9 @@ def forecast(
         say(why_none(world, asked))
     else:
         say(f"{counted(len(said), 'forecast')} by model {said[0].model}, {new} of them new and kept.")
-    if note := assumed(world.register, (one.window for one in said)):
+    buyers = (world.register.clubs.get(chance.outcome) for one in said for chance in one.chances)
+    countries = (club.country for club in buyers if club and club.country)
+    if note := assumed(world.register, (one.window for one in said), countries):
         say(note)
     if len(found) > limit:
         say(f"These are the first of {len(found):,}; the others are not kept. --limit {len(found)} takes all.")

@@ -6,6 +6,8 @@ from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING
 
+from mercato.register.seasons import REFERENCE, SeasonWindow, order
+
 if TYPE_CHECKING:
     from mercato.model.rumours import Rumour
     from mercato.register import Register
@@ -13,12 +15,20 @@ if TYPE_CHECKING:
 HOW_TO_ADD = "`mercato register import FILE.csv` adds windows; its columns are country, season, kind, opens, closes."
 
 
-def assumed(register: Register, names: Iterable[str]) -> str:
-    """Which of some windows no country has days for, and what is taken instead; empty where there is none."""
+def assumed(register: Register, names: Iterable[str], countries: Iterable[str] = ()) -> str:
+    """Which of some windows no country has days for, and what is taken for some countries; else empty."""
     unknown = set(names) - {window.name for window in register.windows}
-    windows = sorted(map(register.calendar.window, unknown), key=lambda window: window.opens)
-    days = ", ".join(f"{window.name} (England: {window.opens} to {window.closes})" for window in windows)
+    codes = sorted(set(countries)) or [REFERENCE]
+    days = ", ".join(f"{name} ({_days(register, name, codes)})" for name in sorted(unknown, key=order))
     return days and f"The register lacks the days, so each country's usual ones are assumed for {days}. {HOW_TO_ADD}"
+
+
+def _days(register: Register, name: str, countries: Iterable[str]) -> str:
+    """A window's days in some countries; those with the same stand together."""
+    alike: dict[SeasonWindow, list[str]] = {}
+    for code in countries:
+        alike.setdefault(register.calendar.window(name, code), []).append(code)
+    return "; ".join(f"{', '.join(codes)}: {window.opens} to {window.closes}" for window, codes in alike.items())
 
 
 def assumed_close(rumour: Rumour) -> str:
