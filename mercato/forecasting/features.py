@@ -214,18 +214,24 @@ def for_free(case: Case, destination: Destination, learned: Learned) -> Signal: 
 @pair
 def waits_for_summer(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether a free transfer or a contract's end is spoken of while a winter window is forecast: that is for June."""
-    if destination.window.kind is not WindowKind.WINTER:
+    if destination.window.kind is not WindowKind.WINTER or _goes_now(destination):
         return NOTHING
     year = case.window[:4]
-    told = [r.until for r in case.reports if r.kind is ClaimKind.CONTRACT and r.until]
     home = case.world.register.clubs.get(case.current.id or "") if case.current else None
     usual = "12" if home and home.country in case.world.calendar.by_calendar_year else "06"
-    ends = [(until[:4], until[5:7] or usual) for until in told]
+    ends = [(until[:4], until[5:7] or usual) for until in persons.contract_ends(case)]
     in_summer = any(end == year and month in _SUMMER_MONTHS for end, month in ends)
     # Who has no club, or a contract that is over by January, is free for this very window.
     is_free_now = case.current is None or (ends[-1] <= (year, "01") if ends else usual == "12") or _is_released(case)
     free = not is_free_now and any(r.deal is Deal.FREE for r in destination.reports)
     return Signal(float(in_summer or free), "the contract runs out in the summer, when the move would be free")
+
+
+def _goes_now(destination: Destination) -> bool:
+    """Whether a deal is settled and can't be a pre-contract: it is a sale or a loan, or said to be for this window."""
+    deals = (r for r in destination.steps if r.stage in SETTLED)
+    is_sure = any(r.deal not in (None, Deal.FREE) or r.window == destination.window.name for r in deals)
+    return destination.is_settled and is_sure
 
 
 def _is_released(case: Case) -> bool:

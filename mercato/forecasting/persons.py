@@ -10,7 +10,7 @@ from mercato.forecasting.cases import Case
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.reports import Report
 from mercato.forecasting.signals import NOTHING, Learned, Signal, millions, personal
-from mercato.model import AT_HAND, ENDS, ClaimKind
+from mercato.model import AT_HAND, ENDS, ClaimKind, Stage
 from mercato.model.counting import counted
 from mercato.register import WindowKind
 
@@ -18,6 +18,13 @@ from mercato.register import WindowKind
 def _standing(case: Case, kind: ClaimKind) -> list[Report]:
     """The reports of a kind since it was last refused, given up or denied, newest first."""
     return list(takewhile(lambda r: r.stage not in ENDS, (r for r in reversed(case.reports) if r.kind is kind)))
+
+
+def contract_ends(case: Case) -> list[str]:
+    """The ends that the contract is said to have, oldest report first; a signed renewal voids those told before."""
+    renewals = [r.published_at for r in _standing(case, ClaimKind.STAY) if r.stage is Stage.DONE]
+    since = (r for r in case.reports if not renewals or r.published_at >= renewals[-1])
+    return [r.until for r in since if r.kind is ClaimKind.CONTRACT and r.until]
 
 
 @personal
@@ -46,7 +53,7 @@ def contract_runs_out(case: Case, learned: Learned) -> Signal:  # noqa: ARG001
     """Whether the contract was reported to end in the year of a summer window, or before."""
     if case.window.endswith(WindowKind.WINTER):
         return NOTHING
-    ends = [r.until for r in case.reports if r.kind is ClaimKind.CONTRACT and r.until and r.until[:4].isdigit()]
+    ends = [until for until in contract_ends(case) if until[:4].isdigit()]
     if not ends:
         return NOTHING
     years = int(ends[-1][:4]) - int(case.window[:4])

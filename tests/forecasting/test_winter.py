@@ -120,3 +120,29 @@ def test_only_who_is_bound_until_the_summer_waits_for_it(until, deal, seller, wa
     if until:
         claims.append(changed(said(ANN, "Fleet", january(5), None, kind=ClaimKind.CONTRACT), until=until))
     assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
+
+
+ENDS_IN_JUNE = changed(said(ANN, "Fleet", january(2), None, kind=ClaimKind.CONTRACT), until="2022-06")
+
+
+@pytest.mark.parametrize(
+    ("stage", "deal", "window", "waits"),
+    [
+        (Stage.DONE, Deal.PERMANENT, None, False),
+        (Stage.AGREED, Deal.LOAN, None, False),
+        (Stage.AGREED, None, WINTER, False),
+        (Stage.AGREED, None, None, True),
+        (Stage.AGREED, Deal.FREE, None, True),
+        (Stage.DONE, Deal.PERMANENT, "2022-summer", True),
+        (Stage.BID, Deal.PERMANENT, WINTER, True),
+    ],
+)
+def test_who_is_sold_or_lent_in_winter_does_not_wait_for_the_summer(stage, deal, window, waits):
+    claims = [ENDS_IN_JUNE, changed(said(ANN, "Bexley", january(5), stage, window=window), deal=deal)]
+    assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
+
+
+@pytest.mark.parametrize(("stage", "waits"), [(Stage.DONE, False), (Stage.TALKS, True)])
+def test_a_contract_that_is_renewed_no_longer_runs_out(stage, waits):
+    claims = [ENDS_IN_JUNE, said(ANN, "Fleet", january(3), stage, kind=ClaimKind.STAY), said(ANN, "Bexley", january(9))]
+    assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
