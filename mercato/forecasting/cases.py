@@ -114,6 +114,12 @@ class Destination:
         """Whether it stands at agreed or done for this window, said while that is open or a winter's is near."""
         return not self.overtaken_by and self.word.stage in SETTLED and self._is_in_time(self.word)
 
+    @property
+    def is_agreed_ahead(self) -> bool:
+        """Whether it stands at agreed or done, and the deal is said to be for this window: a pre-contract."""
+        is_dated = any(r.stage in SETTLED and r.window == self.window.name for r in self.steps)
+        return is_dated and self.word.stage in SETTLED and self.word.published < self.window.opens
+
     def _is_in_time(self, report: Report) -> bool:
         """A free agent may be signed between the windows too, and anybody where the deal is said to be for this one."""
         window = self.window

@@ -328,9 +328,11 @@ def near_the_deadline(case: Case, destination: Destination, learned: Learned) ->
 
 @pair
 def early_talk(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
-    """Hundreds of days until the window opens: what is said long before says little."""
+    """Hundreds of days until the window opens: what is said long before says little, unless it is a deal for it."""
     if destination.window.kind is WindowKind.WINTER:
         return NOTHING  # how little it says before a winter is known from elsewhere: `hazard.WINTER`
+    if destination.is_agreed_ahead:
+        return NOTHING
     ahead = max((destination.window.opens - case.day).days, 0)
     return Signal(ahead / 100, f"{counted(ahead, 'day')} before the window opens" if ahead else "the window is open")
 

@@ -146,3 +146,17 @@ def test_who_is_sold_or_lent_in_winter_does_not_wait_for_the_summer(stage, deal,
 def test_a_contract_that_is_renewed_no_longer_runs_out(stage, waits):
     claims = [ENDS_IN_JUNE, said(ANN, "Fleet", january(3), stage, kind=ClaimKind.STAY), said(ANN, "Bexley", january(9))]
     assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
+
+
+def test_a_pre_contract_is_no_early_talk_and_does_not_fade_until_its_window_opens():
+    summer = {"window": "2022-summer"}
+    agreed, later = said(ANN, "Bexley", january(5), Stage.AGREED, **summer), date(2022, 3, 20)
+    assert "before the window opens" not in sentences([agreed], **summer)
+    assert chance([agreed], day=later, **summer) == chance([agreed], **summer)
+    on_the_eve = said(ANN, "Bexley", date(2022, 6, 9), Stage.AGREED, **summer)
+    assert chance([agreed], **summer) == pytest.approx(chance([on_the_eve], **summer))
+    denied = said(ANN, "Bexley", january(8), Stage.DENIED, **summer)
+    assert chance([agreed, denied], day=later, **summer) < 0.15
+    assert "before the window opens" in sentences([said(ANN, "Bexley", later, Stage.AGREED)], **summer)
+    in_may = said(ANN, "Bexley", date(2022, 5, 25), Stage.AGREED, **summer)
+    assert chance([in_may], day=date(2022, 8, 10), **summer) < chance([in_may], **summer)
