@@ -41,6 +41,11 @@ class ContractSituation:
         return f"{self.until} (run out)" if self.run_out else self.until
 
     @property
+    def every_end(self) -> str:
+        """Its end in words, with those that were not taken."""
+        return f"{self.end} (others say {', '.join(self.others)})" if self.others else self.end
+
+    @property
     def row(self) -> tuple[str, str, str, str]:
         """As a line of a table."""
         return self.person, self.end, ", ".join(self.origins), ", ".join(self.others)

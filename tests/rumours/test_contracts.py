@@ -129,3 +129,12 @@ def test_the_contract_of_somebody_on_loan_is_his_own_clubs(ledger: Ledger, regis
     say(ledger, "2023-07-01", "Marca", move(ADA, "Como", "Roma", "done", deal=Deal.LOAN), contract("2090"))
     say(ledger, "2023-11-01", "Bild", move(ADA, "Arsenal", "Como"), bound(ClaimKind.CONTRACT, "Como", "2090"))
     assert [one.until for one in club_view(book(ledger, register), "Roma").contracts] == ["2090"]
+
+
+def test_a_person_is_shown_with_the_end_that_others_tell(
+    ledger: Ledger, register: Register, capsys: pytest.CaptureFixture[str]
+) -> None:
+    say(ledger, "2024-01-05", "Marca", contract("2088"))
+    say(ledger, "2024-01-06", "Bild", contract("2090"))
+    show(book(ledger, register), ADA, as_json=False)
+    assert "contract until 2090 (others say 2088)\n" in capsys.readouterr().out

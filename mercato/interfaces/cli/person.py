@@ -48,10 +48,10 @@ def show(book: RumourBook, name: str, as_json: bool) -> None:
         for key in dict.fromkeys(rumour.person for rumour in found):
             theirs = [rumour for rumour in found if rumour.person == key]
             names = sorted({name for rumour in theirs for name in rumour.names})
-            contract = f" · contract until {held.situation.end}" if (held := contracts.pop(key, None)) else ""
+            contract = f" · contract until {held.situation.every_end}" if (held := contracts.pop(key, None)) else ""
             print_lines([f"{theirs[0].person_name} ({key}) · named as: {', '.join(names)}{contract}"])
         for key, held in contracts.items():
-            print_lines([f"{held.situation.person} ({key}) · contract until {held.situation.end}"])
+            print_lines([f"{held.situation.person} ({key}) · contract until {held.situation.every_end}"])
     show_rumours(book, found, as_json)
     if not as_json:
         show_prices(book, name)
