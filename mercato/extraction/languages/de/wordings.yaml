@@ -218,6 +218,7 @@ parts:
     - "stammt aus der|dem [jugend] [von] <club> .|,"
     - "durchlief .. [jugend] [von] <club>"
   former_clubs:
+    - "( einst|früher|ehemals|vormals <club>"
     - "karriere|laufbahn begann .. [bei] <club>"
     - "fußballspielen|profidebüt lernte|erlernte|gab|feierte .. [bei]|für <club>"
     - "einst|früher [bei]|für <club>"

@@ -212,6 +212,7 @@ parts:
     - "came through the ranks|academy at <club>"
     - "<club> academy graduate <person>"
   former_clubs:
+    - "<club> old boy"
     - "on loan at|with <club> [back]"
     - "[back] on loan at|with <club>"
     - "who began|started his|her career at|with <club>"
