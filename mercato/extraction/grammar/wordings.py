@@ -64,7 +64,7 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
-_FILES = ("wordings", "owners", "offices", "ellipses")
+_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks")
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -127,6 +127,8 @@ MEANINGS = {
     "presidents": Meaning("offices"),
     "no_titles": Meaning("offices"),
     "captains": Meaning("offices"),
+    "associates": Meaning("landmarks"),
+    "stand_ins": Meaning("landmarks"),
     "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
     "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),

@@ -23,6 +23,7 @@ from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, wit
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.hanging import Hanging
+from mercato.extraction.learned.landmarks import settle_landmarks
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.linear import LinearModel
@@ -100,8 +101,8 @@ class Decisions:
         self._odds = Odds(found, wordings, scores)
         self._claimed, self._home = self._odds.claimed, self._odds.home
         self._parts = Parts(self._odds, wordings)
-        settle_owners(self._odds, wordings)
-        settle_offices(self._odds, wordings)
+        for settle in (settle_owners, settle_offices, settle_landmarks):
+            settle(self._odds, wordings)
         align_conjuncts(self._odds)
         align_parallels(self._odds)
         fill_ellipses(self._odds, wordings)

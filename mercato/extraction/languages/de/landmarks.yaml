@@ -1,0 +1,11 @@
+# Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
+lists:
+  kin: ["bruder", "schwester", "sohn", "tochter", "cousin", "neffe", "enkel", "kumpel", "freund", "mitspieler", "ex-mitspieler", "teamkollege", "teamkollegen", "landsmann", "schützling", "entdecker"]
+  which: ["kleiner", "kleinen", "jüngerer", "jüngeren"]
+landmarks:
+  associates:
+    - "<person> 's|-? [which]? [kin]"
+    - "[kin] von <person>"
+  stand_ins:
+    - "<person> -? backup|back-up|vertreter|klon|double"
+    - "neue|neuen|neuer|nächste|nächsten <person> .|,|:|\"|“"

@@ -1,0 +1,14 @@
+# Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
+lists:
+  kin: ["brother", "sister", "son", "daughter", "cousin", "nephew", "grandson", "twin", "half-brother", "friend", "pal", "team-mate", "teammate", "ex-teammate", "compatriot", "namesake", "protege", "protégé", "mentor"]
+  which: ["former", "old", "younger", "little", "older", "elder", "teenage", "eldest", "youngest", "best", "close"]
+landmarks:
+  associates:
+    - "<person> 's|' [which]? [kin]"
+    - "[kin] of <person>"
+    - "<person> 's|' former|old coach|manager|boss"
+    - "<person> , the? [which]? [kin] of <person>"
+  stand_ins:
+    - "<person> 's|'? understudy|lookalike|clone"
+    - "the|'|\"|‘|“ next|new|<demonym> <person> '|\"|”"
+    - "the next|new <person> .|,|from|after|as"

@@ -1,0 +1,12 @@
+# Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
+lists:
+  kin: ["frère", "sœur", "fils", "fille", "cousin", "neveu", "petit-fils", "demi-frère", "ami", "pote", "coéquipier", "ex-coéquipier", "compatriote", "protégé", "mentor", "doublure"]
+  which: ["cadet", "aîné"]
+landmarks:
+  associates:
+    - "[kin] [which]? de|d' <person>"
+    - "<person> , le? petit? [kin] [which]? de|d' <person>"
+  stand_ins:
+    - "sosie|clone de|d' <person>"
+    - "le|un|du|son|'|\"|‘|“|« nouveau|nouvel|futur <person> .|,|:|!|'|\"|”|»"
+    - "'|\"|“|« <person> <demonym> '|\"|”|»"

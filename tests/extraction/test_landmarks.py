@@ -1,0 +1,49 @@
+"""Strangers who are told of by a famous name."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+
+def who(language: str, text: str) -> list[str]:
+    return [claim.person.name for claim in steps(text, "2026-01-08", language)]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Haaland's cousin has signed for Hull."),
+        ("en", "Hull sign Harry Kane's understudy."),
+        ("en", "Hull want the 'Scottish Messi'."),
+        ("it", "Il figlio di Ibrahimovic ha firmato con il Genoa."),
+        ("it", "L'Inter cerca il vice Lautaro."),
+        ("es", "El hijo de Marcelo, cerca del Getafe."),
+        ("es", "El Getafe ficha al 'nuevo Messi'."),
+        ("de", "Bellingham-Bruder wechselt zu Mainz."),
+        ("de", "Mainz hat den Sohn von Lewandowski verpflichtet."),
+        ("de", "Mainz will den neuen Haaland."),
+        ("fr", "Lens recrute un ancien coéquipier de Mbappé."),
+        ("fr", "Lens veut le nouveau Mbappé."),
+        ("pt", "Ex-companheiro de Neymar acerta com o Bahia."),
+        ("pt", 'Lille contrata o "novo Neymar".'),
+    ],
+)
+def test_the_famous_one_does_not_move(language: str, text: str) -> None:
+    assert not who(language, text)
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "person"),
+    [
+        ("en", "Hull sign Tom Harkin, brother of Joe Marsh.", "Tom Harkin"),
+        ("fr", "Le frère de Mbappé signe à Lens\n\nEthan Mbappé quitte Lille pour Lens.", "Ethan Mbappé"),
+        ("en", "Haaland's brother says he will join Real Madrid.", "Haaland"),
+        ("en", "Real Madrid hold talks with Haaland's brother.", "Haaland"),
+        ("it", "Il fratello di Leao arriva a Milano per il rinnovo con il Milan.", "Leao"),
+        ("it", "Il Genoa vuole di nuovo Haaland.", "Haaland"),
+    ],
+)
+def test_who_is_named_for_himself_or_spoken_for_keeps_his_step(language: str, text: str, person: str) -> None:
+    assert who(language, text) == [person]
