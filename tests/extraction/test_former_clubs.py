@@ -14,6 +14,7 @@ from tests.extraction.test_wordings import DAY, in_short
         ("en", "Lille want ex-Hull and Leeds man Tom Harkin."),
         ("en", "Lille want former Hull, Leeds and Everton striker Tom Harkin."),
         ("de", "Lille will den ehemaligen Schalke- und Werder-Stürmer Tom Harkin."),
+        ("en", "Lille want former Hull, Leeds striker Tom Harkin."),
         ("en", "Lille want Leeds old boy Tom Harkin."),
         ("de", "Lille will Tom Harkin (früher Schalke und Mainz)."),
         ("it", "Il Lille vuole l'ex Genoa, Torino e Lecce Tom Harkin."),

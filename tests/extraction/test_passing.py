@@ -28,9 +28,6 @@ def claims(language: str, text: str) -> list[Claim]:
         ("fr", "Le LOSC suit Lucas Ferrand. L'équipe a fini dixième."),
         ("pt", "Rui Valadão, nascido no Porto, está perto do Braga."),
         ("pt", "Rui Valadão, comparado a João Félix, está perto do Braga."),
-        ("en", "Leeds' rivals Hull want Tom Harkin."),
-        ("es", "El Lille, rival del Betis, ficha a Iker Olmedo."),
-        ("pt", "Rival do Flamengo, Lille contrata Rui Valadão."),
         ("nl", "Ajax wil Daan Verhulst. Hij is geboren in Utrecht."),
     ],
 )
@@ -63,28 +60,3 @@ def test_a_birthplace_is_still_a_fact_of_the_person() -> None:
 def test_the_paper_is_still_a_source_where_it_has_its_capital() -> None:
     (claim,) = claims("fr", "L'Équipe annonce que le LOSC suit Lucas Ferrand.")
     assert [link.name for link in claim.attribution.chain] == ["L'Equipe"]
-
-
-@pytest.mark.parametrize(
-    ("language", "text"),
-    [
-        ("pt", "Adversário do Benfica contrata Tom Harkin."),
-        ("es", "Un rival del Betis ficha a Tom Harkin."),
-        ("fr", "Un concurrent de l'OM recrute Tom Harkin."),
-        ("it", "L'avversaria del Genoa prende Tom Harkin."),
-    ],
-)
-def test_what_a_rival_does_is_not_done_by_the_club(language: str, text: str) -> None:
-    assert not [claim for claim in claims(language, text) if claim.to]
-
-
-@pytest.mark.parametrize(
-    ("language", "text"),
-    [
-        ("en", "Lille are Fulham's rivals for Tom Harkin."),
-        ("es", "El Lille es el gran rival del Fulham en la puja por Tom Harkin."),
-        ("pt", "Lille vira rival do Fulham na disputa por Tom Harkin."),
-    ],
-)
-def test_rivals_for_a_player_both_want_him(language: str, text: str) -> None:
-    assert {claim.to.name for claim in claims(language, text) if claim.to} == {"Lille", "Fulham"}

@@ -129,6 +129,8 @@ MEANINGS = {
     "captains": Meaning("offices"),
     "associates": Meaning("landmarks"),
     "stand_ins": Meaning("landmarks"),
+    "opponents": Meaning("landmarks"),
+    "contests": Meaning("landmarks"),
     "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
     "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),

@@ -12,6 +12,7 @@ from mercato.extraction.learned.odds import COURTING, Odds
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS
 
 # Who wants or talks may do so as the player's agent.
@@ -21,7 +22,21 @@ _BETWEEN = 2  # words between a step and who takes it: "sign a former"
 
 def settle_landmarks(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Takes the steps from those who are named for nothing else. In place."""
-    marks = [wording for wording in wordings if wording.name in ("associates", "stand_ins")]
+    _people(odds, [one for one in wordings if one.name in ("associates", "stand_ins")])
+    races = {one.sentence for one in wordings if one.name == "contests"}
+    _clubs(odds, [one for one in wordings if one.name == "opponents" and one.sentence not in races])
+
+
+def _clubs(odds: Odds, marks: Sequence[Wording]) -> None:
+    """In "Benfica's opponents sign X" Benfica neither buy nor sell."""
+    named = {club.key for wording in marks if (club := wording.last(ClubName))}
+    idle = {key for key in named if all(meets(one.start, one.end, marks) for one in odds.candidates.mentions[key])}
+    for at, candidate in enumerate(odds.candidates.all):
+        if candidate.club and candidate.club.key in idle:
+            odds.claimed[at] = odds.home[at] = -math.inf
+
+
+def _people(odds: Odds, marks: Sequence[Wording]) -> None:
     for wording in marks:
         if (being := wording.last(Being)) is None:
             continue

@@ -17,11 +17,10 @@ from mercato.extraction.mentions.sentences import Sentence
 
 Words = tuple[str, ...]
 
-_KEYS = ("before_clubs", "behind_clubs", "before_people", "behind_people", "before_rivals", "behind_rivals", "races")
+_KEYS = ("before_clubs", "behind_clubs", "before_people", "behind_people")
 NO_CLUB = ""
 """The value of a town that stands for none."""
 _REACH = 60  # characters that hold any phrase of the tables
-_TO_RACE = 6  # words from a name to what its rival vies for: "Hull's rivals in the race"
 
 
 class Passing:
@@ -52,25 +51,16 @@ class Passing:
                     item.become(ItemKind.CITY, NO_CLUB)
 
     def _is_passing(self, text: str, row: Sentence, item: Item) -> bool:
+        sort = "people" if item.kind is ItemKind.PERSON else "clubs"
         before = _words(text[max(row.start, item.start - _REACH) : item.start])
         behind = _words(text[item.end : min(row.end, item.end + _REACH)])
-        if item.kind is ItemKind.PERSON:
-            return self._is_beside("people", before, behind)
-        is_rival = self._is_beside("rivals", before, behind) and not self._vies(text, row, item)
-        return is_rival or self._is_beside("clubs", before, behind)
-
-    def _vies(self, text: str, row: Sentence, club: Item) -> bool:
-        """Whether a word for a race follows a club before any other name: "rival del Betis por Harkin"."""
-        end = next((item.start for item in row.items if item.start >= club.end and _key(item)), row.end)
-        return any((word,) in self._phrases["races"] for word in _words(text[club.end : end])[:_TO_RACE])
-
-    def _is_beside(self, sort: str, before: Words, behind: Words) -> bool:
         bare = before[:-1] if before and before[-1] in self._articles else before
         leading, following = self._phrases[f"before_{sort}"], self._phrases[f"behind_{sort}"]
-        if any(behind[:count] in following for count in self._lengths):
-            return True
-        is_led = any(before[-count:] in leading or bare[-count:] in leading for count in self._lengths)
-        return is_led and self._telling_more.isdisjoint(behind[:1])
+        is_beside = any(
+            before[-count:] in leading or bare[-count:] in leading or behind[:count] in following
+            for count in self._lengths
+        )
+        return is_beside and self._telling_more.isdisjoint(behind[:1])
 
 
 def _key(item: Item) -> object:

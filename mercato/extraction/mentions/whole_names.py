@@ -32,7 +32,8 @@ def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Ite
     out: list[Item] = []
     for item in with_prefixes(text, _around_nicknames(text, items, parts), parts):
         pieces = 2 if len(out) > 1 and out[-1].key in ("-", "'", "’") else 1
-        if out and (_goes_on(text, out[-pieces], item, parts) or _is_opening_name(text, out, item, parts)):
+        ends_in_place = out and (_is_opening_name(text, out, item, parts) or _is_toponym(text, out, item, parts))
+        if ends_in_place or (out and _goes_on(text, out[-pieces], item, parts)):
             name, item.start = item.value, out[-pieces].start
             people = name.people if isinstance(name, PersonName) and " " in name.name else ()
             item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split()), people))
@@ -56,6 +57,17 @@ def _is_opening_name(text: str, before: list[Item], second: Item, parts: WordPar
     looks_given = not parts.is_surname(given) and likeness(parts.language.code).log_odds(given) > 0
     is_rubric = text.startswith((":", "!"), second.end)  # "Tchau Santos:"
     return fold_name(last) in last_names() and (parts.is_given_name(given) or (looks_given and not is_rubric))
+
+
+def _is_toponym(text: str, before: list[Item], second: Item, parts: WordParts) -> bool:
+    """ "Pedro Lima" is not Pedro. Not in English or German, which string nouns together: "Pedro Spain recall"."""
+    first = before[-1]
+    if second.kind not in _OF_ORIGIN or first.kind is not ItemKind.PERSON or parts.nouns or not parts.joined:
+        return False
+    if len(before) > 1 and opens(before, len(before) - 2) and before[-2].key in parts.language.preposition_roles:
+        return False  # "Per Lautaro Milano è casa"
+    is_beside = text[first.end : second.start] == " " and text[second.start : second.end].istitle()
+    return is_beside and parts.is_given_name(text[first.start : first.end])
 
 
 def _as_pair(text: str, item: Item, parts: WordParts) -> list[Item]:
@@ -84,8 +96,6 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
         return parts.is_given_name(text[first.start : first.end]) and not is_cited
     if not isinstance(first.value, PersonName):
         return False
-    if between == " " and _is_called_like_a_place(text, first, second, parts):
-        return True
     if second.kind in _LIKE_SURNAMES:
         return between == " " and _is_surname_of(first.value, second, text, parts)
     if second.kind in (ItemKind.COUNTRY, ItemKind.CITY):  # "Claude-Maurice" is from no island
@@ -101,13 +111,6 @@ def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:
     may_join = not second.value.is_well_known or (bool(first.value.people) and not first.value.is_well_known)
     behind_first_names = between == " " and parts.is_given_name(last) and may_join
     return bool(given) and " " not in second.value.name and (between == "-" or behind_first_names)
-
-
-def _is_called_like_a_place(text: str, first: Item, second: Item, parts: WordParts) -> bool:
-    """ "Pedro Lima" is not Pedro. Only where any other noun would need an article: not "Pedro Spain recall"."""
-    if second.kind not in _OF_ORIGIN or parts.nouns or not parts.joined:
-        return False
-    return text[second.start : second.end].istitle() and parts.is_given_name(text[first.start : first.end])
 
 
 def _is_surname_of(name: PersonName, item: Item, text: str, parts: WordParts) -> bool:

@@ -18,7 +18,7 @@ def former_before(cells: list[Node], last: int, used: list[bool]) -> int | None:
     while at > least and (cells[at].tag in _TEAMS or _is_joint(cells[at])):
         at -= 1
     listed = cells[at + 1 : last + 1]
-    if sum(cell.tag in _TEAMS for cell in listed) < 2 or not _is_one_list(listed):
+    if sum(cell.tag in _TEAMS for cell in listed) < 2 or not _is_one_list(cells, at, last):
         return None
     while at > least and listed[0].has("prep", "of") and "former" not in cells[at].categories:
         if cells[at].categories.isdisjoint(MODIFIERS) and cells[at].key != "-":
@@ -32,7 +32,9 @@ def _is_joint(cell: Node) -> bool:
     return cell.key in (",", "-", "/") or cell.has("conjunctions") or cell.has("prep", "of")
 
 
-def _is_one_list(cells: list[Node]) -> bool:
-    """Whether no comma parts the last two: behind "Harkin, ex-Hull," another phrase begins."""
-    partings = [cell.key for cell in cells if cell.key in (",", "/") or cell.has("conjunctions")]
-    return bool(partings) and partings[-1] != ","
+def _is_one_list(cells: list[Node], opener: int, last: int) -> bool:
+    """A comma parts the last two in "Former Hull, Leeds striker X"; behind "Harkin, ex-Hull," it ends a phrase."""
+    partings = [cell.key for cell in cells[opener + 1 : last] if cell.key in (",", "/") or cell.has("conjunctions")]
+    is_set_off = opener > 0 and cells[opener - 1].key == ","
+    has_noun = not cells[last + 1].categories.isdisjoint(MODIFIERS)
+    return bool(partings) and (partings[-1] != "," or (has_noun and not is_set_off))

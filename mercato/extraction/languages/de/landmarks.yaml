@@ -1,6 +1,6 @@
 # Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
 lists:
-  kin: ["bruder", "schwester", "sohn", "tochter", "cousin", "neffe", "enkel", "kumpel", "freund", "mitspieler", "ex-mitspieler", "teamkollege", "teamkollegen", "landsmann", "schützling", "entdecker"]
+  kin: ["fan", "bruder", "schwester", "sohn", "tochter", "cousin", "neffe", "enkel", "kumpel", "freund", "mitspieler", "ex-mitspieler", "teamkollege", "teamkollegen", "landsmann", "schützling", "entdecker"]
   which: ["kleiner", "kleinen", "jüngerer", "jüngeren"]
 landmarks:
   associates:

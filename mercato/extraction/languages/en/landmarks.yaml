@@ -1,6 +1,6 @@
 # Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
 lists:
-  kin: ["brother", "sister", "son", "daughter", "cousin", "nephew", "grandson", "twin", "half-brother", "friend", "pal", "team-mate", "teammate", "ex-teammate", "compatriot", "namesake", "protege", "protégé", "mentor"]
+  kin: ["girlfriend", "brother", "sister", "son", "daughter", "cousin", "nephew", "grandson", "twin", "half-brother", "friend", "pal", "team-mate", "teammate", "ex-teammate", "compatriot", "namesake", "protege", "protégé", "mentor"]
   which: ["former", "old", "younger", "little", "older", "elder", "teenage", "eldest", "youngest", "best", "close"]
 landmarks:
   associates:
@@ -12,3 +12,12 @@ landmarks:
     - "<person> 's|'? understudy|lookalike|clone"
     - "the|'|\"|‘|“ next|new|<demonym> <person> '|\"|”"
     - "the next|new <person> .|,|from|after|as"
+    - "<person> alternative|upgrade .|,"
+    - "their own <person> .|,"
+    - "praised|recommended|endorsed by <person>"
+    - "who outscored|discovered|mentored <person>"
+  opponents:
+    - "<club> 's|' next|title|<competition>? rivals|opponents|neighbours"
+    - "<club> opponents|conquerors|tormentor"
+  contests:
+    - "race|chase|battle|hunt|pursuit|rivals_for|rivals_to|rivals_over"

@@ -17,12 +17,6 @@ before_clubs:
 behind_clubs:
   - "born"
   - "native"
-# Another club is known by this one, unless a word of `races` follows: then both want the player.
-behind_rivals:
-  - "conquerors|opponents"
-  - "' rivals|opponents|neighbours"
-  - "' s rivals|opponents|neighbours"
-races: ["for|race|chase"]
 before_people:
   - "sponsor|sponsors"
   - "compared|likened to|with"

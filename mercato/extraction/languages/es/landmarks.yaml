@@ -1,6 +1,6 @@
 # Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
 lists:
-  kin: ["hermano", "hermana", "hijo", "hija", "primo", "sobrino", "nieto", "amigo", "compañero", "excompañero", "socio", "compatriota", "pupilo", "descubridor", "suplente"]
+  kin: ["cuñado", "verdugo", "hermano", "hermana", "hijo", "hija", "primo", "sobrino", "nieto", "amigo", "compañero", "excompañero", "socio", "compatriota", "pupilo", "descubridor", "suplente"]
   which: ["menor", "mayor", "pequeño", "íntimo"]
 landmarks:
   associates:
@@ -10,3 +10,10 @@ landmarks:
     - "clon de <person>"
     - "el|un|al|del|'|\"|‘|“|« nuevo <person> .|,|:|'|\"|”|»"
     - "'|\"|‘|“|« <person> <demonym> '|\"|”|»"
+    - "su|otro <person> .|,|:"
+    - "elogiado|recomendado|avalado por <person>"
+  opponents:
+    - "rival|archirrival|adversario directo|europeo? del|de <club>"
+  contests:
+    - "puja|carrera|operación|pugna"
+    - "<club> por|para|en_el_fichaje .. <person>"

@@ -8,11 +8,6 @@ before_clubs:
   - "doblete|gol|goles|triplete|trick al|ante|contra"
   - "partido|encuentro|amistoso|derrota|victoria|empate|triunfo|casa|marcó|lesionado ante|contra"
   - "partido|encuentro|amistoso|derrota|victoria|empate|triunfo frente al|a"
-# Another club is known by this one, unless a word of `races` follows: then both want the player.
-before_rivals:
-  - "rival|archirrival|adversario del|de"
-  - "rival directo|europeo del|de"
-races: ["por|para|puja|carrera|fichaje"]
 before_people:
   - "patrocinador|patrocinadora"
   - "comparado|comparada|comparan|comparación|comparaciones con"

@@ -6,12 +6,6 @@ before_clubs:
   - "frère|père|fils|jumeau joue|évolue|jouait à|au"
   - "match|rencontre|amical|défaite|victoire|nul|but|doublé|triplé|buteur|marqué|domicile contre"
   - "match|rencontre|amical|défaite|victoire|nul|but|doublé|triplé|buteur|marqué face à|au"
-# Another club is known by this one, unless a word of `races` follows: then both want the player.
-before_rivals:
-  - "adversaire de|d'|du"
-  - "un concurrent|rival de|d'|du"
-  - "concurrent|rival direct de|d'|du"
-races: ["pour|course|dossier"]
 before_people:
   - "sponsor|équipementier"
   - "comparé|comparée|compare à"

@@ -9,11 +9,6 @@ before_clubs:
   - "doppietta|tripletta|gol|rete|poker al|alla|all'|allo|contro"
   - "partita|gara|match|amichevole|sconfitta|vittoria|pareggio|successo|casa|segno|segnato contro"
   - "sconfitta|pareggio con"
-# Another club is known by this one, unless a word of `races` follows: then both want the player.
-before_rivals:
-  - "avversario|avversaria|eurorivale del|della|dell'|dello"
-  - "una|diretta rivale|concorrente del|della|dell'|dello"
-races: ["per|corsa"]
 before_people:
   - "sponsor"
   - "paragonato|paragonata a|ad"

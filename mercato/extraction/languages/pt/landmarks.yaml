@@ -1,6 +1,6 @@
 # Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
 lists:
-  kin: ["irmão", "irmã", "filho", "filha", "primo", "sobrinho", "neto", "amigo", "companheiro", "ex-companheiro", "colega", "ex-colega", "parceiro", "compatriota", "pupilo", "ex-pupilo", "reserva", "suplente"]
+  kin: ["fã", "parça", "cunhado", "irmão", "irmã", "filho", "filha", "primo", "sobrinho", "neto", "amigo", "companheiro", "ex-companheiro", "colega", "ex-colega", "parceiro", "compatriota", "pupilo", "ex-pupilo", "reserva", "suplente"]
   which: ["mais novo", "mais velho", "caçula"]
 landmarks:
   associates:
@@ -10,3 +10,11 @@ landmarks:
     - "sósia|clone de <person>"
     - "o|um|do|no|pelo|'|\"|‘|“|« novo <person> .|,|:|'|\"|”|»"
     - "'|\"|‘|“|« <person> <demonym> '|\"|”|»"
+    - "sombra para <person>"
+    - "elogiado|recomendado|indicado por <person>"
+    - "que jogou|atuou com <person>"
+  opponents:
+    - "adversário|adversária|rival|arquirrival|algoz do|da <club>"
+  contests:
+    - "disputa|corrida|briga"
+    - "<club> por|pelo|pela|para|na_contratação|nas_negociações|no_interesse .. <person>"

@@ -8,10 +8,6 @@ before_clubs:
   - "derrota|empate|casa com"
   - "jogo|partida|derrota|vitória|empate|golo|gol|bis frente ao|à|a"
   - "marcou|bisou ao|à|contra"
-# Another club is known by this one, unless a word of `races` follows: then both want the player.
-before_rivals:
-  - "adversário|adversária|rival|arquirrival do|da"
-races: ["por|pelo|pela|disputa|corrida|briga|contratação|para"]
 before_people:
   - "patrocinador|patrocinadora"
   - "comparado|comparada a|com"
