@@ -47,6 +47,8 @@ def test_the_famous_one_does_not_move(language: str, text: str) -> None:
         ("en", "Haaland's brother says he will join Real Madrid.", "Haaland"),
         ("en", "Real Madrid hold talks with Haaland's brother.", "Haaland"),
         ("it", "Il fratello di Leao arriva a Milano per il rinnovo con il Milan.", "Leao"),
+        ("it", "Serve un nuovo Calhanoglu: il turco è vicino al Galatasaray.", "Calhanoglu"),
+        ("de", "Mainz holt Hollbeck - Backup für das Tor", "Hollbeck"),
         ("it", "Il Genoa vuole di nuovo Haaland.", "Haaland"),
     ],
 )

@@ -8,14 +8,17 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 
-from mercato.extraction.learned.odds import COURTING, Odds
+from mercato.extraction.learned.odds import Odds
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS
+from mercato.extraction.steps.event import Event
+from mercato.model import STEP_KINDS, ClaimKind
 
-# Who wants or talks may do so as the player's agent.
+# Who gets an offer, wants or talks may do so as the player's agent.
+_WANTING = frozenset({"acquire", "pursue", "interest"})
 _MOVING = frozenset({"join", "leave", "link", "radar", "renew", "agree", "acquire"})
 _BETWEEN = 2  # words between a step and who takes it: "sign a former"
 
@@ -38,23 +41,32 @@ def _clubs(odds: Odds, marks: Sequence[Wording]) -> None:
 
 def _people(odds: Odds, marks: Sequence[Wording]) -> None:
     for wording in marks:
-        if (being := wording.last(Being)) is None:
+        being = wording.last(Being)
+        if being is None or " - " in odds.trace.text[wording.start : wording.end]:  # a dash makes no compound
             continue
-        names = (one for one in odds.candidates.mentions[being] if one.hides > one.start)
-        is_anothers = wording.name == "stand_ins" or _takes_a_step(odds.trace, wording)
-        if is_anothers and all(meets(name.start, name.end, marks) for name in names):
-            for at in odds.his[being]:
+        others = [one for one in odds.candidates.mentions[being] if not meets(one.start, one.end, marks)]
+        if wording.name == "associates":  # a later "he" is the cousin
+            is_idle = _takes_a_step(odds.trace, wording) and all(one.hides == one.start for one in others)
+        else:  # a club seeks a stand-in because the player goes, and renews with one who is "a new man"
+            goes_on = any(step.span[0] >= wording.end for step in _steps(odds.trace, wording))
+            is_idle = not (others or goes_on or odds.likely(being, ClaimKind.STAY))
+        for at, candidate in odds.his[being].items():
+            if is_idle and candidate.kind in STEP_KINDS:
                 odds.claimed[at] = -math.inf
+
+
+def _steps(trace: Trace, wording: Wording) -> list[Event]:
+    return [event for event in trace.sentences[wording.sentence].events if event.frame != "none"]
 
 
 def _takes_a_step(trace: Trace, associate: Wording) -> bool:
     """Whether he is wanted or moves himself; as often a brother only speaks for the player."""
-    steps = [event for event in trace.sentences[associate.sentence].events if event.frame != "none"]
+    steps = _steps(trace, associate)
     before = [step for step in steps if step.span[0] < associate.start]
     behind = [step for step in steps if step.span[1] > associate.end]
-    if before and before[-1].frame in COURTING:
+    if before and before[-1].frame in _WANTING:
         gap = trace.text[before[-1].span[1] : associate.start]
-        return len(gap.split()) <= _BETWEEN and CLAUSE_MARKS.isdisjoint(gap)
+        return not behind and len(gap.split()) <= _BETWEEN and CLAUSE_MARKS.isdisjoint(gap)
     if len(behind) != 1 or behind[0].frame not in _MOVING:
         return False  # "arrives in town for the renewal"
     auxiliaries = trace.language.words["be"] | trace.language.words["have"] | {","}

@@ -7,5 +7,5 @@ landmarks:
     - "<person> 's|-? [which]? [kin]"
     - "[kin] von <person>"
   stand_ins:
-    - "<person> -? backup|back-up|vertreter|klon|double"
-    - "neue|neuen|neuer|nächste|nächsten <person> .|,|:|\"|“"
+    - "<person> - backup|back-up|klon|double"
+    - "neue|neuen|nächste|nächsten <person> .|,|:|\"|“"

@@ -2,6 +2,7 @@
 lists:
   kin: ["girlfriend", "brother", "sister", "son", "daughter", "cousin", "nephew", "grandson", "twin", "half-brother", "friend", "pal", "team-mate", "teammate", "ex-teammate", "compatriot", "namesake", "protege", "protégé", "mentor"]
   which: ["former", "old", "younger", "little", "older", "elder", "teenage", "eldest", "youngest", "best", "close"]
+  player: ["player", "striker", "forward", "winger", "midfielder", "defender", "keeper", "star", "talent", "teenager", "wonderkid"]
 landmarks:
   associates:
     - "<person> 's|' [which]? [kin]"
@@ -10,14 +11,13 @@ landmarks:
     - "<person> , the? [which]? [kin] of <person>"
   stand_ins:
     - "<person> 's|'? understudy|lookalike|clone"
-    - "the|'|\"|‘|“ next|new|<demonym> <person> '|\"|”"
-    - "the next|new <person> .|,|from|after|as"
-    - "<person> alternative|upgrade .|,"
+    - "'|\"|‘|“ next|new|<demonym> <person> '|\"|”"
+    - "the next|new <person> '|\"|”|.|,|from|after|as"
     - "their own <person> .|,"
-    - "praised|recommended|endorsed by <person>"
+    - "[player] praised|recommended|endorsed by <person>"
     - "who outscored|discovered|mentored <person>"
   opponents:
     - "<club> 's|' next|title|<competition>? rivals|opponents|neighbours"
     - "<club> opponents|conquerors|tormentor"
   contests:
-    - "race|chase|battle|hunt|pursuit|rivals_for|rivals_to|rivals_over"
+    - "race|chase|battle|hunt|pursuit|fight|hijack|rivals_for|rivals_in|rivals_to|rivals_over"

@@ -2,6 +2,7 @@
 lists:
   kin: ["cuñado", "verdugo", "hermano", "hermana", "hijo", "hija", "primo", "sobrino", "nieto", "amigo", "compañero", "excompañero", "socio", "compatriota", "pupilo", "descubridor", "suplente"]
   which: ["menor", "mayor", "pequeño", "íntimo"]
+  player: ["jugador", "delantero", "extremo", "central", "portero", "talento", "joven"]
 landmarks:
   associates:
     - "[kin] [which]? de <person>"
@@ -11,9 +12,9 @@ landmarks:
     - "el|un|al|del|'|\"|‘|“|« nuevo <person> .|,|:|'|\"|”|»"
     - "'|\"|‘|“|« <person> <demonym> '|\"|”|»"
     - "su|otro <person> .|,|:"
-    - "elogiado|recomendado|avalado por <person>"
+    - "[player] elogiado|recomendado|avalado por <person>"
   opponents:
     - "rival|archirrival|adversario directo|europeo? del|de <club>"
   contests:
-    - "puja|carrera|operación|pugna"
-    - "<club> por|para|en_el_fichaje .. <person>"
+    - "puja|lucha|pelea|carrera|operación|pugna"
+    - "<club> por|para|en_el_fichaje"

@@ -2,22 +2,22 @@
 lists:
   kin: ["cognato", "fratello", "fratellino", "sorella", "figlio", "figlia", "cugino", "nipote", "gemello", "amico", "compagno", "connazionale", "pupillo", "scopritore", "omonimo"]
   which: ["minore", "maggiore", "di squadra", "di nazionale"]
+  player: ["attaccante", "difensore", "centrocampista", "portiere", "bomber", "talento", "gioiello"]
 landmarks:
   associates:
     - "[kin] [which]? di <person>"
     - "<person> , il? [kin] [which]? di <person>"
   stand_ins:
     - "sosia|clone di <person>"
-    - "un|come|da vice -? <person>"
+    - "un vice -? <person>"
     - "vice - <person>"
     - "cerca|caccia|trovato|scelto il|al vice <person>"
     - "il|un|al|sul|del|'|\"|‘|“|« nuovo <person> .|,|:|'|\"|”|»"
-    - "attaccante|difensore|centrocampista|colpo|operazione alla <person>"
-    - "un altro <person> .|,|:"
-    - "consigliato|elogiato|benedetto da <person>"
+    - "[player]|colpo|operazione alla <person>"
+    - "[player] consigliato|elogiato|benedetto da <person>"
   opponents:
     - "avversario|avversaria|eurorivale|giustiziere del|della|dell'|dello <club>"
     - "una|diretta rivale|concorrente del|della|dell'|dello <club>"
   contests:
     - "corsa|duello|asta"
-    - "<club> per|su .. <person>"
+    - "<club> per|su"

@@ -1,7 +1,8 @@
 # Words that tell of a stranger by a known name; written as the wordings of wordings.yaml.
 lists:
-  kin: ["fã", "parça", "cunhado", "irmão", "irmã", "filho", "filha", "primo", "sobrinho", "neto", "amigo", "companheiro", "ex-companheiro", "colega", "ex-colega", "parceiro", "compatriota", "pupilo", "ex-pupilo", "reserva", "suplente"]
+  kin: ["fã", "parça", "cunhado", "irmão", "irmã", "filho", "filha", "primo", "sobrinho", "neto", "amigo", "companheiro", "ex-companheiro", "colega", "ex-colega", "parceiro", "compatriota", "pupilo", "ex-pupilo", "suplente"]
   which: ["mais novo", "mais velho", "caçula"]
+  player: ["jogador", "atacante", "avançado", "meia", "médio", "volante", "zagueiro", "lateral", "goleiro", "jovem"]
 landmarks:
   associates:
     - "[kin] [which]? de <person>"
@@ -11,10 +12,10 @@ landmarks:
     - "o|um|do|no|pelo|'|\"|‘|“|« novo <person> .|,|:|'|\"|”|»"
     - "'|\"|‘|“|« <person> <demonym> '|\"|”|»"
     - "sombra para <person>"
-    - "elogiado|recomendado|indicado por <person>"
-    - "que jogou|atuou com <person>"
+    - "[player] elogiado|recomendado|indicado por <person>"
+    - "[player] que jogou|atuou com <person>"
   opponents:
-    - "adversário|adversária|rival|arquirrival|algoz do|da <club>"
+    - "adversário|adversária|rival|arquirrival do|da <club>"
   contests:
-    - "disputa|corrida|briga"
-    - "<club> por|pelo|pela|para|na_contratação|nas_negociações|no_interesse .. <person>"
+    - "disputa|luta|tentativa|negociação|pela_contratação|corrida|briga"
+    - "<club> por|pelo|pela|para|na_contratação|nas_negociações|no_interesse"
