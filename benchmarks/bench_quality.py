@@ -49,6 +49,7 @@ SETS = {
     "held_out/tenures": "corpus, tenures",
     "held_out/anaphors": "corpus, anaphors",
     "held_out/backgrounds": "corpus, backgrounds",
+    "held_out/landmarks": "corpus, landmarks",
     "held_out/leads": "corpus, leads",
 }
 FIGURES = {

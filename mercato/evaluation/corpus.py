@@ -217,7 +217,7 @@ def doubts(annotated: AnnotatedText) -> Iterator[str]:
     seen = set()
     for claim in annotated.claims:
         surname = fold(claim["person"]).split()[-1]
-        if f" {surname} " not in folded:
+        if f" {surname} " not in folded and f" {surname}s " not in folded:  # or in the German genitive
             yield f"{annotated.id}: no {claim['person']!r} in the text"
         for source in claim["sources"]:
             if fold(source).split()[-1] not in joined:
