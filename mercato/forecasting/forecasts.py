@@ -20,7 +20,6 @@ from mercato.forecasting.model import Model, interval
 from mercato.forecasting.signals import Signal
 from mercato.model import Stage
 from mercato.model.counting import counted
-from mercato.register import WindowKind
 from mercato.register.seasons import SeasonWindow
 
 STALE_DAYS = 90
@@ -95,23 +94,16 @@ def forecast(model: Model, case: Case) -> Forecast:
 
 
 def _held(case: Case) -> tuple[Case, tuple[Reason, ...]]:
-    """Where a move is done, or agreed for a summer to come: the case on its last day with news, and a line on that.
+    """Where a move stands as done for the window: the case on its last day with news, and a line on that.
 
     Chances fall with silence because talk that leads somewhere goes on. Of a move that is done nobody talks on.
     On a day with news, which alone a backtest judges, the case is as it was.
     """
     last = max(report.day for report in case.reports)
     done = any(d.word.stage is Stage.DONE and d.is_settled for d in case.destinations)
-    waits = any(d.is_agreed_ahead and _is_before_summer(case.day, d.window) for d in case.destinations)
-    if not (done or waits) or last == case.day:
+    if not done or last == case.day:
         return case, ()
-    what = "a move reported as done" if done else "a deal that waits for its window"
-    return replace(case, day=last), (Reason("held", 1.0, f"as on {last}: {what} does not fade"),)
-
-
-def _is_before_summer(day: date, window: SeasonWindow) -> bool:
-    """Before a winter nothing is held: there a chance rises as the window nears."""
-    return window.kind is WindowKind.SUMMER and day < window.opens
+    return replace(case, day=last), (Reason("held", 1.0, f"as on {last}: a move reported as done does not fade"),)
 
 
 def too_little(case: Case) -> str:

@@ -148,11 +148,10 @@ def test_a_contract_that_is_renewed_no_longer_runs_out(stage, waits):
     assert ("runs out in the summer" in sentences(claims, window=WINTER)) is waits
 
 
-def test_a_pre_contract_is_no_early_talk_and_does_not_fade_until_its_window_opens():
+def test_a_pre_contract_is_no_early_talk():
     summer = {"window": "2022-summer"}
     agreed, later = said(ANN, "Bexley", january(5), Stage.AGREED, **summer), date(2022, 3, 20)
     assert "before the window opens" not in sentences([agreed], **summer)
-    assert chance([agreed], day=later, **summer) == chance([agreed], **summer)
     on_the_eve = said(ANN, "Bexley", date(2022, 6, 9), Stage.AGREED, **summer)
     assert chance([agreed], **summer) == pytest.approx(chance([on_the_eve], **summer))
     denied = said(ANN, "Bexley", january(8), Stage.DENIED, **summer)
@@ -160,3 +159,12 @@ def test_a_pre_contract_is_no_early_talk_and_does_not_fade_until_its_window_open
     assert "before the window opens" in sentences([said(ANN, "Bexley", later, Stage.AGREED)], **summer)
     in_may = said(ANN, "Bexley", date(2022, 5, 25), Stage.AGREED, **summer)
     assert chance([in_may], day=date(2022, 8, 10), **summer) < chance([in_may], **summer)
+
+
+def test_an_old_pre_contract_keeps_no_rival_fresh_and_nothing_jumps_as_the_window_opens():
+    summer = {"window": "2022-summer"}
+    agreed = said(ANN, "Corby", january(5), Stage.AGREED, **summer)
+    eve, opens = date(2022, 6, 9), date(2022, 6, 10)
+    for before, stage in (([], Stage.AGREED), ([agreed], Stage.ADVANCED)):
+        claims = [*before, said(ANN, "Bexley", date(2022, 3, 20), stage, **summer)]
+        assert chance(claims, day=eve, **summer) == pytest.approx(chance(claims, day=opens, **summer), abs=0.01)
