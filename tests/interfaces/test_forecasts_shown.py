@@ -46,3 +46,11 @@ def test_a_persons_nearest_window_comes_first(at_home):
     at_home.say("2025-01-02", "Bild", move(ADA, "Ajax", "Roma"))
     rows = at_home.rows("forecast", ADA, "--as-of", "2025-01-03")
     assert [row["window"] for row in rows] == ["2025-winter", "2025-summer"]
+
+
+def test_talk_of_a_recall_which_no_forecast_heeds_makes_none_old(at_home, forecast_at):
+    at_home.say("2099-07-01", "Marca", move(ADA, "Arsenal", "Roma"))
+    forecast_at("2099-07-02T09:00")
+    at_home.say("2099-07-02T10:00:00Z", "Bild", move(ADA, "Roma", "Ajax", loan_return=True))
+    forecast_at("2099-07-02T11:00")
+    assert "before the latest news" not in at_home.page(f"/person/{ADA}")

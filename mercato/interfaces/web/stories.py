@@ -182,7 +182,7 @@ def _one_person(
         "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
         "forecast": said,
-        "is_behind": said and any(said.is_behind(rumour) for rumour in found if rumour.window == said.window),
+        "is_behind": said and any(said.is_behind(r) for r in found if r.window == said.window and not r.loan_return),
         "pages": {club: r.id for r in found if said and r.window == said.window for club in (r.club, filed(r.club))},
     }
 
