@@ -90,7 +90,7 @@ class Judged:
 
 def judged(verdicts: Iterable[Verdict], names: Names) -> Judged:
     """What verdicts in force come to. One on a name holds for whom the register has got under that name since."""
-    last = _last_words(verdicts, names)
+    last = last_words(verdicts, names)
     parent: dict[str, str] = {}
 
     def root(key: str) -> str:
@@ -107,7 +107,7 @@ def judged(verdicts: Iterable[Verdict], names: Names) -> Judged:
     return Judged(same, tuple(dict.fromkeys((root(a), root(b)) for a, b in apart)), parent)
 
 
-def _last_words(verdicts: Iterable[Verdict], names: Names) -> list[Verdict]:
+def last_words(verdicts: Iterable[Verdict], names: Names) -> list[Verdict]:
     """Of the verdicts on one pair the latest."""
     return list({frozenset(_pair_now(v, names)): v for v in sorted(verdicts, key=lambda v: v.number)}.values())
 
@@ -148,7 +148,8 @@ def give(ledger: Ledger, names: Names, kind: VerdictKind, one: str, other: str, 
     if against and one != other:
         if kind is VerdictKind.APART:
             key = judged(held, names).key
-            against = {v.number for v in held if v.kind is VerdictKind.SAME and key(v.one) == key(one)}
+            merges = (v for v in last_words(held, names) if v.kind is VerdictKind.SAME)
+            against = {v.number for v in merges if key(v.one) == key(one)}
         raise Misused(
             f"That goes against verdicts in force ({', '.join(map(str, sorted(against)))}). "
             "`mercato merge --list` shows them, `mercato merge --undo NUMBER` takes one back."
@@ -159,7 +160,7 @@ def give(ledger: Ledger, names: Names, kind: VerdictKind, one: str, other: str, 
 def _void_splits(held: Sequence[Verdict], names: Names) -> set[int]:
     """The numbers of the splits whose two are one by merges."""
     key = judged(held, names).key
-    splits = (v for v in _last_words(held, names) if v.kind is VerdictKind.APART)
+    splits = (v for v in last_words(held, names) if v.kind is VerdictKind.APART)
     return {v.number for v in splits if len({*map(key, _pair_now(v, names))}) == 1}
 
 

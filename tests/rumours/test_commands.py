@@ -368,3 +368,15 @@ def test_a_rumour_tells_that_its_condition_has_come_true(run: Run, tmp_path: Pat
 def test_a_club_shows_all_of_a_past_window(run: Run, day: str, is_past: bool) -> None:
     asked = ("club", "Juventus", "--window", "2025-summer", "--as-of", day)
     assert (run(*asked).stdout == run(*asked, "--all").stdout) is is_past
+
+
+def test_a_verdict_is_not_listed_while_a_later_one_overrules_it(run: Run) -> None:
+    def listed() -> list[object]:
+        return [verdict["number"] for verdict in rows(run("merge", "--list", "--json"))]
+
+    run("merge", "Zizou Novak", "Jan Novak")
+    run("merge", "Ada Novello", "Adda Novello")
+    run("split", "Jan Novak", "Zizou Novak")
+    assert listed() == [2, 3]
+    run("merge", "--undo", "3")
+    assert listed() == [1, 2]

@@ -116,11 +116,12 @@ def _list(ledger_file: Path | str | None, as_json: bool) -> None:
 
     from mercato.register import load_register
     from mercato.rumours.names import Names
-    from mercato.rumours.verdicts import verdicts, with_ids_now
+    from mercato.rumours.verdicts import last_words, verdicts, with_ids_now
 
     names = Names(load_register())
     with open_ledger(ledger_file) as ledger:
-        found = [with_ids_now(verdict, names) for verdict in verdicts(ledger.database)]
+        in_force = last_words(verdicts(ledger.database), names)
+    found = [with_ids_now(verdict, names) for verdict in sorted(in_force, key=lambda verdict: verdict.number)]
     if as_json:
         for verdict in found:
             print_json(msgspec.to_builtins(verdict))
