@@ -58,7 +58,9 @@ def is_told_as_return(entries: Sequence[Entry]) -> bool:
 
 
 def purchase_price(entries: Sequence[Entry], reports: Iterable[Report]) -> SaidFee | None:
-    """For how much a loan may or must become a sale, as last said."""
+    """For how much a loan may or must become a sale, as last said; not what was said before it became a plain one."""
+    if (forms := deals_of(entries))[1:] and forms[0] is Deal.LOAN:
+        entries = list(takewhile(lambda entry: entry.claim.deal in (None, Deal.LOAN), reversed(entries)))[::-1]
     said = (
         SaidFee(sum_.low, sum_.high, sum_.currency, sum_.kind, origin, claim.id, day)
         for claim, origin, day in _latest_first(entries, reports)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonRef
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, Money, MoneyKind, PersonRef
 from mercato.model.reports import Newness
 from mercato.model.rumours import Rumour
 from mercato.register import Register
@@ -255,3 +255,15 @@ def test_a_bare_loan_after_a_refused_obligation_is_another_offer(ledger: Ledger,
     tell(ledger, ("01", "Marca", step("rejected", deal=Deal.LOAN_OBLIGATION)))
     tell(ledger, ("12", "Marca", step("agreed", deal=Deal.LOAN)))
     assert only(ledger, register).deals == (Deal.LOAN, Deal.LOAN_OBLIGATION)
+
+
+@pytest.mark.parametrize(
+    ("stage", "deal", "is_shown"),
+    [("rejected", Deal.LOAN, False), ("bid", Deal.LOAN, True), ("rejected", Deal.LOAN_OPTION, True)],
+)
+def test_the_price_of_an_option_goes_with_it(
+    ledger: Ledger, register: Register, stage: str, deal: Deal, is_shown: bool
+) -> None:
+    offer = step(stage, deal=Deal.LOAN_OPTION) | {"fee": Money(2e7, 2e7, "EUR", MoneyKind.OPTION)}
+    tell(ledger, ("01", "Marca", offer), ("12", "Marca", step("agreed", deal=deal)))
+    assert (only(ledger, register).purchase is not None) is is_shown
