@@ -5,7 +5,6 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Iterator
-from itertools import takewhile
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -17,6 +16,7 @@ from mercato.sources.canonical import leads_away, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
+from mercato.sources.figures import CAPTION_MARK, keep_captions, keep_posts
 from mercato.sources.inline_tags import untag_sentences
 from mercato.sources.language import language_code, language_despite
 from mercato.sources.live_blogs import join_posts
@@ -25,21 +25,20 @@ from mercato.sources.mending import ungarbled
 from mercato.sources.normalise import normalise
 from mercato.sources.other_stories import comments, drop_links, drop_next_articles, teasers
 from mercato.sources.page_head import PageHead, read_head
-from mercato.sources.pieces import MAX_CAPTION, Piece, cut
+from mercato.sources.pieces import Piece, cut
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.tables import lines_of, repeat_spanning_cells
 
-# A character of the private use area, which no text means: it carries "this was a caption" through the main text
-# extraction, which knows no captions.
-_CAPTION_MARK = "\ue0ca"
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
 _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
 # The extraction of the main text knows these styles too, but only in their usual spelling.
 _NOT_SHOWN = re.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", re.IGNORECASE)
-_LEVELS_TO_PICTURE = 3
-_IN_FRAME = 3  # elements: the post, its script, a caption
-_CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd", "dt", "td")
+# What has a label or leads somewhere is not the tooltip, but the name that opens it.
+_HUNG_ON = (
+    "descendant::*[@role='tooltip' and not(@title or @aria-label or @href)"
+    " or self::template[ancestor::p] or self::sup[a[starts-with(@href, '#')]]]"
+)
 _WHITE = re.compile(r"\s+")
 _Part = tuple[BlockKind | None, str]
 
@@ -80,7 +79,7 @@ def published_in(data: bytes, name: str, declared: Declared, charset: str | None
 
 
 def _decoded(data: bytes, name: str, charset: str | None) -> str:
-    return ungarbled(decode(data, name, charset, page_charset(data))).replace(_CAPTION_MARK, "")
+    return ungarbled(decode(data, name, charset, page_charset(data))).replace(CAPTION_MARK, "")
 
 
 def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_Part], str | None]:
@@ -99,8 +98,8 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         _drop_hidden(tree)  # only now: date and author are often declared there
         join_posts(tree)
         drop_links(tree)
-        _keep_captions(tree)
-        _keep_posts(tree)
+        keep_captions(tree)
+        keep_posts(tree)
         untag_sentences(tree)
         repeat_spanning_cells(tree)
         return head, _main_parts(tree, address), tree.get("lang")
@@ -142,7 +141,7 @@ def _drop_hidden(tree: Any) -> None:
 
     A `div` stays, and a `template` outside a paragraph: a page that comes in parts first hides its article in one.
     """
-    for element in tree.xpath("//*[@role='tooltip'] | //template[ancestor::p] | //sup[a[starts-with(@href, '#')]]"):
+    for element in tree.xpath(_HUNG_ON):
         element.clear(keep_tail=True)
     for element in list(tree.iter("p", "li", "span")):
         if element.get("hidden") in ("", "hidden") or _NOT_SHOWN.search(element.get("style") or ""):
@@ -165,56 +164,6 @@ def _own_only(tree: Any) -> Any:
         if parent is not None:
             parent.remove(element)
     return bare
-
-
-def _keep_captions(tree: Any) -> None:
-    """Turn captions into marked paragraphs, as figures are dropped with what is in them."""
-    for caption in list(tree.iter("figcaption", *_CAPTION_TAGS)):
-        if caption.tag != "figcaption" and not _is_called_caption(caption):
-            continue
-        words = " ".join("".join(caption.itertext()).split())
-        place = _picture_of(caption)
-        parent = place.getparent()
-        if not words or len(words) > MAX_CAPTION or parent is None:
-            continue
-        paragraph = caption.makeelement("p")
-        paragraph.text = _CAPTION_MARK + words
-        parent.insert(parent.index(place), paragraph)
-        if place is caption:
-            paragraph.tail, caption.tail = caption.tail, None
-            parent.remove(caption)
-        elif caption.tag != "figcaption":
-            caption.clear(keep_tail=True)  # a table, for one, is not dropped
-
-
-def _keep_posts(tree: Any) -> None:
-    """Take quoted posts out of the frames that editors put around them, which are dropped with what is in them."""
-    for post in tree.xpath("//blockquote[contains(@class, 'twitter-tweet')]"):
-        if frames := list(takewhile(_is_frame, post.iterancestors())):
-            frames[-1].addprevious(post)
-
-
-def _is_frame(element: Any) -> bool:
-    """Whether an element is a figure or an embedding. One with paragraphs may be the article ("has-embeds")."""
-    is_embedding = element.tag == "div" and "embed" in (element.get("class") or "").lower()
-    return element.tag == "figure" or (is_embedding and len(element) <= _IN_FRAME and element.find("p") is None)
-
-
-def _picture_of(caption: Any) -> Any:
-    """The element that holds picture and caption together, else the caption itself."""
-    near = list(caption.iterancestors())[:_LEVELS_TO_PICTURE]
-    return next((one for one in reversed(near) if one.tag in ("figure", "dl") or _says_caption(one)), caption)
-
-
-def _says_caption(element: Any) -> bool:
-    return cues().caption_class.search(element.get("class") or "") is not None
-
-
-def _is_called_caption(element: Any) -> bool:
-    """Whether an element's class says caption, and it is the caption itself rather than what holds picture and text."""
-    if not _says_caption(element):
-        return False
-    return all(inner is element for inner in element.iter("img", "video", "p", "div", "figcaption"))
 
 
 def _parts(body: Any) -> Iterator[_Part]:
@@ -259,9 +208,9 @@ def _part(kind: BlockKind | None, words: str) -> Iterator[_Part]:
     lines = [" ".join(line.split()) for line in words.split("\n")]
     # A break in running text parts two paragraphs, as in columns of short news; elsewhere it only folds a line.
     for line in lines if kind is None else [" ".join(filter(None, lines))]:
-        bare = line.replace(_CAPTION_MARK, "").strip()
+        bare = line.replace(CAPTION_MARK, "").strip()
         if bare:
-            yield (BlockKind.CAPTION if line.startswith(_CAPTION_MARK) else kind), bare
+            yield (BlockKind.CAPTION if line.startswith(CAPTION_MARK) else kind), bare
 
 
 def _with_title(title: str, parts: list[_Part], description: str | None) -> list[_Part]:

@@ -34,9 +34,22 @@ def untag_sentences(tree: Any) -> None:
 
 def _is_inside_sentence(element: Any) -> bool:
     """A button or a time behind the last stop, or between two sentences, is rather the page's own."""
-    words, tail = element.text_content(), element.tail or ""
-    goes_on = tail.startswith(tuple(",.)'’")) or _SMALL_WORD.match(tail) is not None
-    return len(words) <= _LONGEST and (element.tag == "a" or goes_on) and element.get("aria-hidden") != "true"
+    if not (element.tag == "a" or goes_on(element)) or element.get("aria-hidden") == "true":
+        return False
+    return len(element.text_content()) <= _LONGEST
+
+
+def goes_on(element: Any) -> bool:
+    """Whether what follows an element is the rest of a sentence."""
+    tail = element.tail or ""
+    return tail.startswith(tuple(",.)'’")) or _SMALL_WORD.match(tail) is not None
+
+
+def words_before(element: Any) -> str:
+    """The text between an element and the tag before it."""
+    if (previous := element.getprevious()) is not None:
+        return previous.tail or ""
+    return getattr(element.getparent(), "text", None) or ""
 
 
 def _is_prose(holder: Any) -> bool:

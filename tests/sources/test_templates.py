@@ -75,3 +75,47 @@ def test_a_page_out_of_the_web_archive_is_its_sites(host: str, outlet: str) -> N
     head = f'<link rel="canonical" href="https://{host}/web/20250704101010/https://www.desk.example/sport/2">'
     page = f"<html><head>{head}</head><body><article><p>{PROSE} {MORE}</p></article></body></html>"
     assert document_from_html(page.encode(), key="test").outlet == outlet
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<div class="post category-legende tag-legenda">{}</div>',
+        '<p><img><span class="legende">The keeper</span> {}</p>',
+        '<p><span class="caption"><img><em class="legende">The keeper</em></span> {}</p>',
+        '<figure><blockquote class="twitter-tweet">Soon.</blockquote> Accept cookies</figure> {}',
+    ],
+)
+def test_news_beside_a_caption_or_a_frame_stays(form: str) -> None:
+    assert told(form.format(NEWS)) == [("paragraph", NEWS)]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<table><tr><td class="{}">Nico Varenga</td><td>Roma</td></tr><tr><td>Ugo Bo</td><td>Lazio</td></tr></table>',
+        '<dl><dt class="{}">Nico Varenga</dt><dd>Roma</dd></dl>',
+        '<p>Roma want <span class="{}">the great Varenga</span> for a year.</p>',
+    ],
+)
+def test_a_label_or_a_part_of_a_sentence_is_no_caption(form: str) -> None:
+    assert told(form.format("legende")) == told(form.format("")) != []
+
+
+@pytest.mark.parametrize("mark", ["title", "aria-label"])
+def test_the_name_that_opens_a_tooltip_stays(mark: str) -> None:
+    name = f'<span role="tooltip" {mark}="Age 26">Varenga</span>'
+    assert told(f"<p>{NEWS.replace('Varenga', name)}</p>") == [("paragraph", NEWS)]
+
+
+@pytest.mark.parametrize(
+    "marks",
+    [
+        'class="sidebar-embed"',
+        'class="widget widget_embed"',
+        'class="embed" id="related"',
+        'class="embed" style="display:none"',
+    ],
+)
+def test_a_post_stays_in_a_frame_that_is_not_the_articles(marks: str) -> None:
+    assert not told(f"<div {marks}>{POST}</div>")
