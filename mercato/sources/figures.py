@@ -9,15 +9,20 @@ from typing import Any
 
 from mercato.sources.cues import cues
 from mercato.sources.inline_tags import goes_on, words_before
+from mercato.sources.page_head import letters
 from mercato.sources.pieces import MAX_CAPTION
 
 # A character of the private use area, which no text means: it carries "this was a caption" through the main text
 # extraction, which knows no captions.
 CAPTION_MARK = "\ue0ca"
 _LEVELS_TO_PICTURE = 3
+_LEVELS_OF_LAYOUT = 10
 _TO_PICTURE = 8  # elements of a row up to its picture: a cell, a link, sources
 _IN_FRAME = 3  # elements: the post, its script, a caption
 _CAPTION_TAGS = ("p", "div", "span", "small", "em", "dd", "dt", "td")
+_MOST_QUOTES = 50  # each is looked for in the whole page
+_OPENING = 30  # letters by which a quote is known again; behind it may stand who said it
+_LEAST_PROSE = 80  # characters; a date line or a notice of rights has fewer
 _LONGEST_CLASS = 500
 # WordPress makes a class of each subject of a post, and a club's legend is called as a caption is.
 _SUBJECT = re.compile(r"(?<!\S)(?:tag|category)-\S+")
@@ -41,14 +46,46 @@ def keep_captions(tree: Any) -> None:
 
 
 def keep_posts(tree: Any) -> None:
-    """Take quoted posts out of the frames that editors put around them."""
+    """Take quoted posts and plain quotes out of the frames that editors put around them."""
     is_frame = cache(_is_frame)
-    for post in tree.xpath("//blockquote[contains(@class, 'twitter-tweet')]"):
+    for post in (*tree.xpath("//blockquote[contains(@class, 'twitter-tweet')]"), *_plain_quotes(tree)):
         if frames := list(takewhile(is_frame, post.iterancestors())):
             gap = post.makeelement("br")  # keeps the words behind it where they are
             gap.tail, post.tail = post.tail, None
             post.addprevious(gap)
             frames[-1].addprevious(post)
+
+
+def keep_text_widgets(tree: Any) -> None:
+    """Elementor calls all its boxes widgets, as others do those of a sidebar. A text beside a paragraph is none."""
+    is_in_article = cache(_is_beside_prose)
+    boxes: set[Any] = set()
+    for widget in tree.xpath("//div[contains(@class, 'elementor-widget-text-editor')]"):
+        around = [widget, *takewhile(_is_layout, islice(widget.iterancestors(), _LEVELS_OF_LAYOUT))]
+        if levels := next((level for level, box in enumerate(around, 1) if is_in_article(box)), 0):
+            boxes.update(around[:levels], widget.iterchildren("div"))
+    for box in boxes:
+        box.set("class", box.get("class", "").replace("elementor-widget", ""))
+
+
+def _is_layout(element: Any) -> bool:
+    """Whether it is a row or a column of Elementor's. A "location" is the site's: its footer, a pop-up."""
+    name = _class_of(element)
+    return name.startswith(("elementor", "e-con")) and "elementor-location" not in name
+
+
+def _is_beside_prose(element: Any) -> bool:
+    beside = (element.getprevious(), element.getnext())
+    return any(one is not None and one.tag == "p" and len(one.text_content()) >= _LEAST_PROSE for one in beside)
+
+
+def _plain_quotes(tree: Any) -> list[Any]:
+    """The quotes in figures, but for those that only show words of the article once more."""
+    quotes = tree.xpath("//blockquote[parent::figure][not(@class) or contains(@class, 'quote')]")[:_MOST_QUOTES]
+    if not quotes:
+        return []
+    told = letters("".join(one.text_content() for one in tree.xpath("//p[not(ancestor::figure or ancestor::p)]")))
+    return [quote for quote in quotes if letters(quote.text_content())[:_OPENING] not in told]
 
 
 def _is_frame(element: Any) -> bool:

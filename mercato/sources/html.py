@@ -16,7 +16,7 @@ from mercato.sources.canonical import leads_away, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
-from mercato.sources.figures import CAPTION_MARK, keep_captions, keep_posts
+from mercato.sources.figures import CAPTION_MARK, keep_captions, keep_posts, keep_text_widgets
 from mercato.sources.inline_tags import untag_sentences
 from mercato.sources.language import language_code, language_despite
 from mercato.sources.live_blogs import join_posts
@@ -100,6 +100,7 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         drop_links(tree)
         keep_captions(tree)
         keep_posts(tree)
+        keep_text_widgets(tree)
         untag_sentences(tree)
         repeat_spanning_cells(tree)
         return head, _main_parts(tree, address), tree.get("lang")

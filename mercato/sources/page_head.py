@@ -197,11 +197,11 @@ def _outermost(data: Any) -> list[_Node]:
 def _other_stories(tree: Any, nodes: list[_Node], address: str | None) -> list[_Node]:
     """The articles with neither the page's headline nor its address, if another has either or they lie elsewhere."""
     stories = [node for node in nodes if _OWN_TYPES[0].search(str(node.get("@type")))]
-    titles = _letters(" ".join(tree.xpath(f"string({place})")[:_LONGEST_TITLE] for place in _TITLES))
+    titles = letters(" ".join(tree.xpath(f"string({place})")[:_LONGEST_TITLE] for place in _TITLES))
     here = _places([address, *tree.xpath("//link[@rel='canonical']/@href | //meta[@property='og:url']/@content")])
     others, elsewhere, has_own = [], [], False
     for node in stories:
-        headline = _letters(str(node.get("headline") or node.get("name") or ""))
+        headline = letters(str(node.get("headline") or node.get("name") or ""))
         pages = (node, *_nodes(node.get("mainEntityOfPage")))
         named = _places([page.get(name) for page in pages for name in ("url", "@id", "mainEntityOfPage")])
         if (headline and headline in titles) or named & here:
@@ -234,7 +234,8 @@ def _places(addresses: list[Any]) -> set[str]:
     return {one.partition("://")[2].removeprefix("www.").rstrip("/") for one in whole}
 
 
-def _letters(text: str) -> str:
+def letters(text: str) -> str:
+    """What stays the same wherever a page repeats some words."""
     return "".join(filter(str.isalnum, html.unescape(text).casefold()))
 
 

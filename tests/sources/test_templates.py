@@ -119,3 +119,31 @@ def test_the_name_that_opens_a_tooltip_stays(mark: str) -> None:
 )
 def test_a_post_stays_in_a_frame_that_is_not_the_articles(marks: str) -> None:
     assert not told(f"<div {marks}>{POST}</div>")
+
+
+def test_a_quote_in_a_figure_is_read_unless_it_repeats_the_article() -> None:
+    quote = f"<blockquote><p>“{NEWS}”</p></blockquote>"
+    assert told(f"<figure>{quote}</figure>") == told(quote) != []
+    assert told(f"<p>{NEWS}</p><figure>{quote}</figure>") == [("paragraph", NEWS)]
+    assert not told('<figure><blockquote class="instagram-media">A post shared by Varenga</blockquote></figure>')
+
+
+def test_a_text_widget_is_read_among_paragraphs_only() -> None:
+    inner = f'<div class="elementor-widget-container"><p>{NEWS}</p></div>'
+    widget = f'<div class="elementor-widget elementor-widget-text-editor">{inner}</div>'
+    assert told(widget) == told(f'<div class="elementor-widget-wrap">{widget}</div>') == [("paragraph", NEWS)]
+    assert not told(f'<div class="elementor-location-popup">{widget}</div>', below=widget)
+
+
+@pytest.mark.parametrize(
+    ("words", "form"),
+    [
+        *((name, '<span class="related-topic">{}</span>') for name in ("Roma", "Nico Varenga", "Lazio")),
+        ("Varenga", '<a href="/v">{}</a> <span class="related-card">Profile</span>'),
+        ("Varenga", '{} <span class="related-card">Profile</span>'),
+        ("agreed", '{} <span class="ad-label">Advertisement</span>'),
+        ("agreed", '{} <span class="short hidden">Roma</span>'),
+    ],
+)
+def test_a_name_in_a_sentence_stays_whatever_its_class(words: str, form: str) -> None:
+    assert told(f"<p>{NEWS.replace(words, form.format(words))}</p>") == [("paragraph", NEWS)]
