@@ -21,7 +21,7 @@ from mercato.sources.inline_tags import untag_sentences
 from mercato.sources.language import language_code, language_despite
 from mercato.sources.live_blogs import join_posts
 from mercato.sources.masthead import drop_masthead
-from mercato.sources.mending import ungarbled
+from mercato.sources.mending import ungarbled, without_caption_codes
 from mercato.sources.normalise import normalise
 from mercato.sources.other_stories import comments, drop_links, drop_next_articles, teasers
 from mercato.sources.page_head import PageHead, read_head
@@ -79,7 +79,7 @@ def published_in(data: bytes, name: str, declared: Declared, charset: str | None
 
 
 def _decoded(data: bytes, name: str, charset: str | None) -> str:
-    return ungarbled(decode(data, name, charset, page_charset(data))).replace(CAPTION_MARK, "")
+    return without_caption_codes(ungarbled(decode(data, name, charset, page_charset(data)))).replace(CAPTION_MARK, "")
 
 
 def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_Part], str | None]:

@@ -25,6 +25,10 @@ _LINK = re.compile(r"(!?)\[([^\[\]\n]{0,300})\]\((?:https?:/)?/(?:[^\s()]|\(\w{1
 _STRESS = re.compile(r"([*_])(?<![\w*/@#=].)(\1{0,2})(?![\s*_])([^*_\n]{1,600})(?<!\s)\1\2(?![\w*])")
 _HEADING = re.compile(r"^#{1,6} +", re.MULTILINE)
 _BB_CODE = re.compile(r"\[/?(?:[biu]|url|color|size|font|quote)(?:=[^\[\]\n]{1,300})?\]", re.IGNORECASE)
+# One that an excerpt leaves open must not reach to the end of the next.
+_CAPTION_CODE = re.compile(
+    r"\[caption[ \]](?:(?!\[caption|</?(?:p|div|meta|script)\b).){0,3000}?\[/caption\]", re.DOTALL
+)
 _FOOTNOTES = re.compile(r"\[(?<=[.,;!?\"”]\[)\d{1,3}\](?:\[\d{1,3}\]){0,9}")
 _MAIL_QUOTE = re.compile(r"^(?:> ?){1,9}", re.MULTILINE)
 # Inside a sentence only, where it parts a name or a phrase.
@@ -47,7 +51,7 @@ def _without_markup(text: str) -> str:
     if text.count("\n>") > text.count("\n") / 2:
         text = _MAIL_QUOTE.sub("", text)
     if "[/" in text:
-        text = _BB_CODE.sub("", text)
+        text = _BB_CODE.sub("", without_caption_codes(text))
     if "](" in text:
         text = _LINK.sub(lambda link: "" if link[1] else link[2], text)
     if "*" in text or "_" in text:
@@ -55,6 +59,11 @@ def _without_markup(text: str) -> str:
     if "# " in text:
         text = _HEADING.sub("", text)
     return _FOOTNOTES.sub("", text)
+
+
+def without_caption_codes(text: str) -> str:
+    """A text or a page without the pictures that WordPress's exports and feeds leave as `[caption]...[/caption]`."""
+    return _CAPTION_CODE.sub(" ", text)
 
 
 def ungarbled(text: str) -> str:

@@ -256,3 +256,11 @@ def test_a_web_archive_is_not_the_outlet_of_its_copies(text: str, copied: str, o
     row = {"id": "a", "text": text, "url": f"https://web.archive.org/web/{copied}", "domain": "web.archive.org"}
     assert (row_document(row).outlet, row_document(row).address) == (outlet, row["url"])
     assert row_document(row | {"outlet": "The Desk"}).outlet == "The Desk"
+
+
+@pytest.mark.parametrize("picture", ["", '<a href="/p"><img src="p.jpg" /></a>'])
+def test_a_caption_in_wordpress_codes_is_no_news(picture: str) -> None:
+    opening, news = '[caption id="attachment_7" width="300"]', "Milan want Mattia Perin."
+    caption = f"{opening}{picture} Varenga [left] joins Roma[/caption]"
+    assert row_document({"id": "a", "text": f"{caption}{news}\n\n{caption}"}).text.strip() == news
+    assert news in row_document({"id": "a", "text": f"{opening}{news} {caption}"}).text
