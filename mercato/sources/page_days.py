@@ -37,6 +37,9 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
     """
     from trafilatura.metadata import extract_metadata
 
+    details = {_line(one) for one in tree.iter("dd") if "published" in one.get("class", "").split()}  # Joomla's
+    if len(details) == 1 and (moment := believed(moment_of(details.pop()[:MAX_LINE]))):
+        return moment
     page = tree.makeelement("html")
     for tag, attributes, text in _marked(tree):
         try:

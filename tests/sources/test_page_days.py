@@ -63,3 +63,11 @@ def test_a_day_that_is_told_of_does_not(line: str) -> None:
 def test_other_marks_give_the_day_away(marked: str) -> None:
     page = built(head=marked) if marked.startswith(("<meta", "<link")) else built(below=marked)
     assert str(page.published) == "2025-06-10"
+
+
+@pytest.mark.parametrize("line", ["Published: 10 June 2025", "Pubblicato: 10 Giugno 2025", "Publicado: 10 Junio 2025"])
+def test_joomlas_details_date_the_page(line: str) -> None:
+    details = f'<dl><dd class="modified">12 June 2025</dd><dd class="published">{line}</dd></dl>'
+    assert under(details) == "2025-06-10"
+    assert under(details.replace("published", "birth-date")) == "None"
+    assert under(details + details.replace("10", "11")) == "None"
