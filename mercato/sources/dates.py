@@ -13,6 +13,7 @@ from mercato.sources.cues import cues
 from mercato.sources.skips import Reason, skipped
 
 _DAY = 86_400  # seconds
+_CLOCK_START = 2_000_000  # seconds: a thousandth of those up to 2033
 _ISO = re.compile(r"(?P<year>\d{4})(?:[-/](?P<month>\d{1,2})(?:[-/](?P<day>\d{1,2}))?)?")
 # With dots the day comes first wherever it is written so; with slashes it depends on the country.
 _DOTTED = re.compile(r"(?P<day>\d{1,2})\.(?P<month>\d{1,2})\.(?P<year>\d{4})")
@@ -90,6 +91,12 @@ def is_to_come(moment: Moment | None, now: float | None = None) -> bool:
 def believed(moment: Moment | None, now: float | None = None) -> Moment | None:
     """The date that a page or a feed gives, if it can be true of what is seen `now` (seconds since 1970)."""
     return moment if moment and moment.at.year >= years.FIRST_OF_THE_WEB and not is_to_come(moment, now) else None
+
+
+def is_date(value: str) -> bool:
+    """Whether a row's value states a moment, and not what programs make of 0, or of seconds taken for milliseconds."""
+    moment = parse_moment(value)
+    return moment is not None and not -_DAY <= moment.at.timestamp() < _CLOCK_START
 
 
 def as_crawled(document: Document) -> Document:

@@ -17,7 +17,7 @@ from mercato.model import Document, document_id
 from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address, original_of
 from mercato.sources.cues import cues
-from mercato.sources.dates import parse_moment
+from mercato.sources.dates import is_date
 from mercato.sources.markup import as_page, is_html
 from mercato.sources.normalise import normalise
 from mercato.sources.pages import is_article
@@ -172,7 +172,7 @@ def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
     source, article = _site_and_article("" if outlet else original_of(address or source) or source)
     return Declared(
         title=field(row, "title") or declared.title,
-        date=date if date and parse_moment(date) else declared.date,
+        date=date if date and is_date(date) else declared.date,
         address=address or article,
         outlet=outlet or source.removeprefix("www.") or None,
         language=field(row, "language") or declared.language,

@@ -264,3 +264,11 @@ def test_a_caption_in_wordpress_codes_is_no_news(picture: str) -> None:
     caption = f"{opening}{picture} Varenga [left] joins Roma[/caption]"
     assert row_document({"id": "a", "text": f"{caption}{news}\n\n{caption}"}).text.strip() == news
     assert news in row_document({"id": "a", "text": f"{opening}{news} {caption}"}).text
+
+
+@pytest.mark.parametrize("date", ["1970-01-01", "1970-01-01T00:00:00Z", "1969-12-31 19:00", "1970-01-21T06:00:00"])
+def test_the_start_of_the_clock_is_no_date(date: str) -> None:
+    row = {"id": "a", "text": "One.", "date": date}
+    assert row_document(row).published is None
+    assert not isinstance(read(lines(row))[0], Document)
+    assert str(row_document(row | {"date": "1970-06-01"}).published) == "1970-06-01"
