@@ -29,6 +29,10 @@ _ID = re.compile(r"[a-z]{0,3}[\da-f-]{5,40}")
 _ID_NAME = re.compile(r"(?:(?i:article|story|news|post|item)_?)?(?i:id)")
 _HEADLINE_WORDS = 3
 _ARCHIVED = re.compile(r"https?://web\.archive\.org/web/\d{1,14}(?:[a-z]{2}_)?/(?:(https?)://?)?(.+)")
+_AMP_CACHE = re.compile(
+    r"https?://(?:(?:[\w-]+\.)?(?:cdn\.ampproject\.org|bing-amp\.com)/[cv]|(?:www\.)?google(?:\.[a-z]{2,3}){1,2}/amp)"
+    r"/(s/)?(?:amp\.)?([\w-]+\..+)"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +131,9 @@ def target_of(address: str) -> str:
 
 
 def original_of(address: str) -> str | None:
-    """The address of which this is the Wayback Machine's copy, if it is one."""
+    """The address of which this is the copy in the Wayback Machine or an AMP cache, if it is one."""
+    if cached := _AMP_CACHE.fullmatch(address):
+        return canonical_address(f"{'https' if cached[1] else 'http'}://{cached[2]}")
     found = _ARCHIVED.fullmatch(address)
     return canonical_address(f"{found[1] or 'http'}://{found[2]}") if found else None
 

@@ -15,7 +15,7 @@ import msgspec
 from mercato.errors import DocumentSkipped
 from mercato.model import Document, document_id
 from mercato.model.cells import filled
-from mercato.sources.canonical import canonical_address, original_of
+from mercato.sources.canonical import canonical_address, host_of, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import is_date
 from mercato.sources.markup import as_page, is_html
@@ -169,7 +169,7 @@ def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
     """What a row says of its document, else what was declared. A date that can't be read counts as left out."""
     date, outlet = field(row, "date"), field(row, "outlet") or declared.outlet
     address, source = field(row, "url") or declared.address, field(row, "source") or ""
-    source, article = _site_and_article("" if outlet else original_of(address or source) or source)
+    source, article = _site_and_article("" if outlet else _behind_copy(source, address or ""))
     return Declared(
         title=field(row, "title") or declared.title,
         date=date if date and is_date(date) else declared.date,
@@ -179,6 +179,12 @@ def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
         author=field(row, "author") or declared.author,
         fetched=declared.fetched,
     )
+
+
+def _behind_copy(source: str, address: str) -> str:
+    """A row's `source`; where that is missing, or only the keeper of a copy, the address that was copied."""
+    is_keeper = not source or f".{host_of(address)}".endswith(f".{host_of(source) or source.lower()}")
+    return original_of(address if is_keeper else source) or source
 
 
 def _site_and_article(source: str) -> tuple[str, str | None]:

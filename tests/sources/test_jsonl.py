@@ -272,3 +272,21 @@ def test_the_start_of_the_clock_is_no_date(date: str) -> None:
     assert row_document(row).published is None
     assert not isinstance(read(lines(row))[0], Document)
     assert str(row_document(row | {"date": "1970-06-01"}).published) == "1970-06-01"
+
+
+@pytest.mark.parametrize("text", ["Milan want Mattia Perin.", "<p>Milan want Mattia Perin.</p>"])
+@pytest.mark.parametrize(
+    "copy",
+    [
+        "www-desk-example.cdn.ampproject.org/c/s/www.",
+        "amp-desk-example.cdn.ampproject.org/v/amp.",
+        "www.google.co.uk/amp/s/",
+        "web.archive.org/web/2025/https://",
+    ],
+)
+def test_a_copy_is_of_its_site_unless_the_row_names_another_source(text: str, copy: str) -> None:
+    url = f"https://{copy}desk.example/sport/2"
+    row = {"id": "a", "text": text, "url": url}
+    for source in ("", url, copy.partition("/")[0].removeprefix("www.")):
+        assert row_document(row | {"source": source}).outlet == "desk.example"
+    assert row_document(row | {"source": "The Desk"}).outlet == "The Desk"
