@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import unicodedata
 
+NAME_SUFFIXES = frozenset(["jr", "junior", "sr", "senior", "ii", "iii", "filho", "neto"])
+"""What is put behind a name, folded."""
+
 _TABLE = str.maketrans(
     {
         # Letters that NFKD leaves whole, after casefolding (which has already made "ss" of "ß").

@@ -12,6 +12,7 @@ from typing import Protocol, TypeVar
 
 from mercato.errors import DataFileError
 from mercato.model import years
+from mercato.model.folding import NAME_SUFFIXES, fold
 from mercato.register import tables
 from mercato.register.checks import valid_day, window_faults
 from mercato.register.delimited import Delimited, Fault, refuse_workbook
@@ -202,7 +203,8 @@ class PeopleRows:
         return {
             **row,
             "id": get("id") or _made_id(name, born[:4]),
-            "name": name,
+            "name": _as_spoken(name),
+            "full_name": _as_spoken(get("full_name", "")),
             "born": born,
             "born_country": words("country", get("born_country", "")),
             "nationality": "|".join(nation for nation in nations if nation),
@@ -262,6 +264,14 @@ _TRANSFERMARKT = re.compile(r"(?:^|\|)tm:(\d+)(?:\||$)")
 def _transfermarkt(ids: str) -> str:
     found = _TRANSFERMARKT.search(ids)
     return found[1] if found else ""
+
+
+def _as_spoken(name: str) -> str:
+    """Mattia Perin for "Perin, Mattia"; "Neymar, Jr." stays."""
+    surname, *others = map(str.strip, name.split(","))
+    behind = [part for part in others if fold(part).rstrip(".") in NAME_SUFFIXES]
+    given = [part for part in others if part and part not in behind]
+    return " ".join([*given, surname, *behind]).strip() if len(given) == 1 else name
 
 
 def _whole(cell: str) -> str:

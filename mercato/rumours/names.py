@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 from mercato.errors import Misused
 from mercato.model import ClubRef, Link, LinkKind, PersonRef
-from mercato.model.folding import fold
+from mercato.model.folding import NAME_SUFFIXES, fold
 from mercato.register import Club, OutletKind, Register
 from mercato.register.titles import title_words
 
@@ -21,12 +21,11 @@ Ids that the register has made of names begin so too: `is_plain` tells the two a
 
 _DATA = Path(__file__).parent / "data"
 
-# Parts of a surname that are no surname by themselves, and what is put behind a name.
+# Parts of a surname that are no surname by themselves.
 _PARTICLES = frozenset({
     "van", "de", "der", "den", "di", "da", "do", "dos", "das", "del", "della", "la", "le", "el", "al", "bin", "ibn",
     "von", "zu", "ten", "ter", "st", "mac",
 })  # fmt: skip
-_SUFFIXES = frozenset(["jr", "junior", "sr", "senior", "ii", "iii", "filho", "neto"])
 _WOMENS_SIDE = "{} Women"  # as the register names them
 _POSTS = re.compile(r"(?:https?://)?(?:\w+\.)?(?:twitter|x)\.com/(\w{2,15})(?:/status/|/?\Z)")
 _NOT_WORD = re.compile(r"[^\w]+")
@@ -249,7 +248,7 @@ def is_own_site(club: ClubRef, outlet: str, register: Register) -> bool:
 def name_words(name: str) -> tuple[str, ...]:
     """A person's name as folded words, without particles and what is put behind it: "Donny van de Beek" has two."""
     words = [word for word in _NOT_WORD.split(fold(name)) if word]
-    kept = [word for word in words if word not in _PARTICLES and word not in _SUFFIXES]
+    kept = [word for word in words if word not in _PARTICLES and word not in NAME_SUFFIXES]
     return tuple(kept or words)
 
 

@@ -360,3 +360,10 @@ def test_marks_for_empty_cells_are_empty(store, place, write) -> None:
     report, register = read(store, write("people.csv", "id,name,birth_year,tm_id", *rows), place)
     assert (report.rows, report.added) == (4, 4)
     assert not any(person.tm_id for person in register.people.values() if not person.shipped)
+
+
+def test_a_surname_before_a_comma_goes_behind(store, place, write) -> None:
+    rows = ('a,"Perin, Mattia",1992-11-10', 'b,"van Qwertz, Zzyzx",', 'c,"Yxcv Asdf, Jr.",', 'd,"Uiop, Hjkl, Jr.",')
+    report, register = read(store, write("people.csv", "id,name,date_of_birth", *rows), place)
+    assert (report.merged, report.added) == (1, 3)
+    assert [register.people[id_].name for id_ in "bcd"] == ["Zzyzx van Qwertz", "Yxcv Asdf, Jr.", "Hjkl Uiop Jr."]
