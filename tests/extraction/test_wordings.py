@@ -54,7 +54,7 @@ def test_what_is_not_said_to_be_so_now_tells_nothing(plain: str, otherwise: str)
 
 
 def test_a_headline_ends_as_a_sentence_does() -> None:
-    assert entries("Leeds' pursuit of Tom Harkin is over") == {"given_up"}
+    assert entries("Leeds' pursuit of Tom Harkin is over") == {"given_up", "contests"}
 
 
 def test_a_loan_with_an_option_to_extend_is_a_loan() -> None:
@@ -119,7 +119,7 @@ def test_a_contract_that_ends_in_a_year_has_that_year(language: str, text: str) 
 
 @pytest.mark.parametrize("language", languages())
 def test_the_shipped_tables_load(language: str) -> None:
-    assert len(wordings.load_wordings(language)) == (0 if language == "nl" else 4)
+    assert len(wordings.load_wordings(language)) == (0 if language == "nl" else 5)
 
 
 @pytest.fixture

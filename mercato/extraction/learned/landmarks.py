@@ -69,5 +69,5 @@ def _takes_a_step(trace: Trace, associate: Wording) -> bool:
         return not behind and len(gap.split()) <= _BETWEEN and CLAUSE_MARKS.isdisjoint(gap)
     if len(behind) != 1 or behind[0].frame not in _MOVING:
         return False  # "arrives in town for the renewal"
-    auxiliaries = trace.language.words["be"] | trace.language.words["have"] | {","}
+    auxiliaries: frozenset[str] = trace.language.words["be"] | trace.language.words["have"] | {","}
     return auxiliaries.issuperset(trace.text[associate.end : behind[0].span[0]].split())

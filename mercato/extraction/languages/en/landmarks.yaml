@@ -20,4 +20,4 @@ landmarks:
     - "<club> 's|' next|title|<competition>? rivals|opponents|neighbours"
     - "<club> opponents|conquerors|tormentor"
   contests:
-    - "race|chase|battle|hunt|pursuit|fight|hijack|rivals_for|rivals_in|rivals_to|rivals_over"
+    - "race|chase|battle|hunt|pursuit|fight|rivals_for|rivals_in|rivals_to|rivals_over"

@@ -19,5 +19,5 @@ landmarks:
     - "un concurrent|rival de|d'|du <club>"
     - "concurrent|rival direct de|d'|du <club>"
   contests:
-    - "course|bataille|dossier|piste|chiper"
+    - "course|bataille|dossier|piste"
     - "<club> pour|sur"
