@@ -30,21 +30,20 @@ def settle_landmarks(odds: Odds, wordings: Sequence[Wording]) -> None:
     _clubs(odds, [one for one in wordings if one.name == "opponents" and one.sentence not in races])
 
 
-def _clubs(odds: Odds, marks: Sequence[Wording]) -> None:
+def _clubs(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In "Benfica's opponents sign X" Benfica neither buy nor sell."""
-    named = {club.key for wording in marks if (club := wording.last(ClubName))}
-    idle = {key for key in named if all(meets(one.start, one.end, marks) for one in odds.candidates.mentions[key])}
+    idle = {club.key for one in wordings if (club := one.last(ClubName)) and odds.is_only_in(club, wordings)}
     for at, candidate in enumerate(odds.candidates.all):
         if candidate.club and candidate.club.key in idle:
             odds.claimed[at] = odds.home[at] = -math.inf
 
 
-def _people(odds: Odds, marks: Sequence[Wording]) -> None:
-    for wording in marks:
+def _people(odds: Odds, wordings: Sequence[Wording]) -> None:
+    for wording in wordings:
         being = wording.last(Being)
         if being is None or " - " in odds.trace.text[wording.start : wording.end]:  # a dash makes no compound
             continue
-        others = [one for one in odds.candidates.mentions[being] if not meets(one.start, one.end, marks)]
+        others = [one for one in odds.candidates.mentions[being] if not meets(one.start, one.end, wordings)]
         if wording.name == "associates":  # a later "he" is the cousin
             is_idle = _takes_a_step(odds.trace, wording) and all(one.hides == one.start for one in others)
         else:  # a club seeks a stand-in because the player goes, and renews with one who is "a new man"

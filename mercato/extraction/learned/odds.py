@@ -82,6 +82,10 @@ class Odds:
         """Whether a single sentence speaks of him."""
         return being is not None and len({mention.sentence for mention in self.candidates.mentions[being]}) == 1
 
+    def is_only_in(self, club: ClubName, wordings: Sequence[Wording]) -> bool:
+        """Whether the text speaks of a club nowhere but in these wordings."""
+        return all(meets(one.start, one.end, wordings) for one in self.candidates.mentions[club.key])
+
     def has_step(self, being: Being) -> bool:
         """Whether a move, an exit or a stay of his would be told."""
         return bool(self.steps(being))

@@ -67,7 +67,7 @@ class Parts:
     def _former_club(self, wording: Wording) -> None:
         """A club that is named for nothing but his youth or an old loan is not his, unless the register says so."""
         club, past = wording.last(ClubName), self._said["former_clubs"] + self._said["academies"]
-        if club is None or not all(meets(m.start, m.end, past) for m in self._mentions(club)):
+        if club is None or not self._odds.is_only_in(club, past):
             return
         being = self._odds.subject(wording)
         at = self._odds.find(being, _MOVE, club)
@@ -98,7 +98,7 @@ class Parts:
         at = self._odds.find(being, _MOVE, club)
         if club is None or at is None or self._odds.likely(being, _MOVE) == [at]:
             return  # without another suitor it is his return that is told
-        if all(meets(mention.start, mention.end, [wording]) for mention in self._mentions(club)):
+        if self._odds.is_only_in(club, [wording]):
             self._odds.claimed[at] = -math.inf
             self._odds.home[at] = max(SURE, *(self._odds.home[one] + 1 for one in self._odds.his[being]))
 
