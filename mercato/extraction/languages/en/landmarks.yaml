@@ -15,7 +15,6 @@ landmarks:
     - "the next|new <person> '|\"|”|.|,|from|after|as"
     - "their own <person> .|,"
     - "[player] praised|recommended|endorsed by <person>"
-    - "who outscored|discovered|mentored <person>"
   opponents:
     - "<club> 's|' next|title|<competition>? rivals|opponents|neighbours"
     - "<club> opponents|conquerors|tormentor"
