@@ -2,33 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
-from itertools import filterfalse, takewhile
+from itertools import filterfalse
 
+from mercato.forecasting.destinations import Destination, with_signings
 from mercato.forecasting.identity import registered
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
 from mercato.forecasting.returns import is_told_by, returns_among
-from mercato.forecasting.talk import Listener, Story, Subject, as_heard, with_loans
-from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, PersonRef, Stage, rung
-from mercato.register import Person, Register, WindowKind
+from mercato.forecasting.talk import Listener, as_heard, with_loans
+from mercato.model import LOANS, ClaimKind, ClubRef, PersonRef
+from mercato.register import Person, Register
 from mercato.register.seasons import Calendar, SeasonWindow, order
 from mercato.rumours.entries import born_about
-from mercato.rumours.names import Names, is_own_site
+from mercato.rumours.names import Names
 from mercato.rumours.outcomes import Seeker, registered_names
-from mercato.rumours.paths import RETOLD_WITHIN
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
-RUN_UP_DAYS = 21
-"""So long before a winter window opens, clubs do its business."""
-_AGAINST = (Stage.WITHDRAWN, Stage.DENIED)  # a refusal is not among them: it shows that the buyer is in earnest
-_STANDS_FOR = timedelta(days=7)
-"""For so long a paper that tells of less than "close" is behind the news rather than ahead of it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,90 +38,6 @@ class World:
     def returns(self, key: str, moment: datetime) -> tuple[Report, ...]:
         """The reports on a person's returns from loan, by what was known at a moment."""
         return returns_among(self.reports.of_person(key, moment))
-
-
-@dataclass(frozen=True)
-class Destination:
-    """A club that a person is linked with: the reports on the pair in this window's time, oldest first.
-
-    `stage` is that of their rumour in this window. `overtaken_by` is a signing with another club that has ended the
-    talk: nothing was said since.
-    """
-
-    club: ClubRef
-    window: SeasonWindow
-    reports: tuple[Report, ...]
-    earlier: int
-    stage: Stage | None = None
-    overtaken_by: Report | None = None
-
-    @property
-    def key(self) -> str:
-        """What the club is filed under."""
-        return club_key(self.club)
-
-    @property
-    def last(self) -> Report:
-        """The newest report of the pair."""
-        return self.reports[-1]
-
-    @cached_property
-    def backing(self) -> tuple[Report, ...]:
-        """The reports that speak for the move: that it is denied, however often, is no talk of it."""
-        return () if self.overtaken_by else tuple(report for report in self.reports if report.stage not in _AGAINST)
-
-    @cached_property
-    def steps(self) -> tuple[Report, ...]:
-        """The reports whose steps still count: those since the move was last denied or given up, and that one."""
-        if self.overtaken_by:
-            return ()
-        ends = [place for place, report in enumerate(self.reports) if report.stage in _AGAINST]
-        if self.word.stage in _AGAINST:
-            return (self.word,)
-        return self.reports[ends[-1] :] if ends and not self.is_settled else self.reports
-
-    @cached_property
-    def word(self) -> Report:
-        """The report whose step stands: the newest, unless that only lags behind.
-
-        An end, or a signing in its time, stands as long as the rumour has it; a step that is near stands for a week.
-        """
-        told = next((report for report in reversed(self.reports) if report.stage is self.stage), self.last)
-        if self.stage in ENDS or (self.stage is Stage.DONE and self._is_in_time(told)):
-            return told
-        going = takewhile(lambda report: report.stage not in ENDS, reversed(self.reports))
-        lately = [report for report in going if self.last.published - report.published <= _STANDS_FOR]
-        near = (report for step in reversed(AT_HAND) for report in lately if report.stage is step)
-        return next(near, self.last)
-
-    @property
-    def is_loan(self) -> bool:
-        """Whether a loan is spoken of."""
-        return any(r.deal in LOANS for r in self.reports)
-
-    @property
-    def is_borrower(self) -> bool:
-        """Whether the person is said to "stay" there: the club has him on loan."""
-        return any(report.entry.claim.kind is ClaimKind.STAY for report in self.reports)
-
-    @property
-    def is_settled(self) -> bool:
-        """Whether it stands at agreed or done for this window, said while that is open or a winter's is near."""
-        return not self.overtaken_by and self.word.stage in SETTLED and self._is_in_time(self.word)
-
-    @property
-    def is_agreed_ahead(self) -> bool:
-        """Whether it stands at agreed or done, and the deal is said to be for this window: a pre-contract."""
-        is_dated = any(r.stage in SETTLED and r.window == self.window.name for r in self.steps)
-        return is_dated and self.word.stage in SETTLED and self.word.published < self.window.opens
-
-    def _is_in_time(self, report: Report) -> bool:
-        """A free agent may be signed between the windows too, and anybody where the deal is said to be for this one."""
-        window = self.window
-        first = window.opens - timedelta(days=RUN_UP_DAYS if window.kind is WindowKind.WINTER else 0)
-        dated = (r for r in self.reports if r.stage in SETTLED and r.entry.claim.when and r.filed_under == window.name)
-        began = first <= report.published or (report.stage is Stage.DONE and (report.deal is Deal.FREE or any(dated)))
-        return began and report.published <= window.closes and report.filed_under == window.name
 
 
 @dataclass(frozen=True)
@@ -217,48 +128,6 @@ def seeker(world: World, person: PersonRef, reports: Sequence[Report]) -> Seeker
     return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports))
 
 
-def _with_signings(
-    destinations: Sequence[Destination], stories: Mapping[Subject, Story], register: Register
-) -> tuple[Destination, ...]:
-    """The destinations, each with the move elsewhere or the new contract that has ended it."""
-    signings = [d.word for d in destinations if d.stage is Stage.DONE and d.is_settled]
-    for (kind, _, _), story in stories.items():
-        if kind is ClaimKind.STAY and story.stage is Stage.DONE:
-            first, *later = (report for report in story.reports if report.stage is Stage.DONE)
-            signings += [first, *(report for report in later if _announces_a_stay(report, register))]
-    return tuple(
-        replace(d, overtaken_by=next((s for s in signings if _ends(s, d, register)), None)) for d in destinations
-    )
-
-
-def _announces_a_stay(report: Report, register: Register) -> bool:
-    return report.club is not None and is_own_site(report.club, report.outlet.key, register)
-
-
-def _is_told_since(destination: Destination, signing: Report, register: Register) -> bool:
-    """Who repeats an old step and sum just after a club has announced a new contract has not heard of that yet."""
-    at = signing.published_at
-    since = [report for report in destination.reports if report.published_at > at]
-    if not (since and _announces_a_stay(signing, register)):
-        return bool(since)
-    before = [report for report in destination.reports if report.published_at <= at]
-    reached, fees = max((rung(report.stage) for report in before), default=-1), {None, *(r.fee for r in before)}
-    return any(r.published_at - at > RETOLD_WITHIN or rung(r.stage) > reached or r.fee not in fees for r in since)
-
-
-def _ends(signing: Report, destination: Destination, register: Register) -> bool:
-    """Whether a signing ends the talk of a destination. Who renews, or is bought, may well be lent at once."""
-    club = signing.to or signing.club
-    if club is None or club_key(club) == destination.key or _is_told_since(destination, signing, register):
-        return False
-    if destination.word.stage is Stage.DONE and destination.is_settled:
-        return False
-    if signing.kind is ClaimKind.STAY:
-        return not destination.is_loan
-    seller = destination.last.from_
-    return seller is None or club_key(seller) != club_key(club)
-
-
 def _first_moves(reports: Sequence[Report]) -> list[Report]:
     """Without the loans that a text tells as part of a purchase: the borrower is no rival of the buyer."""
     bought = {(r.document_id, r.stage, club_key(r.to)) for r in reports if r.to and r.deal not in LOANS}
@@ -336,7 +205,7 @@ class CaseMaker:
             if (club := found[-1].to) is not None
         )
         return replace(
-            case, reports=tuple(reports), destinations=_with_signings(destinations, stories, self.world.register)
+            case, reports=tuple(reports), destinations=with_signings(destinations, stories, self.world.register)
         )
 
     def _person(self, key: str, reports: Sequence[Report]) -> PersonRef:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import math
 from datetime import timedelta
 
-from mercato.forecasting.cases import Case, Destination
+from mercato.forecasting.cases import Case
+from mercato.forecasting.destinations import Destination
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report

@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from mercato.forecasting.cases import Case, CaseMaker, Destination
+from mercato.forecasting.cases import Case, CaseMaker
+from mercato.forecasting.destinations import Destination
 from mercato.forecasting.outcomes import club_key, same_club
 from mercato.forecasting.talk import Listener
 from mercato.model import STEP_KINDS, ClaimKind, ClubRef, Condition, PersonRef, Stage

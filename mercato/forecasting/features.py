@@ -11,8 +11,9 @@ from collections.abc import Iterable
 from datetime import timedelta
 
 from mercato.forecasting import clubs, persons  # noqa: F401  (their signals register themselves)
-from mercato.forecasting.cases import Case, Destination
+from mercato.forecasting.cases import Case
 from mercato.forecasting.conditions import decided
+from mercato.forecasting.destinations import Destination
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report

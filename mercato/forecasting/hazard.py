@@ -16,7 +16,8 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.optimize import minimize
 
-from mercato.forecasting.cases import ELSEWHERE, RUN_UP_DAYS, STAY, Case, Destination
+from mercato.forecasting.cases import ELSEWHERE, STAY, Case
+from mercato.forecasting.destinations import RUN_UP_DAYS, Destination
 from mercato.forecasting.features import pair_signals, person_signals
 from mercato.forecasting.signals import PAIR_SIGNALS, PERSON_SIGNALS, Learned, Signal
 from mercato.register import WindowKind

@@ -6,7 +6,8 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from mercato.forecasting.cases import Case, Destination
+from mercato.forecasting.cases import Case
+from mercato.forecasting.destinations import Destination
 from mercato.model import Stage
 
 
