@@ -25,7 +25,7 @@ FileKey = tuple[str, str]
 
 _PASSED_ON = timedelta(days=14)
 _UNDONE_AHEAD = timedelta(days=60)
-_UNDONE_BEHIND = timedelta(days=7)
+_ANSWERED = timedelta(days=7)
 _LAST_DAYS = timedelta(days=4)
 """So near a deadline clubs pay to have at once whom they had signed for later."""
 _TALK = (None, Stage.INTEREST, Stage.TALKS)
@@ -119,7 +119,7 @@ def _place(story: Sequence[Trail], found: dict[int, str]) -> None:
             source = last_word.get(trail.sources[0])
             if source and _passes_on(trail, source):
                 found[trail.number] = source.window
-            elif standing and trail.window not in told_for and _undoes(trail, standing.at, found[standing.number]):
+            elif standing and trail.window not in told_for and _undoes(trail, standing, found[standing.number]):
                 found[trail.number] = found[standing.number]
         if found[trail.number] == trail.window:
             last_word.update(dict.fromkeys(trail.sources, trail))
@@ -172,11 +172,20 @@ def _passes_on(trail: Trail, source: Trail) -> bool:
     return ahead == -1 and is_late and not looks_ahead
 
 
-def _undoes(trail: Trail, told: datetime, window: str) -> bool:
-    """Whether a report ends a story that was last `told` for another window. In an open one it may mean "not now"."""
-    ahead, since = order(window) - order(trail.window), trail.at - told
-    is_near = trail.early and since <= _UNDONE_AHEAD if ahead > 0 else ahead == -1 and since <= _UNDONE_BEHIND
-    return trail.stage in UNDOING and is_near
+def _undoes(trail: Trail, told: Trail, window: str) -> bool:
+    """Whether a report ends a story that was last `told` for another window."""
+    ahead, since = order(window) - order(trail.window), trail.at - told.at
+    if trail.stage not in UNDOING:
+        return False
+    if ahead <= 0:
+        return ahead == -1 and since <= _ANSWERED
+    return since <= _UNDONE_AHEAD and (trail.early or not _may_mean_not_now(trail, told))
+
+
+def _may_mean_not_now(end: Trail, told: Trail) -> bool:
+    """In an open window it may, unless it is a prompt denial, or there is an unsigned deal that can fall through."""
+    is_answer = end.stage is Stage.DENIED and end.at - told.at <= _ANSWERED
+    return (end.is_loan and not told.is_loan) or not (is_answer or told.stage in (Stage.ADVANCED, Stage.AGREED))
 
 
 def _runs(story: Iterable[Trail]) -> Iterator[list[Trail]]:

@@ -25,6 +25,8 @@ FOR_SUMMER = ("2024-10-20", "Marca", step("interest", when=SUMMER))
 DEADLINE_DAY = ("2024-08-30", "Marca", step("agreed"))
 BOTH = {"2025-summer": 1, "2025-winter": 1}
 SIGNED = ("2025-01-10", "Marca", step("done", when=SUMMER))
+WANTED = ("2025-01-10", "Marca", step("interest", when=SUMMER))
+AGREED = ("2025-01-10", "Marca", step("agreed", when=SUMMER))
 PARTED = {"2024-summer": 1, "2025-winter": 1}
 
 
@@ -63,6 +65,12 @@ STORIES: dict[str, tuple[list[Told], dict[str, int]]] = {
         [("2025-01-10", "Marca", step("interest", when=SUMMER)), ("2025-01-15", "Bild", step("withdrawn"))],
         BOTH,
     ),
+    "a prompt denial in an open window": ([WANTED, ("2025-01-11", "Bild", step("denied"))], {"2025-summer": 2}),
+    "a denial weeks later in it": ([WANTED, ("2025-01-28", "Bild", step("denied"))], BOTH),
+    "a pre-contract falls through": ([AGREED, ("2025-01-28", "Bild", step("withdrawn"))], {"2025-summer": 2}),
+    "it is not brought forward": ([AGREED, ("2025-01-28", "Bild", step("withdrawn", when=JANUARY))], BOTH),
+    "no loan until then": ([AGREED, ("2025-01-28", "Bild", step("withdrawn", deal=Deal.LOAN))], BOTH),
+    "who is signed is given up only for now": ([SIGNED, ("2025-01-28", "Bild", step("withdrawn"))], BOTH),
     "a further step in an open window": (
         [("2025-01-10", "Marca", step("interest", when=SUMMER)), ("2025-01-15", "Bild", relay("talks"))],
         BOTH,
