@@ -8,14 +8,14 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
 from itertools import filterfalse
 
-from mercato.forecasting.destinations import Destination, with_signings
+from mercato.forecasting.destinations import Destination, renewals, sales, with_signings
 from mercato.forecasting.identity import registered
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
 from mercato.forecasting.returns import is_told_by, returns_among
 from mercato.forecasting.talk import Listener, as_heard, with_loans
-from mercato.model import LOANS, ClaimKind, ClubRef, PersonRef
+from mercato.model import LOANS, ClaimKind, ClubRef, PersonRef, Stage
 from mercato.register import Person, Register
 from mercato.register.seasons import Calendar, SeasonWindow, order
 from mercato.rumours.entries import born_about
@@ -204,9 +204,17 @@ class CaseMaker:
             for name, found in pairs.items()
             if (club := found[-1].to) is not None
         )
+        signings = [*renewals(stories, self.world.register), *self._signed_sooner(older, reports[0])]
         return replace(
-            case, reports=tuple(reports), destinations=with_signings(destinations, stories, self.world.register)
+            case, reports=tuple(reports), destinations=with_signings(destinations, signings, self.world.register)
         )
+
+    def _signed_sooner(self, older: Sequence[Report], first: Report) -> list[Report]:
+        """The sales and new contracts of earlier windows that were told after the `first` talk for this one."""
+        if not any(report.stage is Stage.DONE and report.published_at > first.published_at for report in older):
+            return []
+        stories = self._listener.stories(older)
+        return [r for r in (*sales(stories), *renewals(stories, self.world.register)) if not self.looks_back(r)]
 
     def _person(self, key: str, reports: Sequence[Report]) -> PersonRef:
         """The person of a key: as the register has them, else as the newest report under that very key does."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property
@@ -13,7 +13,7 @@ from mercato.forecasting.reports import Report
 from mercato.forecasting.talk import Story, Subject
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, Stage, rung
 from mercato.register import Register, WindowKind
-from mercato.register.seasons import SeasonWindow
+from mercato.register.seasons import SeasonWindow, order
 from mercato.rumours.names import is_own_site
 from mercato.rumours.paths import RETOLD_WITHIN
 
@@ -108,15 +108,32 @@ class Destination:
         return began and report.published <= window.closes and report.filed_under == window.name
 
 
-def with_signings(
-    destinations: Sequence[Destination], stories: Mapping[Subject, Story], register: Register
-) -> tuple[Destination, ...]:
-    """The destinations, each with the move elsewhere or the new contract that has ended it."""
-    signings = [d.word for d in destinations if d.stage is Stage.DONE and d.is_settled]
+def renewals(stories: Mapping[Subject, Story], register: Register) -> Iterator[Report]:
+    """Of each new contract that stands as signed the first report, and the club's own."""
     for (kind, _, _), story in stories.items():
         if kind is ClaimKind.STAY and story.stage is Stage.DONE:
             first, *later = (report for report in story.reports if report.stage is Stage.DONE)
-            signings += [first, *(report for report in later if _announces_a_stay(report, register))]
+            yield first
+            yield from (report for report in later if _announces_a_stay(report, register))
+
+
+def sales(stories: Mapping[Subject, Story]) -> Iterator[Report]:
+    """Of each move for good that stands as done the first report. Who is only lent may be sold in the next window."""
+    for (kind, _, _), story in stories.items():
+        if kind is ClaimKind.MOVE and story.stage is Stage.DONE and not _is_loan(story.reports):
+            yield next(report for report in story.reports if report.stage is Stage.DONE)
+
+
+def _is_loan(reports: Sequence[Report]) -> bool:
+    """By the last word on the form of a deal."""
+    return next((report.deal for report in reversed(reports) if report.deal), None) in LOANS
+
+
+def with_signings(
+    destinations: Sequence[Destination], others: Sequence[Report], register: Register
+) -> tuple[Destination, ...]:
+    """The destinations, each with the signing that has ended it: that of a rival among them, or one of `others`."""
+    signings = [*(d.word for d in destinations if d.stage is Stage.DONE and d.is_settled), *others]
     return tuple(
         replace(d, overtaken_by=next((s for s in signings if _ends(s, d, register)), None)) for d in destinations
     )
@@ -144,6 +161,9 @@ def _ends(signing: Report, destination: Destination, register: Register) -> bool
         return False
     if destination.word.stage is Stage.DONE and destination.is_settled:
         return False
+    is_sooner = order(signing.filed_under) < order(destination.window.name)
+    if is_sooner and destination.last.published_at == signing.published_at:
+        return False  # "has renewed, and may still be sold in the summer"
     if signing.kind is ClaimKind.STAY:
         return not destination.is_loan
     seller = destination.last.from_

@@ -120,7 +120,9 @@ def too_little(case: Case) -> str:
 
 def data_digest(case: Case) -> str:
     """Of the reports that the case rests on."""
-    return hashlib.sha256("|".join(report.claim_id for report in case.reports).encode()).hexdigest()[:16]
+    signings = (d.overtaken_by for d in case.destinations if d.overtaken_by)
+    claims = dict.fromkeys(report.claim_id for report in (*case.reports, *signings))
+    return hashlib.sha256("|".join(claims).encode()).hexdigest()[:16]
 
 
 def _reasons(model: Model, case: Case, rows: Rows) -> dict[str, tuple[Reason, ...]]:
