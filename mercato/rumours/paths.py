@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -206,9 +207,15 @@ def with_copies(reports: Sequence[Sourced], likeness: Mapping[tuple[str, str], f
 
     `likeness` has the pairs of documents of which one is a copy; which is which, the order of time tells.
     """
+    places = {report.document_id: place for place, report in enumerate(reports)}
+    earlier: dict[int, list[tuple[int, float]]] = defaultdict(list)
+    for documents, score in likeness.items():
+        if all(document in places for document in documents):
+            first, second = sorted(places[document] for document in documents)
+            earlier[second].append((first, score))
     found: list[Sourced] = []
-    for report in reports:
-        models = [(_score(likeness, m, report), m) for m in found if _may_rest_on(report, m)]
+    for place, report in enumerate(reports):
+        models = [(score, reports[at]) for at, score in sorted(earlier[place]) if _may_rest_on(report, reports[at])]
         score, model = max(models, key=lambda pair: pair[0], default=(0.0, None))
         if model is None or score <= 0:
             found.append(report)
@@ -282,11 +289,6 @@ def with_stand_in(reports: Sequence[Sourced]) -> list[Sourced]:
         first = next((report for report in reports if not report.denies), None)
         return [replace(report, gathered=False) if report is first else report for report in reports]
     return list(reports)
-
-
-def _score(likeness: Mapping[tuple[str, str], float], model: Sourced, report: Sourced) -> float:
-    one, other = sorted((model.document_id, report.document_id))
-    return likeness.get((one, other), 0.0)
 
 
 def _may_rest_on(report: Sourced, model: Sourced) -> bool:
