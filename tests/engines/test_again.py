@@ -172,3 +172,9 @@ def test_a_model_fitted_anew_makes_another_job(setting: str, place: str, monkeyp
     before = reading._chosen()
     put(Path("own"), "fit.json", b"[2]")
     assert before != reading._chosen() == reading._chosen()
+
+
+def test_a_table_without_a_known_column_is_bad_and_not_empty() -> None:
+    pq.write_table(pa.table({"URL": ["https://example.org/a"], "TEXT": [CLAIM]}), "dump.parquet")
+    assert run("dump.parquet").is_all_bad
+    assert "URL, TEXT" in rows(Path("out"))[0]["detail"]

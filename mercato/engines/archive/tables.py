@@ -96,12 +96,16 @@ def read_parquet(file: IO[bytes], name: str, limits: Limits) -> Iterator[Record]
     try:
         # What the file says of its sizes is not believed: strings and lists in its metadata are bounded.
         table = pq.ParquetFile(file, thrift_string_size_limit=1 << 26, thrift_container_size_limit=1 << 20)
+        columns = [c for c in table.schema_arrow.names if c in _KNOWN]
+        if not columns and table.metadata.num_rows:
+            has = ", ".join(table.schema_arrow.names)[:200]
+            yield Bad(f"{name}:1", Fault.REST_UNREADABLE, f"no column `text` or `html`; rename one of {has}")
+            return
         for group in range(table.metadata.num_row_groups):
             size = table.metadata.row_group(group).total_byte_size
             if size > _GROUP_BYTES:
                 yield Bad(f"{name}:{number + 1}", Fault.TOO_LARGE, f"a row group of {size:,} bytes")
                 continue
-            columns = [c for c in table.schema_arrow.names if c in _KNOWN]
             for batch in table.iter_batches(_ROWS, row_groups=[group], columns=columns, use_threads=False):
                 for fields in _in_microseconds(batch).to_pylist():
                     number += 1
