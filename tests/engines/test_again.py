@@ -17,6 +17,7 @@ from mercato.engines.archive.importing import import_results
 from mercato.engines.archive.job import MANIFEST, ShardResult, Task, Totals, run_job, run_task, shards_of
 from mercato.engines.archive.records import Limits
 from mercato.errors import Misused, SourceUnusable
+from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
 from mercato.register.store import RegisterStore
 from tests.cli.support import mercato
@@ -178,3 +179,20 @@ def test_a_table_without_a_known_column_is_bad_and_not_empty() -> None:
     pq.write_table(pa.table({"URL": ["https://example.org/a"], "TEXT": [CLAIM]}), "dump.parquet")
     assert run("dump.parquet").is_all_bad
     assert "URL, TEXT" in rows(Path("out"))[0]["detail"]
+
+
+def test_json_lines_are_read_under_the_name_of_json_too() -> None:
+    line = b'{"id": "a", "text": "%b"}\n' % CLAIM.encode()
+    put(Path("dump"), "a.json.gz", gzip.compress(line))
+    put(Path("dump"), "b.json", line)
+    assert run("dump").counts["document"] == run("dump/b.json").counts["document"] == 1
+
+
+def test_files_that_are_passed_over_are_told(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(reading, "shared_tools", lambda _: word_tools())
+    for name in ("b.jsonl.bz2", "part-0.json", "_SUCCESS", ".part-0.json.crc", MANIFEST):
+        put(Path("news"), name, b"")
+    assert main(["archive", "news", "out", "--workers", "1"]) == 0
+    assert "2 files passed over (b.jsonl.bz2, part-0.json)" in capsys.readouterr().err

@@ -147,13 +147,15 @@ def run_task(
     return ShardDone(task.shard, name, counts, {step: round(s, 3) for step, s in course.seconds.items()}, state)
 
 
-def shards_of(read_from: str) -> list[str]:
+def shards_of(read_from: str, other: Callable[[str], None] = lambda _: None) -> list[str]:
     """The shards that an argument stands for: a file, a folder, or `@FILE` with an address on each line.
 
     A path comes in full, so that a file is one shard however it is named. Results that lie under a folder are none.
+    `other` hears the name of each file in a folder that does not end as an archive does.
     """
     if not read_from.startswith("@"):
-        found = [full_address(shard) for shard in list_shards(read_from) if shard == read_from or not _is_result(shard)]
+        inside = list_shards(read_from, other)
+        found = [full_address(shard) for shard in inside if shard == read_from or not _is_result(shard)]
         if not found:
             raise SourceUnusable(f"{read_from}: holds results and no archive. `mercato archive import` takes them.")
         return found

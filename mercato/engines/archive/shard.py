@@ -145,7 +145,7 @@ class _Reading:
 def _records(address: str, limits: Limits) -> Iterator[Record]:
     name = address.rsplit("/", 1)[-1]
     lower = name.lower()
-    is_lines = ".jsonl" in lower or ".ndjson" in lower
+    is_lines = ".jsonl" in lower or ".ndjson" in lower or lower.endswith((".json", ".json.gz", ".json.zst"))
     read = read_parquet if lower.endswith(".parquet") else read_jsonl if is_lines else read_warc
     with open_shard(address) as opened:
         file = Checked(opened, address)

@@ -19,7 +19,7 @@ from mercato.errors import SourceUnusable
 
 SUFFIXES = (
     ".warc", ".warc.gz", ".warc.zst", ".wet", ".wet.gz", ".parquet",
-    ".jsonl", ".jsonl.gz", ".jsonl.zst", ".ndjson", ".ndjson.gz", ".ndjson.zst",
+    ".jsonl", ".jsonl.gz", ".jsonl.zst", ".ndjson", ".ndjson.gz", ".ndjson.zst", ".json.gz", ".json.zst",
 )  # fmt: skip
 _ADDRESS = re.compile(r"[a-z][a-z0-9+.-]{0,20}://", re.IGNORECASE)
 _KEPT = "%:/?#[]@!$&'()*+,;="
@@ -74,8 +74,8 @@ def unusable(address: str, fault: BaseException) -> SourceUnusable:
     return SourceUnusable(f"{address}: can't be used ({why}). Check the address and the right to read and write there.")
 
 
-def list_shards(address: str) -> list[str]:
-    """The shards under a folder in order, or the one file that the address names."""
+def list_shards(address: str, other: Callable[[str], None] = lambda _: None) -> list[str]:
+    """The shards under a folder in order, or the one file that the address names; `other` hears the other names."""
     system, path = resolve(address)
     try:
         info = system.get_file_info(path)
@@ -87,7 +87,12 @@ def list_shards(address: str) -> list[str]:
     except FAULTS as fault:
         raise unusable(address, fault) from fault
     base = address.rstrip("/")
-    found = sorted(i.path for i in inside if i.type == fs.FileType.File and i.base_name.lower().endswith(SUFFIXES))
+    found = []
+    for file in sorted(i.path for i in inside if i.type == fs.FileType.File):
+        if file.lower().endswith(SUFFIXES):
+            found.append(file)
+        else:
+            other(file.rpartition("/")[2])
     if not found:
         raise SourceUnusable(f"{address}: holds no archive. Known are {', '.join(SUFFIXES)}.")
     names = [one[len(path.rstrip("/")) :].lstrip("/") for one in found]

@@ -71,14 +71,14 @@ def run(
     A run that was stopped goes on where it was; running it again changes nothing.
     """
     with needing("mercato archive", extra="archive"):
-        from mercato.engines.archive.job import ShardFailed, run_job, shards_of
+        from mercato.engines.archive.job import ShardFailed, run_job
         from mercato.engines.archive.reading import shared_tools
         from mercato.engines.archive.records import Limits
         from mercato.sources.files import max_bytes
     if master and engine != "spark":
         raise Misused("--master goes with --engine spark.")
     codes = _codes(languages)
-    shards = shards_of(read_from)
+    shards = _shards(read_from)
     tools = shared_tools(codes)
     with progress("shards", total=len(shards)) as step:
 
@@ -95,6 +95,21 @@ def run(
     _sum_up(totals, write_to)
     if totals.failed or totals.is_all_bad:
         ctx.exit(1)
+
+
+def _shards(read_from: str) -> list[str]:
+    """Tells of the other files of a folder, but for the notes that programs leave beside their data."""
+    from mercato.engines.archive.job import MANIFEST, shards_of
+    from mercato.engines.archive.storage import SUFFIXES
+
+    others: list[str] = []
+    shards = shards_of(read_from, others.append)
+    if names := [name for name in others if name != MANIFEST and not name.startswith((".", "_"))]:
+        say(
+            f"{read_from}: {counted(len(names), 'file')} passed over ({', '.join(names[:3])}"
+            f"{', ...' if names[3:] else ''}). Unpack or rename those that are archives: {', '.join(SUFFIXES)}."
+        )
+    return shards
 
 
 def _engine(name: str, tools: Tools, workers: int | None, master: str | None) -> Engine:
