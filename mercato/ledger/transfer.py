@@ -40,6 +40,12 @@ TABLES: dict[str, str] = {
 _RANGE = 2_000
 
 Step = Callable[[int], None]
+Along = Callable[[Path | str], None]
+"""Brings to a place what else belongs to a ledger. A copy is not there before that is, so that it can be run again."""
+
+
+def _nothing_along(place: Path | str) -> None:
+    """The ledger goes alone."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,20 +58,21 @@ class Copied:
     kept: Path | None = None
 
 
-def copy(source: Path | str, target: Path | str, step: Step | None = None) -> Copied:
+def copy(source: Path | str, target: Path | str, step: Step | None = None, along: Along = _nothing_along) -> Copied:
     """Copy a ledger to where there is none yet; raises LedgerError where there is one, or where rows got lost.
 
     The source may be in use: the copy is of the moment at which it began.
     """
     with Ledger.open(source, create=False) as opened:
         if is_address(target):
-            return _copied_to_server(opened, str(target), step or _no_step)
+            return _copied_to_server(opened, str(target), step or _no_step, along)
         with _new_file(Path(target)) as part, Ledger.open(part) as made:
             _copy_rows(opened, made, step or _no_step)
+            along(target)
     return _held(target)
 
 
-def backup(source: Path | str, target: Path, step: Step | None = None) -> Copied:
+def backup(source: Path | str, target: Path, step: Step | None = None, along: Along = _nothing_along) -> Copied:
     """Copy a ledger that may be in use to a file; in a folder, the file is named after the moment.
 
     A file is copied page by page, with derived tables; what is on a server becomes a file by its rows.
@@ -73,13 +80,16 @@ def backup(source: Path | str, target: Path, step: Step | None = None) -> Copied
     if target.is_dir():
         target = target / f"ledger-{datetime.now(UTC):%Y%m%dT%H%M%SZ}.sqlite"
     if is_address(source):
-        return copy(source, target, step)
+        return copy(source, target, step, along)
     with Ledger.open(source, create=False) as opened, _new_file(target) as part:
         _copy_pages(opened, part)
+        along(target)
     return _held(target)
 
 
-def restore(source: Path, target: Path | str, replace: bool = False, step: Step | None = None) -> Copied:
+def restore(
+    source: Path, target: Path | str, replace: bool = False, step: Step | None = None, along: Along = _nothing_along
+) -> Copied:
     """Make the ledger at `target` what the backup holds; with `replace`, one that is there is kept beside it first.
 
     The backup is checked before anything is touched, and keeps its form. Whoever has the ledger open sees the restored
@@ -89,7 +99,7 @@ def restore(source: Path, target: Path | str, replace: bool = False, step: Step 
     with _up_to_date(source, target) as current, Ledger.open(current, create=False) as opened:
         _check(opened, source)
         if is_address(target):
-            return _copied_to_server(opened, str(target), step or _no_step)
+            return _copied_to_server(opened, str(target), step or _no_step, along)
         try:
             kept = _restored(opened, Path(target), replace)
         except LedgerBusy:
@@ -100,6 +110,7 @@ def restore(source: Path, target: Path | str, replace: bool = False, step: Step 
             # It can't be opened or copied, so that it can only be put aside as it is.
             kept = _put_aside(Path(target).absolute())
             _restored(opened, Path(target), replace)
+    along(target)
     return _held(target, kept)
 
 
@@ -203,8 +214,10 @@ def _file(ledger: Ledger) -> Sqlite:
     return ledger.database
 
 
-def _copied_to_server(source: Ledger, address: str, step: Step) -> Copied:
+def _copied_to_server(source: Ledger, address: str, step: Step, along: Along) -> Copied:
     with Ledger.open(address) as made:
+        if not _has_content(made):  # else it is refused below
+            along(address)
         _copy_rows(source, made, step)
         return Copied(made.place, made.counts(), made.database.size())
 

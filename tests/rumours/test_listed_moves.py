@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from contextlib import closing
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from mercato.errors import LedgerError
+from mercato.forecasting import tables
 from mercato.forecasting.kept import RECORDS, Kept
 from mercato.forecasting.tables import store_place
 from mercato.ledger import Ledger
@@ -116,3 +118,20 @@ def test_a_correction_goes_along_to_the_server(run: Run, tmp_path: Path, cluster
     assert run("ledger", "copy", str(tmp_path / "ledger.sqlite"), address).exit_code == 0
     assert goals(run, "done", "--ledger", address) == {"Como"}
     assert rows(run("outcomes", "--json", "--ledger", address))[0]["moves"] == 1
+
+
+@pytest.mark.parametrize("way", ["backup", "copy", "copy to a server", "restore to a server"])
+def test_a_copy_that_stopped_at_the_outcomes_can_be_run_again(
+    run: Run, tmp_path: Path, request: pytest.FixtureRequest, way: str
+) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    source, verb = str(tmp_path / "ledger.sqlite"), way.partition(" ")[0]
+    target = request.getfixturevalue("cluster").new_address() if "server" in way else str(tmp_path / "saved.sqlite")
+    command = ("ledger", verb, *{"backup": [], "copy": [source], "restore": [source, "--ledger"]}[verb], target)
+    with patch.object(tables, "copy_tables", side_effect=LedgerError("The disk is full.")):
+        assert run(*command).exit_code != 0
+    assert run(*command).exit_code == 0
+    assert goals(run, "done", "--ledger", target) == {"Como"}
+    with patch.object(tables, "copy_tables") as copied:
+        assert run(*command).exit_code != 0
+    copied.assert_not_called()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from dataclasses import asdict
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -38,8 +39,7 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
     from mercato.ledger import transfer
 
     with progress("copying rows") as step:
-        copied = transfer.copy(source, target, step)
-    _bring_along(source, target)
+        copied = transfer.copy(source, target, step, partial(_bring_along, source))
     _tell("copied", copied, as_json)
 
 
@@ -57,9 +57,9 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
     place = _file(target)
     if target.endswith(("/", os.sep)) and not place.is_dir():
         raise Misused(f"{target}: there is no such folder. Make it, or give the name of a file.")
+    source = ledger_place(ledger_file)
     with progress("copying rows") as step:
-        made = transfer.backup(ledger_place(ledger_file), place, step)
-    _bring_along(ledger_place(ledger_file), made.place)
+        made = transfer.backup(source, place, step, partial(_bring_along, source))
     _tell("backed up to", made, as_json)
 
 
@@ -72,9 +72,9 @@ def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json:
     """Make the ledger what the backup FROM holds. FROM is checked before anything is touched."""
     from mercato.ledger import transfer
 
+    saved, target = _file(source), ledger_place(ledger_file)
     with progress("copying rows") as step:
-        made = transfer.restore(_file(source), ledger_place(ledger_file), replace, step)
-    _bring_along(_file(source), ledger_place(ledger_file))
+        made = transfer.restore(saved, target, replace, step, partial(_bring_along, saved))
     _tell("restored to", made, as_json)
     if made.kept is not None:
         say(f"What was there before is kept in {made.kept}.")
