@@ -135,3 +135,10 @@ def test_a_copy_that_stopped_at_the_outcomes_can_be_run_again(
     with patch.object(tables, "copy_tables") as copied:
         assert run(*command).exit_code != 0
     copied.assert_not_called()
+
+
+def test_a_backup_does_not_share_the_ledgers_own_outcomes(run: Run, tmp_path: Path) -> None:
+    saved = tmp_path / "ledger.bak"
+    for command in (["backup"], ["copy", str(tmp_path / "ledger.sqlite")]):
+        assert "ledger-copy.bak" in str(run("ledger", *command, str(saved)).exception)
+    assert not saved.exists()

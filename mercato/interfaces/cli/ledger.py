@@ -38,6 +38,7 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
     """
     from mercato.ledger import transfer
 
+    _check_apart(source, target)
     with progress("copying rows") as step:
         copied = transfer.copy(source, target, step, partial(_bring_along, source))
     _tell("copied", copied, as_json)
@@ -58,6 +59,7 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
     if target.endswith(("/", os.sep)) and not place.is_dir():
         raise Misused(f"{target}: there is no such folder. Make it, or give the name of a file.")
     source = ledger_place(ledger_file)
+    _check_apart(source, place)
     with progress("copying rows") as step:
         made = transfer.backup(source, place, step, partial(_bring_along, source))
     _tell("backed up to", made, as_json)
@@ -118,6 +120,19 @@ def _file(given: str) -> Path:
     if isinstance(place, str):
         raise Misused(f"{shown(place)}: a backup is a file. `mercato ledger copy FROM TO` takes addresses.")
     return place
+
+
+def _check_apart(source: Path | str, target: Path | str) -> None:
+    """Misused where a new file would have the very file of outcomes and forecasts that its source has."""
+    from mercato.forecasting.tables import store_place
+
+    if isinstance(source, str) or isinstance(target, str) or not source.name or os.access(target, os.F_OK):
+        return
+    if Path(store_place(source)).resolve() == Path(store_place(target)).resolve():
+        raise Misused(
+            f"{target} would share {store_place(source)} with the ledger, and have no copy of its outcomes and "
+            f"forecasts. Give a name that differs before its last dot, such as {target.stem}-copy{target.suffix}."
+        )
 
 
 def _bring_along(source: Path | str, target: Path | str) -> None:
