@@ -7,14 +7,15 @@ import platform
 import shutil
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from mercato.errors import MercatoError, NotFound, described
-from mercato.interfaces.opening import ledger_place
+from mercato.errors import DataFileError, LedgerError, MercatoError, NotFound, described
+from mercato.interfaces.opening import ledger_place, rates_path
 from mercato.interfaces.wording.windows import assumed
 from mercato.ledger.address import shown
 from mercato.model.counting import counted
@@ -55,9 +56,23 @@ def examine(ledger: Path | str | None = None) -> list[Finding]:
         *_guarded("versions", "versions", _versions),
         *_guarded("settings", "settings", _settings),
         *_guarded("places", "places", lambda: _places(path)),
+        *_guarded("places", "rates", _rates),
         *_guarded("register", "contents", _register),
         *_guarded("ledger", "contents", lambda: _ledger(path, named=ledger is not None)),
+        *_guarded("ledger", "outcomes and forecasts", lambda: _outcomes(path)),
     ]
+
+
+def check_outcomes(ledger: Path | str) -> Path | None:
+    """The file of outcomes and forecasts beside a ledger's, where there is one. Raises LedgerError if it is damaged."""
+    from mercato.forecasting.tables import open_tables, store_place
+
+    if isinstance(ledger, str) or not ledger.name or not os.access(place := store_place(ledger), os.F_OK):
+        return None
+    with closing(open_tables(place, create=False)) as tables:
+        if tables.rows("PRAGMA integrity_check") != [("ok",)]:
+            raise LedgerError(f"{place} is damaged. Move it away and restore a backup.")
+    return Path(place)
 
 
 def _guarded(section: str, name: str, look: Callable[[], Iterator[Finding]]) -> list[Finding]:
@@ -168,6 +183,21 @@ def _unwritable(path: Path) -> str:
     return (
         "" if os.access(place, needed) else f"No right to write to {place}: change it, or set MERCATO_HOME elsewhere."
     )
+
+
+def _rates() -> Iterator[Finding]:
+    from mercato.rumours.rates import load_rates
+
+    try:
+        if os.access(rates_path(), os.F_OK) and (days := load_rates(rates_path()).days):
+            yield Finding("places", "rates", f"{rates_path()} ({days[0]} to {days[-1]})")
+    except DataFileError as error:
+        yield Finding("places", "rates", str(error), f"`mercato rates update` makes {rates_path()} anew.")
+
+
+def _outcomes(ledger: Path | str) -> Iterator[Finding]:
+    if place := check_outcomes(ledger):
+        yield Finding("ledger", "outcomes and forecasts", _described(place))
 
 
 def _register() -> Iterator[Finding]:

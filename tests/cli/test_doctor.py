@@ -138,3 +138,11 @@ def test_a_ledger_that_is_named_must_be_there(home: Path, capsys: pytest.Capture
 def test_a_register_that_is_set_must_be_there(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MERCATO_REGISTER", str(home / "mistyped.sqlite"))
     assert "MERCATO_REGISTER" in found("register", "places").advice
+
+
+@pytest.mark.parametrize(("name", "advice"), [("ledger.forecasts.sqlite", "restore"), ("rates.csv", "rates update")])
+def test_damage_beside_the_ledger_is_found(home: Path, name: str, advice: str) -> None:
+    (home / name).write_text("nonsense")
+    (said,) = wrong()
+    assert name in said
+    assert advice in said

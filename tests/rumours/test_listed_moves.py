@@ -142,3 +142,16 @@ def test_a_backup_does_not_share_the_ledgers_own_outcomes(run: Run, tmp_path: Pa
     for command in (["backup"], ["copy", str(tmp_path / "ledger.sqlite")]):
         assert "ledger-copy.bak" in str(run("ledger", *command, str(saved)).exception)
     assert not saved.exists()
+
+
+@pytest.mark.parametrize("damaged", ["saved", "ledger"])
+def test_damaged_outcomes_stop_a_restore_before_it_begins(run: Run, tmp_path: Path, damaged: str) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    saved, beside = str(tmp_path / "saved.sqlite"), tmp_path / f"{damaged}.forecasts.sqlite"
+    assert run("ledger", "backup", saved).exit_code == 0
+    beside.write_bytes(beside.read_bytes()[:5000])
+    assert "Move it away" in str(run("ledger", "restore", saved, "--replace").exception)
+    assert not list(tmp_path.glob("*before-restore*"))
+    beside.unlink()
+    assert run("ledger", "restore", saved, "--replace").exit_code == 0
+    assert goals(run, "done") == {"Como"}

@@ -72,9 +72,12 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
 @json_option
 def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json: bool) -> None:
     """Make the ledger what the backup FROM holds. FROM is checked before anything is touched."""
+    from mercato.interfaces.health import check_outcomes
     from mercato.ledger import transfer
 
     saved, target = _file(source), ledger_place(ledger_file)
+    check_outcomes(saved)
+    check_outcomes(target)
     with progress("copying rows") as step:
         made = transfer.restore(saved, target, replace, step, partial(_bring_along, saved))
     _tell("restored to", made, as_json)
