@@ -380,3 +380,14 @@ def test_a_verdict_is_not_listed_while_a_later_one_overrules_it(run: Run) -> Non
     assert listed() == [2, 3]
     run("merge", "--undo", "3")
     assert listed() == [1, 2]
+
+
+def test_a_shorter_file_of_rates_takes_no_older_ones_away(run: Run, tmp_path: Path) -> None:
+    copy = tmp_path / "mine.csv"
+    for text in ("Date,USD,GBP\n2021-06-09,2,0.5\n", "Date,USD\n2025-06-06,5\n2021-06-09,4\n"):
+        copy.write_text(text)
+        assert run("rates", "update", str(copy)).exit_code == 0
+    for currency, day, euros in (("GBP", "2021-06-09", 40), ("USD", "2021-06-09", 5), ("USD", "2025-06-06", 4)):
+        assert run("rates", "convert", "20", currency, "--on", day).stdout == f"EUR {euros}.00\n"
+    copy.write_text("Date,Open,Close\n2025-06-06,0.84,0.85\n")
+    assert "no currency" in str(run("rates", "update", str(copy)).exception)

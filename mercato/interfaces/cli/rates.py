@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import csv
+from collections.abc import Mapping
 from datetime import date
 from pathlib import Path
 
@@ -12,6 +14,7 @@ from mercato.interfaces.cli.options import day, json_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import rates_path
+from mercato.model.counting import counted
 
 BANK = "https://www.ecb.europa.eu/stats/eurofxref/eurofxref-hist.zip"
 _LIMIT = 64_000_000
@@ -41,8 +44,10 @@ def update(source: str) -> None:
 
     data = _fetched(source) if "://" in source else _read(Path(source))
     found = parse_daily(data, source)
-    _keep(data)
-    say(f"Daily rates of {len(found.days):,} days, {found.days[0]} to {found.days[-1]}, in {rates_path()}.")
+    if not any(len(code) == 3 and code.isupper() for of_day in found.daily.values() for code in of_day):
+        raise DataFileError(f"{source}: has rates for no currency. Name the columns by their codes: Date,USD,GBP.")
+    _keep(found.daily)
+    say(f"Daily rates of {counted(len(found.days), 'day')}, {found.days[0]} to {found.days[-1]}, in {rates_path()}.")
 
 
 @rates.command()
@@ -87,9 +92,19 @@ def _fetched(address: str) -> bytes:
     return answer.data
 
 
-def _keep(data: bytes) -> None:
-    """In place of the older file, whole or not at all."""
+def _keep(new: Mapping[date, Mapping[str, float]]) -> None:
+    """Over the rates that are there, whole or not at all: past fees are converted by those of their day."""
+    from mercato.rumours.rates import load_rates
+
     path = rates_path()
+    try:
+        old = load_rates(path).daily
+    except DataFileError:
+        say(f"{path} could not be read, and is made anew.")
+        old = {}
+    rows = [{"Date": on, **old.get(on, {}), **new.get(on, {})} for on in sorted({*old, *new})]
     path.parent.mkdir(parents=True, exist_ok=True)
-    with written_whole(path) as beside:
-        beside.write_bytes(data)
+    with written_whole(path) as beside, beside.open("w", encoding="utf-8", newline="") as file:
+        table = csv.DictWriter(file, list(dict.fromkeys(name for row in rows for name in row)))
+        table.writeheader()
+        table.writerows(rows)
