@@ -109,14 +109,17 @@ class _InFile:
         if create and not self._read_only:
             try:
                 path.parent.mkdir(parents=True, exist_ok=True)
-                self._prepare(self._connected(apsw.SQLITE_OPEN_READWRITE | apsw.SQLITE_OPEN_CREATE))
+                self._prepare(self._connected(create=True))
             except (OSError, apsw.Error) as error:
                 raise LedgerError(f"{path} can't be opened for outcomes and forecasts: {error}.") from None
 
-    def _connected(self, flags: int = apsw.SQLITE_OPEN_READONLY) -> apsw.Connection:
+    def _connected(self, create: bool = False) -> apsw.Connection:
         if self._connection is None:
-            self._connection = apsw.Connection(str(self._path), flags=flags)
+            # A reader too has to roll back the journal of a writer that was killed.
+            flags = apsw.SQLITE_OPEN_READONLY if self._read_only else apsw.SQLITE_OPEN_READWRITE
+            self._connection = apsw.Connection(str(self._path), flags | apsw.SQLITE_OPEN_CREATE if create else flags)
             self._connection.set_busy_timeout(_BUSY_MS)
+            self._connection.pragma("query_only", not create)
         return self._connection
 
     def _prepare(self, connection: apsw.Connection) -> None:
