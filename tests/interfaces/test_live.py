@@ -87,8 +87,9 @@ class Listening:
             for line in answer.iter_lines():
                 self.begun.set()
                 if line.startswith("id: "):
-                    self.ids.append(line[4:])
+                    last = line[4:]
                 elif line.startswith("data: "):
+                    self.ids.append(last)
                     self.heard.append(json.loads(line[6:]))
                 if self._over.is_set():
                     return
@@ -163,3 +164,14 @@ def test_what_is_dated_by_its_day_alone_is_heard_once_and_hides_nothing_after_a_
     sent_today(own_client, "Napoli want Federico Chiesa.", "%Y-%m-%dT%H:%M:%S")
     heard = Listener(desk, RumourFilter(), live._since(last)).news()
     assert [change.rumour.person_name for _, change in heard] == ["Mattia Perin", "Federico Chiesa"]
+
+
+def test_who_has_heard_nothing_yet_loses_nothing_over_a_break(own_client: TestClient) -> None:
+    state = own_client.app.state  # type: ignore[attr-defined]
+    state.is_ending = lambda: True
+    sent_today(own_client, "Roma want Mattia Perin.")
+    lines = own_client.get("/api/v1/events").text.splitlines()
+    last = next((line[4:] for line in lines if line.startswith("id: ")), None)
+    sent_today(own_client, "Napoli want Federico Chiesa.")
+    heard = Listener(state.desk, RumourFilter(), live._since(last)).news()
+    assert [change.rumour.person_name for _, change in heard] == ["Federico Chiesa"]

@@ -36,6 +36,8 @@ _OVERLAP = timedelta(minutes=5)
 """A document may be stored some time after the moment at which it counts as seen: so far back is looked each time."""
 _REMEMBERED = 5_000
 """Events of which a listener is known to have had them."""
+_BEGINNING = "beginning"
+"""Ends the id that says where a stream began: without one, who comes back before any event would begin anew."""
 
 router = APIRouter()
 
@@ -52,7 +54,8 @@ async def events(
     """Reports with news as they come, as server-sent events: `event: change`, `id`, and `data` as of `/changes`.
 
     With `Last-Event-ID` it goes on from there. Events of the five minutes before that one may come again: their ids
-    are the same. Comments keep the connection alive.
+    are the same. A stream opens with an `id` without data, to go on from before any event has come.
+    Comments keep the connection alive.
     """
     held: dict[str, int] = request.app.state.__dict__.setdefault("listening", {"now": 0})
     if held["now"] >= LISTENERS:
@@ -62,7 +65,7 @@ async def events(
     start = as_moment(since, start=True) if since and not last_event_id else _since(last_event_id)
     held["now"] += 1
     return StreamingResponse(
-        _stream(request, Listener(desk, RumourFilter(club=club, person=person), start), held),
+        _stream(request, Listener(desk, RumourFilter(club=club, person=person), start), start, held),
         media_type="text/event-stream",
         headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"},
     )
@@ -72,8 +75,9 @@ def _since(last: str | None) -> datetime:
     """Where a listener goes on; now where it is new. Raises Misused."""
     if not last:
         return datetime.now(UTC)
+    moment, _, what = last.partition(" ")
     try:
-        return as_moment(last.partition(" ")[0], start=True) - _OVERLAP
+        return as_moment(moment, start=True) - (timedelta() if what == _BEGINNING else _OVERLAP)
     except Misused:
         raise Misused("`Last-Event-ID` is none that was sent; leave it out to begin now.") from None
 
@@ -108,10 +112,10 @@ class Listener:
         return found
 
 
-async def _stream(request: Request, listener: Listener, held: dict[str, int]) -> AsyncIterator[bytes]:
+async def _stream(request: Request, listener: Listener, start: datetime, held: dict[str, int]) -> AsyncIterator[bytes]:
     begun = beaten = time.monotonic()
     try:
-        yield b"retry: 5000\n\n"
+        yield f"retry: 5000\nid: {start.isoformat()} {_BEGINNING}\n\n".encode()
         while time.monotonic() - begun < _LONGEST and not await request.is_disconnected():
             if request.app.state.is_ending():
                 return
