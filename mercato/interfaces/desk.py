@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import threading
-from collections import OrderedDict
+from collections import Counter, OrderedDict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from datetime import datetime
@@ -61,6 +61,7 @@ class Desk:
         self._free: LifoQueue[RumourBook] = LifoQueue()
         self._opened: list[Ledger] = []
         self._days: OrderedDict[datetime, tuple[State, RumourBook, threading.Lock]] = OrderedDict()
+        self._holds: Counter[Ledger] = Counter()  # on a day's connection: one while it is kept, one for each request
         self._lock = threading.Lock()
         self._joining = threading.Lock()
         self._reader_lock = threading.Lock()
@@ -87,8 +88,12 @@ class Desk:
         with self.book() as today:
             state = (*state_of(today.ledger.database), id(today.register))
         book, lock = self._of_day(moment, state)
-        with lock:
-            yield book
+        try:
+            with lock:
+                yield book
+        finally:
+            with self._lock:
+                self._let_go(book.ledger)
 
     def read(self, document: Document) -> tuple[list[Claim], ReaderVersion]:
         """The claims of a text by the rule reader, one text at a time. A reader that fails costs this text alone."""
@@ -164,19 +169,23 @@ class Desk:
             kept = self._days.get(moment)
             if kept is None:
                 book, lock = self._new_book(moment), threading.Lock()
+                self._holds[book.ledger] = 1
             elif kept[0] != state:
                 book, lock = self._book_of(kept[1].ledger, moment), kept[2]
             else:
                 book, lock = kept[1], kept[2]
+            self._holds[book.ledger] += 1
             self._days[moment] = (state, book, lock)
             self._days.move_to_end(moment)
             if len(self._days) > _KEPT_DAYS:
-                _, (_, old, old_lock) = self._days.popitem(last=False)
-                self._retire(old, old_lock)
+                _, (_, old, _) = self._days.popitem(last=False)
+                self._let_go(old.ledger)
             return book, lock
 
-    def _retire(self, book: RumourBook, lock: threading.Lock) -> None:
-        """Close the connection of a day that nobody is reading; one that is being read is closed with the desk."""
-        if lock.acquire(blocking=False):
-            self._opened.remove(book.ledger)
-            book.ledger.close()
+    def _let_go(self, ledger: Ledger) -> None:
+        """Give up one hold on the connection of a day; the last closes it."""
+        self._holds[ledger] -= 1
+        if not self._holds[ledger]:
+            del self._holds[ledger]
+            self._opened.remove(ledger)
+            ledger.close()
