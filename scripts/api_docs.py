@@ -30,7 +30,10 @@ Where `next` is set there is more: ask again with it as `cursor`. Names of peopl
 `as_of` is a day (its end, UTC) or a moment; it answers as things stood then. Each answer has an `ETag`; sent back in
 `If-None-Match` it gives 304 as long as nothing has changed. Answers are compressed for whoever takes gzip. Addresses
 may have 2,000 characters and their questions 4,000; a body 2,000,000 bytes. A parameter that an address does not take
-is refused.
+is refused, and so is a second value of one that may not be repeated.
+
+A rumour that gets news while you page moves to the top, and is on no later page; where much comes in, rows may come
+twice. To keep new articles out of a list, give all its pages the same `as_of`: the moment at which you began.
 
 The fields of records are part of version 1 only where this page names them; further ones may be added.
 """

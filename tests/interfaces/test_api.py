@@ -379,3 +379,11 @@ def test_claims_of_one_language_have_their_terms_in_english(client: TestClient) 
     hangs = {"field": "condition", "value": "Mike Maignan leaves AC Milan", "words": ["se partisse Mike Maignan"]}
     assert hangs in terms
     assert client.get(f"{API}/claims?language=it-IT").status_code == 422
+
+
+def test_a_parameter_that_takes_one_value_is_refused_twice(client: TestClient) -> None:
+    refused = client.get("/api/v1/rumours?club=Arsenal&club=Chelsea")
+    assert refused.status_code == 400
+    assert "`club` takes one value" in refused.json()["error"]
+    for asked in ("rumours?stage=bid&stage=done", "windows?country=ENG&country=ITA", "rumours?limit=1&limit=1"):
+        assert client.get(f"/api/v1/{asked}").status_code == 200

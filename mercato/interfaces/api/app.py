@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, get_origin
 
 from fastapi import Depends, FastAPI, Request, Response
 from fastapi.dependencies.models import Dependant
@@ -75,15 +75,18 @@ def _add_pages(app: FastAPI) -> None:
 
 
 async def _nothing_unknown(request: Request) -> None:
-    """Raise Misused for a parameter that the address does not take: passed over, it would give a wrong answer."""
-    taken = sorted(set(_parameters(request.scope["route"].dependant)))
+    """Raise Misused for a parameter or a second value that is not taken: passed over, it gives a wrong answer."""
+    taken = dict(sorted(_parameters(request.scope["route"].dependant)))
     for name in request.query_params:
         if name not in taken:
             raise Misused(f"{name[:40]!r} is no parameter of this address. It takes: {', '.join(taken)}.")
+        if not taken[name] and len(set(request.query_params.getlist(name))) > 1:
+            raise Misused(f"`{name}` takes one value, and was given several. Ask once for each.")
 
 
-def _parameters(asked: Dependant) -> Iterator[str]:
-    yield from (field.alias for field in asked.query_params)
+def _parameters(asked: Dependant) -> Iterator[tuple[str, bool]]:
+    """Each by its name, and whether it may be repeated."""
+    yield from ((field.alias, get_origin(field.field_info.annotation) is list) for field in asked.query_params)
     for part in asked.dependencies:
         yield from _parameters(part)
 
