@@ -212,12 +212,15 @@ class Questions:
             return _cut(_FEW, chains=msgspec.to_builtins(found))
 
     def forecast(self, person: str, as_of: str | None = None) -> dict[str, Any]:
-        """The latest kept chances of each destination and of staying, with their intervals and reasons."""
+        """The latest kept chances of each destination and of staying, with their intervals and reasons.
+
+        Those that are `before_latest_news` are out of date: `person` has what was reported since.
+        """
         from mercato.interfaces.api.answers import latest_forecasts_of
 
         latest = latest_forecasts_of(self._desk, _given(person), _moment(as_of), _LOOKED_AT)
         note = "" if latest else "No forecast had been kept for that name; `mercato forecast NAME` makes one."
-        return _cut(_FEW, forecasts=msgspec.to_builtins(latest)) | {"note": note}
+        return _cut(_FEW, forecasts=latest) | {"note": note}
 
     def document(self, id: str, as_of: str | None = None) -> dict[str, Any]:
         """One text as it was read, with its claims, by the id that a report or a claim gives."""

@@ -1,8 +1,11 @@
 """Which forecast is shown, and what is said beside it."""
 
+import json
+
 import pytest
 
 from mercato.forecasting import store
+from mercato.interfaces.assistants import Questions
 from mercato.model import Timing
 from tests.rumours.made import move
 
@@ -38,7 +41,7 @@ def test_a_chance_that_is_older_than_the_latest_news_says_so(at_home, forecast_a
     forecast_at("2099-07-11T11:00")
     assert marked() == [False, False]
     at_home.say("2099-07-11T12:00:00Z", "Kicker", move(ADA, "Ajax", "Roma", "bid"))
-    assert marked() == [False, True]
+    assert marked() == [True, True]
 
 
 def test_a_persons_nearest_window_comes_first(at_home):
@@ -54,3 +57,18 @@ def test_talk_of_a_recall_which_no_forecast_heeds_makes_none_old(at_home, foreca
     at_home.say("2099-07-02T10:00:00Z", "Bild", move(ADA, "Roma", "Ajax", loan_return=True))
     forecast_at("2099-07-02T11:00")
     assert "before the latest news" not in at_home.page(f"/person/{ADA}")
+
+
+def test_news_of_a_rival_club_makes_a_chance_old_on_cards_and_for_programs(at_home, forecast_at):
+    def marked():
+        (chance,) = (card["chance"] for card in json.loads(at_home.page("/api/v1/today"))["data"] if card["chance"])
+        with at_home.desk() as desk:
+            (said,) = Questions(desk).forecast(ADA)["forecasts"]
+        on_card = "before the latest news" in at_home.page("/club/Arsenal")
+        return {on_card, chance["before_latest_news"], said["before_latest_news"]}
+
+    at_home.say("2099-07-01", "Marca", move(ADA, "Arsenal", "Roma"))
+    forecast_at("2099-07-02T09:00")
+    assert marked() == {False}
+    at_home.say("2099-07-03", "Bild", move(ADA, "Ajax", "Roma", "agreed"))
+    assert marked() == {True}

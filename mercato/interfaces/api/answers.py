@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sized
+from collections.abc import Iterable, Sized
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -211,7 +211,18 @@ def kept_forecasts_of(
     return desk.kept.forecasts(people, checked_window(window), moment, count)
 
 
-def latest_forecasts_of(desk: Desk, person: str, moment: datetime | None, count: int) -> list[KeptForecast]:
+def is_behind(said: KeptForecast, his: Iterable[Rumour]) -> bool:
+    """Whether any rumour on a forecast's person has had news since: the chances of one window add up."""
+    return any(said.is_behind(rumour) for rumour in his if rumour.window == said.window and not rumour.loan_return)
+
+
+def chance_is_behind(book: RumourBook, said: KeptForecast, rumour: Rumour) -> bool:
+    """Whether a rumour or one of its rivals has had news since a forecast."""
+    his = RumourFilter(people=frozenset([rumour.person]))
+    return said.is_behind(rumour) or (bool(rumour.rivals) and is_behind(said, book.rumours(his)))
+
+
+def latest_forecasts_of(desk: Desk, person: str, moment: datetime | None, count: int) -> list[dict[str, Any]]:
     """Of so many `kept_forecasts_of` a name the last for each person and window, whatever keys he has had."""
     with desk.book(moment) as book:
         rumours = book.rumours(RumourFilter(person=person))
@@ -222,7 +233,12 @@ def latest_forecasts_of(desk: Desk, person: str, moment: datetime | None, count:
         key = whose.get(said.person_key, said.person_key), said.window
         if said.moment == latest.get(key, said).moment:  # of one moment, the one written down last
             latest[key] = said
-    return list(latest.values())
+    with desk.book(moment) as book:
+        theirs = {key: book.rumours(RumourFilter(people=frozenset([key]))) for key, _ in latest}
+    return [
+        msgspec.to_builtins(said) | {"before_latest_news": is_behind(said, theirs[key])}
+        for (key, _), said in latest.items()
+    ]
 
 
 def closed_page(

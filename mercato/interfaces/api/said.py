@@ -11,6 +11,7 @@ from fastapi import APIRouter, Query, Response
 from mercato.errors import NotFound
 from mercato.forecasting.kept import RECORDS, SCORES, KeptForecast
 from mercato.interfaces.api.answers import (
+    chance_is_behind,
     closed_page,
     kept_forecasts_of,
     records_of_source,
@@ -24,6 +25,7 @@ from mercato.interfaces.api.shapes import ForecastRecord, TodayRecord
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
 from mercato.model.rumours import Rumour
+from mercato.rumours.book import RumourBook
 
 router = APIRouter()
 
@@ -38,16 +40,24 @@ def _whole(desk: Desk, name: str, moment: datetime | None) -> tuple[datetime, An
     return kept
 
 
-def _chance(said: KeptForecast, rumour: Rumour) -> dict[str, Any] | None:
+def _chance(book: RumourBook, said: KeptForecast, rumour: Rumour) -> dict[str, Any] | None:
     chance = said.of(rumour)
     if chance is None:
         return None
-    return {"moment": said.moment.isoformat(), "model": said.model, "chance": msgspec.to_builtins(chance)}
+    return {
+        "moment": said.moment.isoformat(),
+        "model": said.model,
+        "chance": msgspec.to_builtins(chance),
+        "before_latest_news": chance_is_behind(book, said, rumour),
+    }
 
 
 @router.get("/today", response_model=Answer[list[TodayRecord]], tags=["rumours"])
 def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, cursor: Cursor = None) -> Response:
-    """The cards of Today: rumours with news since a moment, the latest first, each with the chance last said of it."""
+    """The cards of Today: rumours with news since a moment, the latest first, each with the chance last said of it.
+
+    A chance is `before_latest_news` where the rumour or a rival has had news since.
+    """
     start = as_moment(since, start=True) if since else None
 
     def found(count: int) -> list[Rumour]:
@@ -58,7 +68,9 @@ def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, curso
         cards = []
         for rumour in page:
             said = desk.kept.latest_of(rumour, book.person_keys(rumour), as_of)
-            cards.append({"rumour": rumour_record(book, rumour), "chance": _chance(said, rumour) if said else None})
+            cards.append(
+                {"rumour": rumour_record(book, rumour), "chance": _chance(book, said, rumour) if said else None}
+            )
     return answer(cards, following)
 
 

@@ -205,6 +205,7 @@ class ChanceSaid(BaseModel):
     moment: str
     model: str
     chance: ChanceRecord
+    before_latest_news: bool
 
 
 class TodayRecord(BaseModel):

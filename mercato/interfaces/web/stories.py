@@ -12,7 +12,15 @@ from starlette.responses import Response
 
 from mercato.errors import NotFound
 from mercato.forecasting.kept import filed
-from mercato.interfaces.api.answers import club_is_named, document_of, newest_claims, person_rumours, something_said
+from mercato.interfaces.api.answers import (
+    chance_is_behind,
+    club_is_named,
+    document_of,
+    is_behind,
+    newest_claims,
+    person_rumours,
+    something_said,
+)
 from mercato.interfaces.claims import contracts_asked
 from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
@@ -57,6 +65,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
             terms=[(said.claim, said_terms(said)) for said in found.terms],
             drawing=drawing.story(nodes, visit.carried, link), plot=plot.plot(found, history, book.now),
             forecast=history[-1] if history else None, chance=history[-1].of(found) if history else None,
+            is_behind=bool(history) and chance_is_behind(book, history[-1], found),
             evidence=_evidence(book, shown), documents=_documents_of_claims(found),
             link=link, earlier=found.reports[max(0, start - show.MOST_REPORTS) : start],
             later=found.reports[start + show.MOST_REPORTS :], rivals=book.rivals(found),
@@ -182,7 +191,7 @@ def _one_person(
         "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
         "forecast": said,
-        "is_behind": said and any(said.is_behind(r) for r in found if r.window == said.window and not r.loan_return),
+        "is_behind": said and is_behind(said, found),
         "pages": {club: r.id for r in found if said and r.window == said.window for club in (r.club, filed(r.club))},
     }
 

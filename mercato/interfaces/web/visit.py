@@ -15,6 +15,7 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 
 from mercato.errors import Misused
+from mercato.interfaces.api.answers import chance_is_behind
 from mercato.interfaces.api.reading import AtDesk
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import plot, show
@@ -107,7 +108,9 @@ class Visit:
     def _chance(self, book: RumourBook, rumour: Rumour) -> Any:
         said = self.desk.kept.latest_of(rumour, book.person_keys(rumour), self.moment)
         chance = said.of(rumour) if said else None
-        return {"said": said, "of": chance} if chance else None
+        return (
+            {"said": said, "of": chance, "is_behind": chance_is_behind(book, said, rumour)} if said and chance else None
+        )
 
 
 def last_visit(cookie: str, now: datetime) -> tuple[datetime | None, datetime]:
