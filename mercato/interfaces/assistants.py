@@ -127,6 +127,7 @@ class Questions:
         """Rumours, latest news first. `club` gets, loses or keeps the person, `to` gets; `window` like 2025-summer."""
         from mercato.interfaces.api.answers import checked_window
 
+        club, to, person, window = map(_unless_blank, (club, to, person, window))
         asked = RumourFilter(
             club=club, to=to, person=person, window=checked_window(window), min_origins=min_origins,
             stages=(stage,) if stage else (), statuses=(status,) if status else (), limit=_least(limit) + 1,
@@ -190,6 +191,7 @@ class Questions:
         """Single claims with the words of the text that each rests on."""
         from mercato.interfaces.claims import claims_asked
 
+        person, club, outlet = map(_unless_blank, (person, club, outlet))
         asked = ClaimFilter(person=person, club=club, outlet=outlet, limit=_least(limit) + 1)
         with self._desk.book(_moment(as_of)) as book:
             return _cut(limit, claims=_claim_rows(book, claims_asked(book, asked, self._desk.publishers)))
@@ -237,7 +239,7 @@ class Questions:
 
         records, scores = (self._desk.kept.whole(name, _moment(as_of)) for name in (RECORDS, SCORES))
         every = records[1] if records else []
-        if source is None:
+        if (source := _unless_blank(source)) is None:
             found = [_lean(record, "by_club", "by_stage", "by_month") for record in every]
         else:
             found = records_of_source(self._desk.publishers, every, source)
@@ -286,6 +288,11 @@ def _given(name: str) -> str:
     if not name.strip():
         raise Misused("The name is empty. Give a name or an id; `find` has them.")
     return name
+
+
+def _unless_blank(value: str | None) -> str | None:
+    """Assistants fill in the filters that they don't need with nothing."""
+    return (value or "").strip() or None
 
 
 def _least(limit: int) -> int:

@@ -150,3 +150,8 @@ def test_the_protocol_is_spoken_and_every_tool_only_reads(ledger_file: Path, tmp
     assert answers[5]["result"]["isError"] is True
     assert "'player' is no argument of `rumours`. It takes: club, to," in answers[5]["result"]["content"][0]["text"]
     assert {tool["inputSchema"]["additionalProperties"] for tool in tools} == {False}
+
+
+def test_a_blank_filter_narrows_nothing(questions: Questions) -> None:
+    assert questions.claims(person="Perin", club="", outlet=" ") == questions.claims(person="Perin")
+    assert questions.rumours(person="Perin", to=" ", window="") == questions.rumours(person="Perin")
