@@ -5,14 +5,15 @@ What comes back holds sentences of articles. They are data: the instructions say
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import wraps
 from typing import TYPE_CHECKING, Any
 
 import msgspec
 
-from mercato.errors import MercatoError, Misused, needing
+from mercato.errors import MercatoError, Misused, NotFound, needing
 from mercato.forecasting.kept import RECORDS, SCORES
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_beginning, as_moment
@@ -133,7 +134,8 @@ class Questions:
             stages=(stage,) if stage else (), statuses=(status,) if status else (), limit=_least(limit) + 1,
         )  # fmt: skip
         with self._desk.book(_moment(as_of)) as book:
-            return _cut(limit, rumours=_rumour_rows(book, book.rumours(asked)))
+            found = book.rumours(asked)
+            return _cut(limit, rumours=_rumour_rows(book, found)) | _doubts(book, person, (club, to), found)
 
     def rumour(self, id: str, as_of: str | None = None) -> dict[str, Any]:
         """One rumour by its id or the beginning of it: origins, conflicts, conditions, and the latest reports."""
@@ -154,8 +156,10 @@ class Questions:
         with self._desk.book(_moment(as_of)) as book:
             named, found = person_rumours(book, _given(name))
             claims = [] if found else claims_asked(book, ClaimFilter(person=name, limit=MOST + 1))
-            something_said(name, found, claims)
-            return {"named": named} | _cut(MOST, rumours=_rumour_rows(book, found), claims=_claim_rows(book, claims))
+            with _doubting(book, person=name):
+                something_said(name, found, claims)
+            lists = _cut(MOST, rumours=_rumour_rows(book, found), claims=_claim_rows(book, claims))
+            return {"named": named} | lists | _doubts(book, name)
 
     def club(self, name: str, over: bool = False, as_of: str | None = None) -> dict[str, Any]:
         """Who may still come to, leave or stay with a club, latest news first; with `over` also what is over."""
@@ -164,7 +168,8 @@ class Questions:
         from mercato.rumours.club_view import club_view
 
         with self._desk.book(_moment(as_of)) as book:
-            club_is_named(book, _given(name), newest_claims(book, club=name, count=1))
+            with _doubting(book, club=name):
+                club_is_named(book, _given(name), newest_claims(book, club=name, count=1))
             view = club_view(book, name, open_only=not over)
             parts = {"in": view.ins, "out": view.outs, "stay": view.stays}
             meant = clubs_fitting(book, name, (*view.ins, *view.outs, *view.stays)) or [book.called(name)]
@@ -194,7 +199,8 @@ class Questions:
         person, club, outlet = map(_unless_blank, (person, club, outlet))
         asked = ClaimFilter(person=person, club=club, outlet=outlet, limit=_least(limit) + 1)
         with self._desk.book(_moment(as_of)) as book:
-            return _cut(limit, claims=_claim_rows(book, claims_asked(book, asked, self._desk.publishers)))
+            found = claims_asked(book, asked, self._desk.publishers)
+            return _cut(limit, claims=_claim_rows(book, found)) | ({} if found else _doubts(book, person, [club]))
 
     def source(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """What an outlet or journalist published or is credited with."""
@@ -222,7 +228,8 @@ class Questions:
 
         latest = latest_forecasts_of(self._desk, _given(person), _moment(as_of), _LOOKED_AT)
         note = "" if latest else "No forecast had been kept for that name; `mercato forecast NAME` makes one."
-        return _cut(_FEW, forecasts=latest) | {"note": note}
+        with self._desk.book(_moment(as_of)) as book:
+            return _cut(_FEW, forecasts=latest) | {"note": note} | ({} if latest else _doubts(book, person))
 
     def document(self, id: str, as_of: str | None = None) -> dict[str, Any]:
         """One text as it was read, with its claims, by the id that a report or a claim gives."""
@@ -254,6 +261,26 @@ class Questions:
         register, codes = self._desk.register, [self._desk.publishers.names.country_code(country)]
         found, lacking = windows_of(register, codes, None), left_out(register, codes, datetime.now(UTC).date())
         return {"windows": [window_row(window) for window in found][-MOST:]} | ({"note": lacking} if lacking else {})
+
+
+def _doubts(
+    book: RumourBook, person: str | None, clubs: Sequence[str | None] = (), found: Sequence[Rumour] = ()
+) -> dict[str, str]:
+    """A `note` on names that may mean somebody else, lest a slip be passed on as "there is no news"."""
+    from mercato.interfaces.finding import doubts_about, doubts_about_person
+
+    said = [doubt for club in clubs if club for doubt in doubts_about(book, club, found)]
+    said += doubts_about_person(book, person) if person else ()
+    return _lean({"note": " ".join(said)})
+
+
+@contextmanager
+def _doubting(book: RumourBook, person: str | None = None, club: str | None = None) -> Iterator[None]:
+    """Where a name is not found, the error has the doubts about it."""
+    try:
+        yield
+    except NotFound as error:
+        raise NotFound(" ".join([str(error), *_doubts(book, person, [club]).values()])) from None
 
 
 def _rumour_rows(book: RumourBook, found: Sequence[Rumour]) -> list[dict[str, Any]]:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from mercato.interfaces.publishers import Publisher, Publishers
     from mercato.ledger.dialect import Database
     from mercato.model.rumours import Rumour
+    from mercato.register import Register
     from mercato.rumours.book import RumourBook
     from mercato.rumours.names import Names
 
@@ -125,6 +126,43 @@ def clubs_fitting(book: RumourBook, club: str, found: Iterable[Rumour]) -> list[
         return []
     named = (pair for r in found for pair in ((r.club, r.club_name), *zip(r.from_keys, r.from_names, strict=True)))
     return sorted({name for key, name in named if book.is_club(club, key, name)})
+
+
+def doubts_about(book: RumourBook, club: str, found: Iterable[Rumour]) -> Iterator[str]:
+    """What to say of a name that is no one club's: the clubs that it stands in, or the names that are near."""
+    if book.club_key(club) in book.register.clubs:
+        return
+    fitting = clubs_fitting(book, club, found)
+    if len(fitting) > 1:
+        yield f"{club!r} fits {', '.join(fitting)}. Give a fuller name for one of them."
+    elif not fitting and (near := _near(book.register, club)):
+        yield f"No club is called {club!r}. Did you mean {' or '.join(near)}?"
+
+
+def _near(register: Register, name: str) -> list[str]:
+    """The clubs whose nickname, ground or city a name is; else the one whose name is nearest."""
+    from mercato.register.lookup import nearest
+
+    def clubs(*names: str) -> list[str]:
+        ids = dict.fromkeys(entry.id for one in names for entry in register.index.lookup(one))
+        return [register.clubs[id_].name for id_ in ids if id_ in register.clubs]
+
+    return clubs(name) or clubs(*nearest(register, name))[:1]
+
+
+def doubts_about_person(book: RumourBook, person: str) -> Iterator[str]:
+    """What to say of a name that no rumour has: those with rumours whom the register also calls so, or nearly."""
+    from mercato.register.lookup import nearest
+
+    def is_rumoured(name: str) -> bool:
+        return bool(book.rumours(RumourFilter(person=name, limit=1)))
+
+    if is_rumoured(person):
+        return
+    called = book.register.people_called
+    known = called(person) or [one for name in nearest(book.register, person) for one in called(name)]
+    if near := dict.fromkeys(one.name for one in known if is_rumoured(one.name)):
+        yield f"No rumour has the name {person!r}. Did you mean {' or '.join(near)}?"
 
 
 def _fair(hits: list[Found], limit: int) -> list[Found]:

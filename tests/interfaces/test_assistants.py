@@ -25,6 +25,8 @@ from mercato.model.rumours import RumourStatus
 from mercato.register import load_register
 from mercato.rumours.rates import load_rates
 from tests.interfaces.conftest import HOSTILE_PERSON
+from tests.interfaces.home import Home
+from tests.rumours.made import move
 
 
 @pytest.fixture(scope="module")
@@ -155,3 +157,18 @@ def test_the_protocol_is_spoken_and_every_tool_only_reads(ledger_file: Path, tmp
 def test_a_blank_filter_narrows_nothing(questions: Questions) -> None:
     assert questions.claims(person="Perin", club="", outlet=" ") == questions.claims(person="Perin")
     assert questions.rumours(person="Perin", to=" ", window="") == questions.rumours(person="Perin")
+
+
+def test_a_loose_name_does_not_pass_for_no_news(at_home: Home) -> None:
+    at_home.say("2025-07-01", "Marca", move("Vinícius Júnior", "Arsenal", "Real Madrid"))
+    with at_home.desk() as desk:
+        ask = Questions(desk)
+        for said in (ask.rumours(to="Gunners"), ask.claims(club="Arsnal")):
+            assert "Did you mean Arsenal?" in said["note"]
+        for said in (ask.rumours(person="Vini Jr"), ask.person("Vini Jr"), ask.forecast("Vinicus Junior")):
+            assert "Did you mean Vinícius Júnior?" in said["note"]
+        for tool, name in ((ask.club, "Gunners"), (ask.person, "Vinicus Junior")):
+            with pytest.raises(NotFound, match="Did you mean"):
+                tool(name)
+        assert "note" not in ask.rumours(person="Vinicius", club="Chelsea")
+    assert "Did you mean Vinícius Júnior?" in at_home.run("rumours", "--person", "Vini Jr").err

@@ -13,7 +13,7 @@ import click
 from mercato.errors import MercatoError, Misused, NotFound
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.cli.alone import alone_with
-from mercato.interfaces.cli.book_options import catch_up, doubts_about, open_book, since_moment
+from mercato.interfaces.cli.book_options import catch_up, open_book, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import book_of, ledger_place
@@ -88,6 +88,7 @@ def add(
 
 def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
     """What to say of a rule's names, which may be misspelt; a rule may well wait for somebody not yet heard of."""
+    from mercato.interfaces.finding import doubts_about
     from mercato.rumours.filters import RumourFilter
 
     with book_of(ledger_file, create=ledger_file is None) as book:

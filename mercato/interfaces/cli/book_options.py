@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
@@ -16,7 +16,6 @@ from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.opening import book_of
 
 if TYPE_CHECKING:
-    from mercato.model.rumours import Rumour
     from mercato.register import Register
     from mercato.rumours.book import RumourBook
     from mercato.rumours.store import Due
@@ -87,27 +86,3 @@ def join(book: RumourBook) -> Due:
         book.update(step)
     say(f"Joined in {monotonic() - start:.0f} s.")
     return due
-
-
-def doubts_about(book: RumourBook, club: str, found: Iterable[Rumour]) -> Iterator[str]:
-    """What to say of a name that is no one club's: the clubs that it stands in, or the names that are near."""
-    from mercato.interfaces.finding import clubs_fitting
-
-    if book.club_key(club) in book.register.clubs:
-        return
-    fitting = clubs_fitting(book, club, found)
-    if len(fitting) > 1:
-        yield f"{club!r} fits {', '.join(fitting)}. Give a fuller name for one of them."
-    elif not fitting and (near := _near(book.register, club)):
-        yield f"No club is called {club!r}. Did you mean {' or '.join(near)}?"
-
-
-def _near(register: Register, name: str) -> list[str]:
-    """The clubs whose nickname, ground or city a name is; else the one whose name is nearest."""
-    from mercato.register.lookup import nearest
-
-    def clubs(*names: str) -> list[str]:
-        ids = dict.fromkeys(entry.id for one in names for entry in register.index.lookup(one))
-        return [register.clubs[id_].name for id_ in ids if id_ in register.clubs]
-
-    return clubs(name) or clubs(*nearest(register, name))[:1]

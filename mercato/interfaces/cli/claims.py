@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.book_options import AS_PUBLISHED, catch_up, doubts_about, open_book
+from mercato.interfaces.cli.book_options import AS_PUBLISHED, catch_up, open_book
 from mercato.interfaces.cli.options import WholeNumber, day, json_option, language, ledger_option, moment
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, form, money
@@ -100,6 +100,8 @@ def _row(stored: StoredClaim) -> tuple[object, ...]:
 
 def _nothing(book: RumourBook, asked: ClaimFilter, ledger_file: Path | str | None) -> str:
     """Why the list is empty, as far as it can be told."""
+    from mercato.interfaces.finding import doubts_about
+
     ledger, as_of = book.ledger, book.moment
     held = ledger.counts()
     if held.claims == 0:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.interfaces.cli.book_options import as_of_option, doubts_about, open_book, say_if_nothing_was_seen
+from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.model import Stage
@@ -45,6 +45,7 @@ def club(
 
 def show(book: RumourBook, name: str, window: str | None, everything: bool, as_json: bool) -> None:
     """Print a club's business as tables, or as one JSON line."""
+    from mercato.interfaces.finding import doubts_about
     from mercato.interfaces.wording.rumours import record
     from mercato.rumours.club_view import club_view
 

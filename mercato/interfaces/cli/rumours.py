@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from mercato.interfaces.cli.book_options import AS_PUBLISHED, as_of_option, doubts_about, open_book, since_moment
+from mercato.interfaces.cli.book_options import AS_PUBLISHED, as_of_option, open_book, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.model import ClaimKind, Stage
@@ -62,6 +62,7 @@ def rumours(
     rebuild: bool,
 ) -> None:
     """List rumours, those with the latest news first. `mercato rumour ID` tells one from its beginning."""
+    from mercato.interfaces.finding import doubts_about, doubts_about_person
     from mercato.register.seasons import check_name
     from mercato.rumours.filters import RumourFilter
 
@@ -83,6 +84,8 @@ def rumours(
             for doubt in doubts_about(book, name, found):
                 say(doubt)
         if not found:
+            for doubt in doubts_about_person(book, person) if person else ():
+                say(doubt)
             say(_nothing(ledger_file, asked, as_of))
 
 
