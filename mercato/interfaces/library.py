@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, ExitStack
 from dataclasses import fields
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, Self, TypeVar
 
 import msgspec
 
@@ -25,10 +24,9 @@ from mercato.rumours.retractions import all_changes
 if TYPE_CHECKING:
     from mercato.extraction import RuleReader
     from mercato.interfaces.ingest import Report as Ingestion
-    from mercato.ledger import Ledger, StoredClaim
+    from mercato.ledger import StoredClaim
     from mercato.model import Claim
     from mercato.model.rumours import Rumour
-    from mercato.register import Register
     from mercato.sources import Declared
 
 Engine = Literal["pandas", "polars"]
@@ -71,23 +69,33 @@ def _reader() -> RuleReader:
     return RuleReader(load_register())
 
 
-@contextmanager
-def open_news(ledger: str | Path | None = None, *, as_of: When | None = None) -> Iterator[News]:
-    """A ledger: a path, a PostgreSQL address, or your own. It is made where it isn't there.
+def open_news(ledger: str | Path | None = None, *, as_of: When | None = None) -> News:
+    """A ledger: a path, a PostgreSQL address, or your own. It is made where it isn't there. Close it, or use `with`.
 
     With `as_of` it must be there, and all answers are as things stood at that moment, or at the end of that day.
     Raises LedgerError, NotFound, and Misused for what is no moment.
     """
     moment = None if as_of is None else as_moment(str(as_of))
-    with book_of(ledger, moment, _reader().register, create=moment is None) as book:
-        yield News(book.ledger, book.register, book)
+    return News(book_of(ledger, moment, _reader().register, create=moment is None))
 
 
 class News:
     """A ledger and its rumours."""
 
-    def __init__(self, ledger: Ledger, register: Register, book: RumourBook) -> None:
-        self.ledger, self.register, self.book = ledger, register, book
+    def __init__(self, opening: AbstractContextManager[RumourBook]) -> None:
+        self._open = ExitStack()
+        self.book = self._open.enter_context(opening)
+        self.ledger, self.register = self.book.ledger, self.book.register
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Close the ledger."""
+        self._open.close()
 
     def read(
         self,

@@ -107,3 +107,14 @@ def test_importing_the_package_loads_nothing_else() -> None:
     assert ran.stdout.strip() == "['mercato.version']"
     with pytest.raises(AttributeError, match="no attribute 'nothing'"):
         mercato.nothing  # noqa: B018
+
+
+def test_a_ledger_stays_open_from_cell_to_cell_until_it_is_closed(ledger_file: Path) -> None:
+    news = mercato.open_news(ledger_file)
+    assert news.claims(limit=1)
+    news.close()
+    with mercato.open_news(ledger_file) as other:
+        assert other.claims(limit=1)
+    for closed in (news, other):
+        with pytest.raises(MercatoError, match="closed"):
+            closed.claims(limit=1)
