@@ -4,7 +4,7 @@ import re
 import shlex
 from datetime import UTC, datetime, timedelta
 
-from mercato.model import Timing
+from mercato.model import ClubRef, Timing
 from tests.rumours.made import move
 
 ADA = "Ada Novello"
@@ -46,3 +46,11 @@ def test_his_page_shows_the_nearest_window_that_is_not_over(at_home):
     assert len(at_home.rows("forecast", "Novello")) == 2
     (heading,) = re.findall("<h2>How likely, (.*?)</h2>", at_home.page(f"/person/{ADA}"))
     assert "winter" in heading.lower()
+
+
+def test_a_source_that_was_read_and_has_no_record_is_not_called_unknown(at_home):
+    signed = move(ADA, None, "Roma", "done") | {"to": ClubRef("Arsenal", "Q9617")}
+    at_home.say("2025-07-01T10:00:00Z", "arsenal.com", signed)
+    assert "`mercato claims --outlet arsenal.com`" in at_home.run("source", "arsenal.com", code=1).err
+    assert at_home.rows("claims", "--outlet", "arsenal.com")
+    assert "`mercato records`" in at_home.run("source", "Bild", code=1).err

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -22,7 +23,7 @@ from mercato.interfaces.forecasting import (
     record_row,
     records_of,
 )
-from mercato.interfaces.opening import ledger_place, open_ledger
+from mercato.interfaces.opening import book_of, ledger_place, open_ledger
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -80,9 +81,19 @@ def source(
     keys = sources_meant(Names(load_register()), {record.source: record.name for record in found}, name)
     record = next((one for one in found if one.source in keys), None)
     if record is None:
+        if _has_claims(ledger_file, name):
+            days = " in those days" if since or until else ""
+            raise NotFound(
+                f"{name!r} has claims here, but no rumour that counts for a record{days}: "
+                "announcements and reports of moves already made don't. "
+                f"`mercato claims --outlet {shlex.quote(name)}` lists them."
+            )
         by_name = {fold(key): one for one in found for key in (one.source, one.name)}
         near = difflib.get_close_matches(fold(name), by_name, n=3)
-        raise NotFound(f"No source {name!r} has told a rumour here.", tuple(by_name[key].name for key in near))
+        raise NotFound(
+            f"No source {name!r} has told a rumour here; `mercato records` lists those that have.",
+            tuple(by_name[key].name for key in near),
+        )
     if as_json:
         print_json(as_plain(record))
         return
@@ -92,6 +103,14 @@ def source(
         print_table((f"by {title}", "rumours", "true"), _parts(parts))
     _footnote([record])
     _hint([record], period=bool(since or until), by_date=by_date)
+
+
+def _has_claims(ledger_file: Path | str | None, name: str) -> bool:
+    from mercato.interfaces.claims import claims_asked
+    from mercato.ledger import ClaimFilter
+
+    with book_of(ledger_file) as book:
+        return bool(claims_asked(book, ClaimFilter(outlet=name, limit=1)))
 
 
 def _footnote(shown: Sequence[Record]) -> None:
