@@ -116,7 +116,9 @@ def _main_parts(tree: Any, address: str | None) -> list[_Part]:
     if len(parts) != 1:
         return parts
     strict = _extracted(tree, address, strictly=True)
-    return strict if _WHITE.sub("", "".join(words for _, words in strict)) == _WHITE.sub("", parts[0][1]) else parts
+    headed = [*_part(BlockKind.HEADING, _flat(tree.xpath("string(//article//h1)"))), *strict]
+    lump = _WHITE.sub("", parts[0][1])
+    return next((one for one in (strict, headed) if _WHITE.sub("", "".join(words for _, words in one)) == lump), parts)
 
 
 def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[_Part]:
