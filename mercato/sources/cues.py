@@ -17,7 +17,7 @@ _SHARED = (
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
-_LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", "walls", "bylines", "photo", *_DATES)
+_LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", "walls", "notices", "bylines", "photo", *_DATES)
 _FIELDS = (*_LISTS, "months")
 
 
@@ -28,7 +28,8 @@ class Cues:
     `links`, `starts`, `path`, `follow`, `photo`, `date_label`, `place_date` and `dated` are matched at a block's start;
     `wall`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one that ends a line) and
     `behind_date` are searched. `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
-    `caption_class` is searched in an element's class. The words that are no patterns are in lower case.
+    `notice` is searched at a text's top, `caption_class` in an element's class.
+    The words that are no patterns are in lower case.
     """
 
     links: re.Pattern[str]
@@ -38,6 +39,7 @@ class Cues:
     comments: re.Pattern[str]
     follow: re.Pattern[str]
     wall: re.Pattern[str]
+    notice: re.Pattern[str]
     byline: re.Pattern[str]
     closing_credit: re.Pattern[str]
     photo: re.Pattern[str]
@@ -184,6 +186,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
         wall=re.compile(_either(every["walls"]), re.IGNORECASE),
+        notice=re.compile(_either(every["notices"]), re.IGNORECASE),
         byline=_byline(every["bylines"], shared["joiners"], shared["pairing"]),
         closing_credit=_closing_credit(every["photo"], shared["also_outlets"], wire, agency),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),

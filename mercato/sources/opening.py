@@ -58,6 +58,7 @@ def _read_address(
     from mercato.sources.files import max_bytes, read_bytes
     from mercato.sources.jsonl import read_lines
     from mercato.sources.listing import with_canonical_key
+    from mercato.sources.walls import is_notice
 
     limit = max_bytes()
     try:
@@ -77,6 +78,6 @@ def _read_address(
             document = read_bytes(
                 page.data, address, known, key=page.address, charset=page.charset, page=is_page, text=text, parse=parse
             )
-            yield with_canonical_key(document)
+            yield skipped(address, Reason.NOTICE) if is_notice(document, address) else with_canonical_key(document)
     except DocumentSkipped as skip:
         yield skip

@@ -29,6 +29,7 @@ class Reason(StrEnum):
     BROKEN_FEED = "is no feed, sitemap or list of articles"
     ROBOTS = "is closed to robots"
     WALLED = "has gone behind a paywall"
+    NOTICE = "shows a notice in place of the article"
     PARSER_KILLED = "took the parser too long or too much memory"
 
     @property
@@ -55,6 +56,7 @@ _ADVICE = {
     Reason.LED_AWAY: "Where a browser still shows the article, save the page and read the file.",
     Reason.ROBOTS: "The site's robots.txt asks us not to read it, and we don't.",
     Reason.WALLED: "The text that was read before stays.",
+    Reason.NOTICE: "Try again later, or save the page from a browser and read the file.",
     Reason.PARSER_KILLED: "Save the page as plain text and read that.",
     Reason.REFUSED_ANSWER: "Open the address in a browser, or save the page and read the file.",
 }

@@ -1,17 +1,34 @@
-"""A paywall that goes up after an article was read: the page changes, and the article has not."""
+"""A paywall or a notice that goes up before an article: the page changes, and the article has not."""
 
 from __future__ import annotations
 
 import re
+from urllib.parse import unquote, urlsplit
 
 from mercato.model import BlockKind, Document
 from mercato.model.documents import ELLIPSIS_MARKS
+from mercato.model.folding import fold
 from mercato.sources.cues import cues
 
 # Characters that a wall spends on its notice and its offers; behind a longer one the article goes on.
 _MAX_WALL = 1_000
 _NAME = re.compile(r"\b[A-ZÀ-ÞĀ-Ž]\w{2,}")
 _SENTENCE_END = re.compile(r"[.!?…]\s|\n")
+# Characters of a notice at most, and those within which it says what it is.
+_MAX_NOTICE, _TOP = 2_000, 200
+_WORD = re.compile(r"[^\W\d_]{4,}")
+
+
+def is_notice(document: Document, address: str, title: str | None = None) -> bool:
+    """Whether a page tells of maintenance, a check for robots or consent, and not of what was asked for.
+
+    A ground may be under maintenance too: a text with half the words of the listed title, or else of the address's
+    end, is the article.
+    """
+    if len(document.text) > _MAX_NOTICE or not cues().notice.search(document.text, 0, _TOP):
+        return False
+    asked = set(_WORD.findall(fold(title or unquote(urlsplit(address).path).rstrip("/").rpartition("/")[2])))
+    return not asked or 2 * len(asked.intersection(_WORD.findall(fold(document.text)))) < len(asked)
 
 
 def has_wall(document: Document) -> bool:

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from mercato.sources import open_source
 from mercato.sources.fetch import Known
-from tests.watching.test_odd_sites import LEAD, TITLE, A
+from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, A, article, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
 
 
@@ -26,3 +27,29 @@ def test_a_short_post_has_its_headline_once(world: World) -> None:
     world.sites[A] = Site(f"<html><title>{TITLE}</title><body><main>{post}</main></body></html>".encode())
     world.run(once=True)
     assert world.documents[0].text.split("\n\n") == [TITLE, LEAD, "More is to follow."]
+
+
+@pytest.mark.parametrize(
+    "notice",
+    [
+        article("One moment, please...", "Please wait while your request is being verified."),
+        article("Sito in manutenzione", "Torniamo tra poco con tutte le notizie, grazie per la pazienza."),
+        article("Your privacy", "We and our partners keep data on your device to choose what you are shown."),
+    ],
+)
+def test_a_notice_is_no_version_and_the_article_is_asked_for_again(world: World, notice: Site) -> None:
+    read_again(world, notice)
+    world.sites[A] = article("Perin stays", LEAD)
+    world.run(seconds=2 * HOUR)
+    assert [document.title for document in world.documents] == [TITLE, "Perin stays"]
+
+
+def test_news_in_the_words_of_a_notice_is_read(world: World) -> None:
+    world.sites[A] = article(TITLE, "The training ground is under maintenance.", LEAD)
+    world.run(once=True)
+    assert keys(world) == [A]
+
+
+def test_a_notice_is_not_read_by_hand_either(world: World) -> None:
+    world.sites[A] = article("Back soon", "This site is down for maintenance until the evening.")
+    assert "shows a notice" in str(next(open_source(A)))

@@ -18,7 +18,7 @@ from mercato.sources.fetch import Answer, Known
 from mercato.sources.listing import read_article, read_entry
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason
-from mercato.sources.walls import has_wall, is_walled_off
+from mercato.sources.walls import has_wall, is_notice, is_walled_off
 from mercato.sources.watchlist import Source
 
 if TYPE_CHECKING:
@@ -89,6 +89,9 @@ class ItemReadings:
             document = self._tools.parse.run(address, read_article, *arguments)
         except DocumentSkipped as skip:
             self._not_parsed(item, skip)
+            return
+        if is_notice(document, item.address, item.entry.title):
+            self._put_off(item, Reason.NOTICE.value, None)
             return
         self._hand_in(item, replace(document, author=document.author or item.entry.author), answer.known)
 

@@ -10,6 +10,7 @@
 #   comments     words behind the number of comments; the article's title may follow in quotes
 #   follow       a block of at most 300 characters that begins so and names a platform or an @account is boilerplate
 #   walls        words by which a page says that its article is for those who pay
+#   notices      words at the top of a page that is sent in an article's place: maintenance, a check for robots, consent
 #   bylines      words before the author's name on a line at the top
 #   photo        words that open a photo credit: in brackets, or at the start of a block
 #   date_labels  words before the publication date on a line at the top ("date 2025-06-09", "Stand: 15.02.2024")
@@ -149,6 +150,7 @@ languages:
     comments: [comment, comments, response to, responses to, thought on, thoughts on]
     follow: [Follow, You can follow, You can also follow, Like us, Find us]
     walls: [for subscribers only, only available to subscribers, exclusive to subscribers, subscriber-only article, subscribe to continue reading, subscribe to read, subscribe to unlock, already a subscriber]
+    notices: [undergoing maintenance, under maintenance, down for maintenance, scheduled maintenance, maintenance mode, request is being verified, checking your browser, verify you are human, verifying you are human, are not a robot, enable JavaScript and cookies, we and our partners, we value your privacy, error establishing a database connection, page not found]
     bylines: [By, Written by, Words by, Story by]
     photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Image caption,", "Pictures:", "Photos:"]
     date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
@@ -210,6 +212,7 @@ languages:
     comments: [commento, commenti, commenti su, risposte a]
     follow: [Segui, Seguite, Seguiteci, Puoi seguire]
     walls: [riservato agli abbonati, riservata agli abbonati, solo per abbonati, abbonati per continuare, abbonati per leggere, sei già abbonato]
+    notices: [sito in manutenzione, sito è in manutenzione, non sei un robot, noi e i nostri partner, pagina non trovata]
     bylines: [Di, A cura di, Scritto da, Articolo di]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
     date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento]
@@ -289,6 +292,7 @@ languages:
     comments: [comentario, comentarios, comentarios en, respuestas a]
     follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir]
     walls: [exclusivo para suscriptores, solo para suscriptores, sólo para suscriptores, suscríbete para seguir leyendo, ya eres suscriptor]
+    notices: [sitio en mantenimiento, modo mantenimiento, no eres un robot, nosotros y nuestros socios, página no encontrada]
     bylines: [Por, Escrito por]
     photo: [Foto de, "Foto:", "Fotografía:", "Imagen:", "Crédito:", "Cortesía:"]
     date_labels: [fecha, publicado, publicado el, actualizado, actualizado a, actualizado el]
@@ -347,6 +351,7 @@ languages:
     comments: [Kommentar, Kommentare, Kommentare zu, Antworten auf]
     follow: [Folge, Folgt, Folgen Sie]
     walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
+    notices: [Wartungsmodus, wegen Wartungsarbeiten, kein Roboter sind, wir und unsere Partner, Seite nicht gefunden]
     bylines: [Von, Ein Artikel von]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
     date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
@@ -418,6 +423,7 @@ languages:
     comments: [commentaire, commentaires, commentaires sur, réponses à]
     follow: [Suivez, Rejoignez]
     walls: [réservé aux abonnés, réservée aux abonnés, réservé à nos abonnés, abonnez-vous pour lire, déjà abonné]
+    notices: [site en maintenance, site est en maintenance, êtes pas un robot, nos partenaires et nous, nous et nos partenaires, page introuvable]
     bylines: [Par, Rédigé par, Écrit par]
     photo: ["Photo :", Crédit photo, Crédits photo, "Crédit :", "Crédit:", Photo de, Credit photo]
     date_labels: [date, publié, publié le, mis à jour, mis à jour le]
@@ -481,6 +487,7 @@ languages:
     comments: [comentário, comentários, comentários em, respostas a]
     follow: [Siga, Segue o, Segue a]
     walls: [exclusivo para assinantes, exclusiva para assinantes, apenas para assinantes, assine para continuar, já é assinante]
+    notices: [site em manutenção, modo de manutenção, não é um robô, nós e os nossos parceiros, página não encontrada]
     bylines: [Por, Texto de]
     photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
     date_labels: [data, publicado, publicado em, atualizado, atualizado em]
@@ -529,6 +536,7 @@ languages:
     comments: [reactie, reacties, reacties op]
     follow: [Volg]
     walls: [alleen voor abonnees, exclusief voor abonnees, abonneer om verder te lezen, ben je al abonnee]
+    notices: [onderhoudsmodus, site is in onderhoud, geen robot bent, wij en onze partners, pagina niet gevonden]
     bylines: [Door, Geschreven door]
     photo: ["Foto:", "Foto's:", "Beeld:"]
     date_labels: [datum, gepubliceerd, gepubliceerd op, laatste update, bijgewerkt, bijgewerkt op]
