@@ -155,7 +155,9 @@ def leads_away(asked: str, other: str) -> bool:
         return False
     path, other_path = unquote(article.path).strip("/"), unquote(there.path).strip("/")
     if there.query:
-        return path not in ("", other_path) and any(f"/{path}" in value for _, value in parse_qsl(there.query))
+        # The way back may be a parameter of a parameter, or be kept in a session by a host that only asks for consent.
+        leads_back = any(f"/{path}" in unquote(value) for _, value in parse_qsl(there.query))
+        return path not in ("", other_path) and (leads_back or there.netloc.startswith("consent."))
     folder, other_path = _INDEX_FILE.sub("", path), _INDEX_FILE.sub("", other_path)
     if folder == other_path:  # the same page, unless the query alone says which article
         return bool(article.query) and (not path or folder != path or _picks_article(path, article.query))

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from mercato.sources import open_source
+from mercato.sources.canonical import leads_away
 from mercato.sources.fetch import Known
 from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, A, article, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
@@ -53,3 +54,14 @@ def test_news_in_the_words_of_a_notice_is_read(world: World) -> None:
 def test_a_notice_is_not_read_by_hand_either(world: World) -> None:
     world.sites[A] = article("Back soon", "This site is down for maintenance until the evening.")
     assert "shows a notice" in str(next(open_source(A)))
+
+
+@pytest.mark.parametrize(
+    "gate",
+    [
+        "https://consent.desk.example/collect?sessionId=3",
+        "https://privacy.example/ask?callback=https%3A%2F%2Fdesk.example%2Faccept%3Fto%3D%252Ffootball%252Fa-1",
+    ],
+)
+def test_a_gate_may_hide_the_way_back(gate: str) -> None:
+    assert leads_away(A, gate)
