@@ -7,6 +7,7 @@ import zlib
 from itertools import zip_longest
 from typing import Any
 
+from mercato.sources.canonical import host_of
 from mercato.sources.dates import parse_moment
 from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, once
 from mercato.sources.skips import Reason, skipped
@@ -14,6 +15,10 @@ from mercato.sources.skips import Reason, skipped
 _MAX_MORE = 500
 _NUMBER = re.compile(r"\d{1,18}")
 _YEAR = re.compile(r"(?<!\d)20[0-3]\d(?:\d\d){0,2}(?!\d)")
+# As WordPress and its plugins name the sitemaps of tags, categories and authors, which change with every post.
+_OF_LISTS = re.compile(
+    r"/(?:(?:category|post_tag|post_format|author)-sitemap\d*\.xml|wp-sitemap-(?:taxonomies|users)-)"
+)
 
 
 def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
@@ -52,7 +57,7 @@ def _entry(url: Any, base: str) -> Entry | None:
         if isinstance(element.tag, str) and element.text and element.text.strip():
             fields.setdefault(_name(element), element.text.strip())
     address = entry_address(fields.get("loc"), base)
-    if address is None:
+    if address is None or address.partition("://")[2] == f"{host_of(address)}/":  # the front page is no article
         return None
     published, updated = fields.get("publication_date"), fields.get("lastmod")
     return Entry(
@@ -70,7 +75,7 @@ def _further(root: Any, base: str) -> tuple[str, ...]:
     for one in root:
         fields = {_name(child): (child.text or "").strip() for child in one if isinstance(child.tag, str)}
         address = entry_address(fields.get("loc"), base)
-        if address:
+        if address and not _OF_LISTS.search(address):
             moment = parse_moment(fields["lastmod"]) if fields.get("lastmod") else None
             found.append((str(moment or ""), address))
     found.sort(key=lambda pair: pair[0], reverse=True)

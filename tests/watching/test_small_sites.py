@@ -8,8 +8,10 @@ import pytest
 
 from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
+from mercato.sources.entries import SourceKind
 from mercato.sources.fetch import Known
-from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, A, article, keys, read_again
+from mercato.sources.watchlist import Source
+from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, A, article, index, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
 
 
@@ -65,3 +67,15 @@ def test_a_notice_is_not_read_by_hand_either(world: World) -> None:
 )
 def test_a_gate_may_hide_the_way_back(gate: str) -> None:
     assert leads_away(A, gate)
+
+
+@pytest.mark.parametrize("name", ["post_tag-sitemap2.xml", "category-sitemap.xml", "wp-sitemap-users-1.xml"])
+def test_lists_of_teasers_in_a_sitemap_are_no_articles(world: World, name: str) -> None:
+    home, tag = "https://desk.example/", "https://desk.example/tag/perin/"
+    parts = {f"{home}post-sitemap.xml": (home, A), f"{home}{name}": (tag,)}
+    for part, addresses in parts.items():
+        listed = "".join(f"<url><loc>{address}</loc></url>" for address in addresses)
+        world.sites[part] = Site(f"<urlset>{listed}</urlset>".encode())
+    world.sites |= {FEED: index(*parts), home: Site(page("Latest")), tag: Site(page("Archives"))}
+    world.run(Source(FEED, kind=SourceKind.SITEMAP), once=True)
+    assert keys(world) == [A]
