@@ -173,8 +173,9 @@ def _checked(item: Opened) -> Opened:
 
 
 def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -> Generator[Event]:
+    held = (_with_kept_date(_unless_walled_off(item, shelf.ledger), shelf.ledger) for item in items)
     try:
-        with closing(read_ahead(reader, (_with_kept_date(item, shelf.ledger) for item in items), pace)) as done:
+        with closing(read_ahead(reader, held, pace)) as done:
             for item, read in done:
                 event = _ingest_one(item, read, reader, shelf) if isinstance(item, Document) else item
                 if isinstance(event, DocumentSkipped):
@@ -182,6 +183,17 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
                 yield event
     except SourceUnusable as unusable:
         yield unusable
+
+
+def _unless_walled_off(item: Opened, ledger: Ledger) -> Opened:
+    """A paywall that has gone up since would be the article's last text, and take back what that said."""
+    from mercato.sources.skips import Reason, skipped
+    from mercato.sources.walls import has_wall, is_walled_off
+
+    if not isinstance(item, Document) or not has_wall(item):
+        return item
+    is_walled = any(is_walled_off(item, last.document) for last in ledger.documents(item.key, "latest"))
+    return skipped(item.key, Reason.WALLED) if is_walled else item
 
 
 def _with_kept_date(item: Opened, ledger: Ledger) -> Opened:

@@ -6,12 +6,13 @@ from pathlib import Path
 
 import pytest
 
+from mercato.interfaces.cli.main import main
 from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
 from mercato.sources.entries import SourceKind
 from mercato.sources.fetch import Known
 from mercato.sources.watchlist import Source
-from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, A, article, index, keys, read_again
+from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, WALL, A, article, index, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
 
 
@@ -79,3 +80,11 @@ def test_lists_of_teasers_in_a_sitemap_are_no_articles(world: World, name: str) 
     world.sites |= {FEED: index(*parts), home: Site(page("Latest")), tag: Site(page("Archives"))}
     world.run(Source(FEED, kind=SourceKind.SITEMAP), once=True)
     assert keys(world) == [A]
+
+
+@pytest.mark.long
+def test_a_late_paywall_is_no_version_when_read_by_hand(world: World, capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["read", A]) == 0
+    world.sites[A] = article(TITLE, WALL)
+    assert main(["read", A]) == 1
+    assert "has gone behind a paywall" in capsys.readouterr().err
