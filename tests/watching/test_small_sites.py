@@ -88,3 +88,14 @@ def test_a_late_paywall_is_no_version_when_read_by_hand(world: World, capsys: py
     world.sites[A] = article(TITLE, WALL)
     assert main(["read", A]) == 1
     assert "has gone behind a paywall" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("trouble", "read"), [(Site(status=502), [A]), (Site(status=429, wait=9 * HOUR), [])])
+def test_a_new_start_tries_what_failed_unless_it_asked_for_a_pause(
+    world: World, trouble: Site, read: list[str]
+) -> None:
+    good, world.sites[FEED] = world.sites[FEED], trouble
+    world.run(seconds=6 * HOUR)
+    world.sites[FEED] = good
+    world.run(seconds=60)
+    assert keys(world) == read

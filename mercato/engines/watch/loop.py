@@ -130,6 +130,7 @@ class Watch:
         """
         clock = self._tools.clock
         self._state.start(self._sources, clock.now())
+        self._state.shorten_back_off(self._policy.retry)  # the fault may have been ours, and be mended now
         for host, rests_until in self._state.rests().items():
             self._hosts.rest(host, rests_until)
         self._once = set(self._sources) if once else None

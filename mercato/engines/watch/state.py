@@ -86,6 +86,11 @@ class WatchState:
             self._db.execute(RESTS)
             self._db.execute("DELETE FROM rest WHERE until <= ?", (now,))
 
+    def shorten_back_off(self, wait: float) -> None:
+        """Have sources that fail asked again `wait` seconds after their last try, at the latest."""
+        with self._transaction():
+            self._db.execute("UPDATE source SET next_at = min(next_at, tried_at + ?) WHERE failures > 0", (wait,))
+
     def rest(self, host: str, until: float) -> None:
         """Note that a host wants to be left alone, for later runs too."""
         with self._transaction():
