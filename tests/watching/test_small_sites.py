@@ -11,7 +11,7 @@ from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
 from mercato.sources.entries import SourceKind
 from mercato.sources.fetch import Known
-from mercato.sources.watchlist import Source
+from mercato.sources.watchlist import Source, read_list
 from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, WALL, A, article, index, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
 
@@ -99,3 +99,13 @@ def test_a_new_start_tries_what_failed_unless_it_asked_for_a_pause(
     world.sites[FEED] = good
     world.run(seconds=60)
     assert keys(world) == read
+
+
+@pytest.mark.usefixtures("world")
+def test_the_first_source_is_the_only_one_until_the_shipped_are_asked_for(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert main(["sources", "add", FEED]) == 0
+    assert list(read_list(tmp_path / "sources.yaml").sources) == [FEED]
+    assert main(capsys.readouterr().err.split("`")[1].split(maxsplit=3)[1:]) == 0
+    assert len(read_list(tmp_path / "sources.yaml").sources) > 100

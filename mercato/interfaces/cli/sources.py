@@ -96,8 +96,9 @@ def add(
 def remove(source: str, list_file: Path | None, state_file: Path | None) -> None:
     """Remove a source from the list. What was read from it stays in the ledger."""
     from mercato.engines.watch import WatchState
+    from mercato.interfaces.watching import watched
 
-    watch_list, place = _own_list(list_file)
+    watch_list, place = watched(list_file)[0], list_file or sources_path()
     address = _address_of(source, watch_list, place)
     del watch_list.sources[address]
     _write(watch_list, place)
@@ -229,14 +230,15 @@ def _record_of(row: dict[str, Any], records: Callable[[str], Record | None]) -> 
 
 
 def _own_list(path: Path | None) -> tuple[WatchList, Path]:
-    """The user's list; where there is none yet, it starts as the shipped one."""
-    from mercato.interfaces.watching import watched
-    from mercato.sources.watchlist import WatchList
+    """The list to add to; where the user has none yet, it begins empty."""
+    from mercato.sources.watchlist import STARTER_FILE, WatchList, read_list
 
-    if path is not None and not path.exists():
-        return WatchList(), path
-    watch_list, place = watched(path)
-    return watch_list, place or sources_path()
+    place = path or sources_path()
+    if place.exists():
+        return read_list(place), place
+    if path is None:
+        say(f"mercato: your own list replaces the shipped one; `mercato sources opml {STARTER_FILE}` adds that.")
+    return WatchList(), place
 
 
 def _write(watch_list: WatchList, place: Path) -> None:
