@@ -47,14 +47,15 @@ def find_source(address: str, ask: Ask, limit: int, parse: Parse = here) -> Foun
         raise SourceUnusable(f"{address}: answered with status {first.status}. Check the address.")
     tried = [first.address]
     for kind in (SourceKind.FEED, SourceKind.SITEMAP):
-        if found := _try_listing(first, kind, limit, parse):
+        if found := _try_listing(address, first, kind, limit, parse):
             return Found(*found, tuple(tried))
     for candidate, kind in _candidates(first, ask, parse):
         if candidate in tried:
             continue
         tried.append(candidate)
         answer = _quietly(candidate, ask)
-        if answer and (found := _try_listing(answer, kind, limit, parse)):
+        found = _try_listing(candidate, answer, kind, limit, parse) if answer else None
+        if found and (found[1].entries or found[1].more):
             if _nearness(candidate, first.address) and _is_of_comments(found[1], first):
                 continue
             return Found(*found, tuple(tried))
@@ -130,14 +131,17 @@ def _quietly(address: str, ask: Ask) -> Answer | None:
     return answer if 200 <= answer.status < 300 else None
 
 
-def _try_listing(answer: Answer, kind: SourceKind, limit: int, parse: Parse) -> tuple[Source, Listing] | None:
-    address = canonical_address(answer.address) or answer.address
+def _try_listing(
+    asked: str, answer: Answer, kind: SourceKind, limit: int, parse: Parse
+) -> tuple[Source, Listing] | None:
+    # Where a redirect leads only for now (a mirror, a signed link) nothing may be tomorrow.
+    address = canonical_address(answer.moved_to or asked) or answer.address
     source = Source(address, kind=kind)
     try:
         listing = parse(address, read_listing, source, answer.address, answer.data, limit)
     except DocumentSkipped:
         return None
-    if not listing.entries and not listing.more:
+    if not (listing.entries or listing.more or listing.title):
         return None
     return Source(address, name=listing.title or urlsplit(address).netloc, kind=kind), listing
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from mercato.interfaces.cli.main import main
 from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
+from mercato.sources.discovery import find_source
 from mercato.sources.entries import SourceKind
 from mercato.sources.fetch import Known
 from mercato.sources.watchlist import Source, read_list
@@ -109,3 +111,16 @@ def test_the_first_source_is_the_only_one_until_the_shipped_are_asked_for(
     assert list(read_list(tmp_path / "sources.yaml").sources) == [FEED]
     assert main(capsys.readouterr().err.split("`")[1].split(maxsplit=3)[1:]) == 0
     assert len(read_list(tmp_path / "sources.yaml").sources) > 100
+
+
+def test_a_feed_that_is_empty_for_now_is_taken(world: World) -> None:
+    tag = "https://desk.example/tag/perin/feed/"
+    world.sites[tag] = Site(rss())
+    assert find_source(tag, lambda address: world.fetch(address, Known()), 10_000).source.address == tag
+
+
+@pytest.mark.parametrize("for_good", [False, True])
+def test_a_feed_is_kept_under_another_address_only_if_it_moved_for_good(world: World, for_good: bool) -> None:
+    there = "https://mirror.example/feed?token=1"
+    answer = replace(world.fetch(FEED, Known()), address=there, moved_to=there if for_good else None)
+    assert find_source(FEED, lambda _: answer, 10_000).source.address == (there if for_good else FEED)
