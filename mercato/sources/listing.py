@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import dataclasses
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 from mercato.model import Document, document_id
 from mercato.sources.canonical import canonical_address
-from mercato.sources.entries import Entry, Listing, SourceKind
+from mercato.sources.entries import Entry, Listing, SourceKind, entry_address
 from mercato.sources.files import read_bytes
 from mercato.sources.markup import as_page, is_html
 from mercato.sources.plain import Declared
@@ -16,6 +16,7 @@ from mercato.sources.watchlist import Source
 
 def read_listing(source: Source, address: str, data: bytes, limit: int) -> Listing:
     """What a source lists; `address` is where it was found in the end, `limit` the most bytes it may unfold to."""
+    source = dataclasses.replace(source, under=urlsplit(entry_address(source.under, urljoin(address, "/")) or "").path)
     listing = _listing(source, address, data, limit)
     wanted = tuple(entry for entry in listing.entries if urlsplit(entry.address).path.startswith(source.under))
     return dataclasses.replace(listing, entries=wanted)

@@ -124,3 +124,11 @@ def test_a_feed_is_kept_under_another_address_only_if_it_moved_for_good(world: W
     there = "https://mirror.example/feed?token=1"
     answer = replace(world.fetch(FEED, Known()), address=there, moved_to=there if for_good else None)
     assert find_source(FEED, lambda _: answer, 10_000).source.address == (there if for_good else FEED)
+
+
+@pytest.mark.parametrize("under", ["fútbol", "/fútbol/", "https://desk.example/f%C3%BAtbol"])
+def test_a_section_may_be_written_as_a_browser_shows_it(world: World, under: str) -> None:
+    inside = "https://desk.example/f%C3%BAtbol/perin"
+    world.sites |= {FEED: Site(rss((A, TITLE), (inside, TITLE))), inside: world.sites[A]}
+    world.run(Source(FEED, under=under), once=True)
+    assert keys(world) == [inside]
