@@ -132,3 +132,10 @@ def test_a_section_may_be_written_as_a_browser_shows_it(world: World, under: str
     world.sites |= {FEED: Site(rss((A, TITLE), (inside, TITLE))), inside: world.sites[A]}
     world.run(Source(FEED, under=under), once=True)
     assert keys(world) == [inside]
+
+
+@pytest.mark.parametrize("own", ["news/undefined", "category/news/"])
+def test_an_article_keeps_the_feeds_link_where_its_template_slips(world: World, own: str) -> None:
+    world.sites[A] = Site(page(TITLE, canonical=f"https://desk.example/{own}"))
+    world.run(once=True)
+    assert [document.address for document in world.documents] == [A]
