@@ -188,9 +188,9 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
 def _unless_walled_off(item: Opened, ledger: Ledger) -> Opened:
     """A paywall that has gone up since would be the article's last text, and take back what that said."""
     from mercato.sources.skips import Reason, skipped
-    from mercato.sources.walls import has_wall, is_walled_off
+    from mercato.sources.walls import ends_in_wall, is_walled_off
 
-    if not isinstance(item, Document) or not has_wall(item):
+    if not isinstance(item, Document) or not ends_in_wall(item):
         return item
     is_walled = any(is_walled_off(item, last.document) for last in ledger.documents(item.key, "latest"))
     return skipped(item.key, Reason.WALLED) if is_walled else item

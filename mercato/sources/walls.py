@@ -31,9 +31,9 @@ def is_notice(document: Document, address: str, title: str | None = None) -> boo
     return not asked or 2 * len(asked.intersection(_WORD.findall(fold(document.text)))) < len(asked)
 
 
-def has_wall(document: Document) -> bool:
-    """Whether a text says that it is for those who pay."""
-    return cues().wall.search(document.text) is not None
+def ends_in_wall(document: Document) -> bool:
+    """Whether a text says near its end that it is for those who pay: no other can be walled off."""
+    return cues().wall.search(document.text[-_MAX_WALL:]) is not None
 
 
 def is_walled_off(document: Document, earlier: Document) -> bool:
@@ -43,7 +43,7 @@ def is_walled_off(document: Document, earlier: Document) -> bool:
     words before the wall, or with such in the headline or behind it that have a name of the earlier headline.
     """
     notice = cues().wall.search(document.text)
-    if notice is None or has_wall(earlier):
+    if notice is None or cues().wall.search(earlier.text):
         return False
     wall = max((end.end() for end in _SENTENCE_END.finditer(document.text, 0, notice.start())), default=0)
     if len(document.text) - wall > _MAX_WALL:

@@ -18,7 +18,7 @@ from mercato.sources.fetch import Answer, Known
 from mercato.sources.listing import read_article, read_entry
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason
-from mercato.sources.walls import has_wall, is_notice, is_walled_off
+from mercato.sources.walls import ends_in_wall, is_notice, is_walled_off
 from mercato.sources.watchlist import Source
 
 if TYPE_CHECKING:
@@ -103,7 +103,7 @@ class ItemReadings:
             self._leave(item, "skipped", skip.reason)
 
     def _hand_in(self, item: DueItem, document: Document, known: Known) -> None:
-        earlier = self._tools.last_version(document.key) if has_wall(document) else None
+        earlier = self._tools.last_version(document.key) if ends_in_wall(document) else None
         if earlier is not None and is_walled_off(document, earlier):
             self._leave(item, "skipped", Reason.WALLED.value)
             return
