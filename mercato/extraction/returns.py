@@ -6,16 +6,15 @@ looked at anew for each claim, with its names replaced by their parts in that cl
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from enum import StrEnum
 from functools import lru_cache
 from itertools import product
-from typing import NamedTuple
 
-from mercato.errors import DataFileError
-from mercato.extraction.grammar.language import Language, load_language, load_table
+from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.lexicon import Lexicon
+from mercato.extraction.grammar.signs import Word, load_signs, plain_words, signs_in
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node
@@ -37,27 +36,10 @@ class Sign(StrEnum):
     UNLESS = "unless"
 
 
-class _Word(NamedTuple):
-    start: int
-    end: int
-    key: str
-
-
 @lru_cache(maxsize=16)
 def load_returns(code: str) -> Lexicon:
     """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong."""
-    table = load_table(code, "returns", optional=True)
-    lists = {"him": [_HIM, _THEIRS], **table.pop("lists", {})}
-    lexicon = Lexicon({}, lists=lists, barred={_TO, _FROM, *load_language(code).negations})
-    for name, patterns in table.items():
-        try:
-            for pattern in patterns:
-                lexicon.add(pattern, Sign(name), name)
-        except ValueError as fault:
-            raise DataFileError(
-                f"extraction/languages/{code}/returns.yaml, entry {name!r}: {fault}; known keys: {', '.join(Sign)}"
-            ) from fault
-    return lexicon
+    return load_signs(code, "returns", Sign, {"him": [_HIM, _THEIRS]}, barred=(_TO, _FROM))
 
 
 def with_returns(claims: list[Claim], document: Document, language: Language, read: Sequence[Reading]) -> list[Claim]:
@@ -85,15 +67,15 @@ def _marked(claim: Claim, document: Document, language: Language, read: Sequence
 
 def _telling(claim: Claim, text: str, language: Language, reading: Reading) -> Span | None:
     """The words of a sentence that make the claim a return."""
-    names = sorted(_Word(node.start, node.end, key) for node in reading.nodes if (key := _part(node, claim)))
+    names = sorted(Word(node.start, node.end, key) for node in reading.nodes if (key := _part(node, claim)))
     if not any(name.key in (_TO, _THEIRS) for name in names):
         return None
     lexicon, row = load_returns(language.code), reading.row
     words, reached = [], row.start
-    for name in (*names, _Word(row.end, row.end, ".")):
-        words += [*_plain(text, reached, name.start, language), name]
+    for name in (*names, Word(row.end, row.end, ".")):
+        words += [*plain_words(text, reached, name.start, language), name]
         reached = max(reached, name.end)
-    found = _phrases(words, lexicon)
+    found = signs_in(words, lexicon)
     both = (range(min(a.start, b.start), max(a.stop, b.stop)) for a, b in product(found[Sign.BACK], found[Sign.LENT]))
     # Who is only wanted back after a loan is as often wanted by a former club.
     phrases = (*found[Sign.RETURN], *(both if claim.stage in AT_HAND else ()))
@@ -102,19 +84,11 @@ def _telling(claim: Claim, text: str, language: Language, reading: Reading) -> S
     if (
         not told
         or found[Sign.UNLESS]
-        or _phrases(list(_plain(text, row.start, row.end, language)), lexicon)[Sign.UNLESS]
+        or signs_in(list(plain_words(text, row.start, row.end, language)), lexicon)[Sign.UNLESS]
     ):
         return None
     start, end = words[told[0]].start, words[told[-1]].end
     return Span(start, end, text[start:end])
-
-
-def _plain(text: str, start: int, end: int, language: Language) -> Iterator[_Word]:
-    """The words without articles and commas."""
-    for word in language.tokens.finditer(text, start, end):
-        key = word[0].lower().replace("’", "'")
-        if key != "," and (key not in language.articles or key in language.negations):
-            yield _Word(*word.span(), key)
 
 
 def _part(node: Node, claim: Claim) -> str:
@@ -134,17 +108,7 @@ def _side(club: ClubName, claim: Claim) -> str:
     return _CLUB if club.is_national else {claim.from_: _FROM, claim.to: _TO}.get(club_ref(club), _CLUB)
 
 
-def _phrases(words: Sequence[_Word], lexicon: Lexicon) -> dict[str, list[range]]:
-    keys = [word.key for word in words]
-    found: dict[str, list[range]] = {sign: [] for sign in Sign}
-    for at, key in enumerate(keys):
-        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
-            for entry in match[1]:
-                found[entry.name].append(range(at, match[0]))
-    return found
-
-
-def _is_his(at: range, words: Sequence[_Word]) -> bool:
+def _is_his(at: range, words: Sequence[Word]) -> bool:
     """Whether some words are said of the claim's person, and of no third club."""
     keys = [word.key for word in words]
     if _PERSON in keys[at.start : at.stop] or _CLUB in keys[at.start : at.stop + _BEHIND]:

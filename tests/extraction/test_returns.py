@@ -88,6 +88,6 @@ def test_a_claim_that_was_stored_without_the_field_is_no_return() -> None:
 
 
 def test_a_wrong_key_of_the_table_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(returns, "load_table", lambda *_, optional: {"home": ["home"]})
+    monkeypatch.setattr("mercato.extraction.grammar.signs.load_table", lambda *_, optional: {"home": ["home"]})
     with pytest.raises(DataFileError, match=r"en/returns\.yaml, entry 'home'.*known keys: return"):
         returns.load_returns.__wrapped__("en")

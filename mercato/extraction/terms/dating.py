@@ -115,7 +115,7 @@ class Dating:
                     when = self._next_expiry(claim, day)
                 elif claim.stage in SETTLED and self._free_by(self._pre_contract, claim):
                     when = ends.get(claim.person.name)
-            dated.append(claim if claim.when else _with(claim, when))
+            dated.append(claim if claim.when else with_time(claim, when))
         return dated
 
     def _next_expiry(self, claim: Claim, day: date) -> Timing | None:
@@ -356,7 +356,9 @@ def _summer_of_end(contract: Claim, day: date) -> Timing | None:
     return Timing(words.text, f"{year}-summer", None, words) if words and ahead and month[:2] in _SEASON_ENDS else None
 
 
-def _with(claim: Claim, when: Timing | None) -> Claim:
+def with_time(claim: Claim, when: Timing | None) -> Claim:
+    """The claim with a time and the words for it; as it is where there are none."""
     if when is None or when.span is None:
         return claim
-    return replace(claim, when=when, evidence=(*claim.evidence, Evidence(EvidenceRole.WHEN, when.span)))
+    kept = (words for words in claim.evidence if words.role is not EvidenceRole.WHEN)
+    return replace(claim, when=when, evidence=(*kept, Evidence(EvidenceRole.WHEN, when.span)))

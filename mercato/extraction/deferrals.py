@@ -1,0 +1,198 @@
+"""Moves that are told from October to January and meant for the summer: `languages/<code>/deferrals.yaml`.
+
+An article seldom names the time beside the step. It has it in the headline ("first signing for next season"), further
+down ("the transfer will go through in July"), or only implies it ("he will see out the season at Hull"). So for a move
+that its own words have not dated, all sentences on its person are asked. In doubt it stays in the winter.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+from functools import cached_property, lru_cache
+
+from mercato.extraction.grammar.language import Language
+from mercato.extraction.grammar.lexicon import Lexicon
+from mercato.extraction.grammar.signs import Word, load_signs, plain_words, signs_in
+from mercato.extraction.grammar.tenses import Stretch, tenses_of
+from mercato.extraction.learned.trace import Reading
+from mercato.extraction.mentions.names import club_ref
+from mercato.extraction.terms.calendar_seasons import CalendarSeasons
+from mercato.extraction.terms.dating import with_time
+from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, ClubRef, Document, Role, Span, Timing
+
+_MONTHS = (10, 11, 12, 1)  # in which a move without a time is taken for the winter's, and "the summer" lies ahead
+_BEFORE, _BEHIND = 9, 4  # words between a time and the coming that it dates
+_LONGEST, _MOST = 500, 30  # characters of a sentence, and sentences on one person: they bound the time on hostile input
+
+
+class Sign(StrEnum):
+    """What a phrase tells; the English table says what each holds."""
+
+    LATER = "later"
+    SUMMER = "summer"
+    COMING = "coming"
+    MEANWHILE = "meanwhile"
+    UNLESS = "unless"
+    WINTER = "winter"
+    NOW = "now"
+    NOT_NOW = "not_now"
+
+
+@lru_cache(maxsize=16)
+def load_deferrals(code: str) -> Lexicon:
+    """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong."""
+    return load_signs(code, "deferrals", Sign)
+
+
+def with_deferrals(
+    claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], seasons: CalendarSeasons
+) -> list[Claim]:
+    """The claims, each move without a time dated for the summer where the text on its person says so."""
+    if document.published is None or document.published.day.month not in _MONTHS:
+        return claims
+    year = document.published.day.year + (document.published.day.month > 1)
+    moves: dict[str, list[Claim]] = defaultdict(list)
+    for claim in claims:
+        if claim.kind is ClaimKind.MOVE:
+            moves[claim.person.name].append(claim)
+    about = _by_person([_Sentence(document, language, one, year) for one in read])
+    found = []
+    for claim in claims:
+        name = claim.person.name
+        is_asked = _may_wait(claim, moves[name], year) and not seasons.hold_for(claim)
+        words = _deferring(claim, about[name][:_MOST], moves[name]) if is_asked else None
+        found.append(with_time(claim, Timing(words.text, f"{year}-summer", None, words) if words else None))
+    return found
+
+
+def _may_wait(claim: Claim, moves: Sequence[Claim], year: int) -> bool:
+    """Who is lent, or bought and lent back, changes hands now; the summer is then only the loan's end."""
+    is_transfer = claim.kind is ClaimKind.MOVE and claim.role is Role.PLAYER and claim.stage in LADDER
+    is_undated = claim.when is None or (claim.when.window is None and (claim.when.date or "") < f"{year}-07")
+    return is_transfer and is_undated and not any(one.deal in LOANS or one.loan_return for one in moves)
+
+
+def _by_person(sentences: Sequence[_Sentence]) -> dict[str, list[_Sentence]]:
+    """A sentence that names no player goes on with the last named; a headline with the first."""
+    about: dict[str, list[_Sentence]] = defaultdict(list)
+    topic = next((one.players[0][1] for one in sentences if one.players), "")
+    for sentence in sentences:
+        names = [name for _, name in sentence.players] or [topic]
+        for name in set(names) if sentence.is_short else ():
+            about[name].append(sentence)
+        topic = names[-1]
+    return about
+
+
+def _deferring(claim: Claim, sentences: Sequence[_Sentence], moves: Sequence[Claim]) -> Span | None:
+    """The first words that put a move off, unless any have it now."""
+    rivals = {one.to for one in moves} - {claim.to}
+    words = next((words for one in sentences for words in one.deferring(claim, rivals)), None)
+    return None if words is None or any(one.says_now(claim, rivals) for one in sentences) else words
+
+
+class _Sentence:
+    """One with its signs, which are looked for only when they are asked for. `year` is that of the summer ahead."""
+
+    def __init__(self, document: Document, language: Language, reading: Reading, year: int) -> None:
+        self._document, self._language, self._reading, self._year = document, language, reading, year
+        self.is_short = reading.row.end - reading.row.start <= _LONGEST
+        named = ((node.start, one.being) for node in reading.nodes.people for one in node.people)
+        self.players = [(start, being.name) for start, being in named if being and being.role == Role.PLAYER]
+
+    def says_now(self, claim: Claim, rivals: set[ClubRef | None]) -> bool:
+        """Whether it has a move in this winter. Mere talk is for the nearer window wherever that is left open."""
+        times = (at for at in self._signs[Sign.WINTER] if claim.stage not in AT_HAND or self._dates_a_coming(at))
+        clauses = (self._clause(at) for at in (*self._signs[Sign.NOW], *times) if not self._is_of_another_year(at))
+        told = (one for one in clauses if not (self._is_negated(one) or self._within(Sign.NOT_NOW, one)))
+        return any(self._is_of(claim, rivals, clause) for clause in told)
+
+    def deferring(self, claim: Claim, rivals: set[ClubRef | None]) -> Iterator[Span]:
+        """The words that put a move off to the summer. `rivals` are the other clubs that its person may go to."""
+        times = filter(self._dates_a_coming, self._signs[Sign.SUMMER])
+        stays = (at for at in self._signs[Sign.MEANWHILE] if self._is_at_seller(at, claim))
+        for at in (*self._signs[Sign.LATER], *times, *stays):
+            if self._holds(at) and self._is_of(claim, rivals, self._clause(at)):
+                yield self._document.span(*self._characters(at))
+
+    @cached_property
+    def _words(self) -> list[Word]:
+        row = self._reading.row
+        words = plain_words(self._document.text, row.start, row.end, self._language)
+        years = {"<year>": self._year, "<next>": self._year + 1}
+        keys = {written: key for key, year in years.items() for written in (str(year), str(year)[2:])}
+        return [word._replace(key=keys.get(word.key, word.key)) for word in words]
+
+    @cached_property
+    def _signs(self) -> dict[str, list[range]]:
+        return signs_in(self._words, load_deferrals(self._language.code))
+
+    @cached_property
+    def _stretches(self) -> list[Stretch]:
+        row = self._reading.row
+        return tenses_of(self._language.code).stretches(self._document.text, row.start, row.end)
+
+    def _characters(self, at: range) -> tuple[int, int]:
+        return self._words[at[0]].start, self._words[at[-1]].end
+
+    def _around(self, at: range) -> list[Stretch]:
+        """The stretches of some words; with the one before, where they open theirs: "when the season is over"."""
+        start, end = self._characters(at)
+        return [one for one in self._stretches if one.start < end and start <= one.end]
+
+    def _clause(self, at: range) -> range:
+        around = self._around(at)
+        places = [place for place, word in enumerate(self._words) if around[0].start <= word.start < around[-1].end]
+        return range(places[0], places[-1] + 1)
+
+    def _within(self, sign: Sign, clause: range) -> list[range]:
+        return [at for at in self._signs[sign] if at.start in clause]
+
+    def _lead(self, at: range, clause: range) -> range:
+        """The words before a phrase from which a negation reaches it: none across "and" or a comma."""
+        text, joints = self._document.text, self._language.words["conjunctions"]
+        ends = (
+            n for n in range(clause.start, at.start) if self._words[n].key in joints or text[self._words[n].end] in ",:"
+        )
+        return range(max(ends, default=clause.start - 1) + 1, at.start)
+
+    def _is_negated(self, words: range) -> bool:
+        return any(self._words[place].key in self._language.negations for place in words)
+
+    def _is_of_another_year(self, at: range) -> bool:
+        """ "in the summer of 2022"."""
+        behind = (self._document.text[word.start : word.end] for word in self._words[at.stop : at.stop + 2])
+        return any(word.isdigit() and len(word) == len("YYYY") and word != str(self._year) for word in behind)
+
+    def _dates_a_coming(self, time: range) -> bool:
+        comings = self._within(Sign.COMING, self._clause(time))
+        is_near = any(time.start - at.stop <= _BEFORE and at.start - time.stop <= _BEHIND for at in comings)
+        return is_near and not any(one.is_past for one in self._around(time))
+
+    def _is_at_seller(self, stay: range, claim: Claim) -> bool:
+        """ "will stay until June" is also said of who has just come on a short contract; not of who is bought."""
+        clubs = self._clubs(range(stay.start, self._clause(stay).stop))
+        return claim.stage in AT_HAND and claim.to not in clubs and (claim.from_ in clubs or claim.fee is not None)
+
+    def _holds(self, at: range) -> bool:
+        """Whether a phrase is not taken back, and is no limit: "bis zum Sommer"."""
+        clause = self._clause(at)
+        lead = self._lead(at, clause)
+        is_limit = any(self._words[place].key in self._language.words["until_words"] for place in lead[-2:])
+        against = (one for one in self._within(Sign.UNLESS, clause) if one.start not in at or one.stop > at.stop)
+        return not (is_limit or any(against) or self._is_negated(lead) or self._is_of_another_year(at))
+
+    def _is_of(self, claim: Claim, rivals: set[ClubRef | None], clause: range) -> bool:
+        """Whether the clause is on the claim's person and no other player, and not on a rival club alone."""
+        start, end = self._characters(clause)
+        inside = {player for place, player in self.players if start <= place < end}
+        before = [player for place, player in self.players if place < start]
+        clubs = self._clubs(clause)
+        return (inside or set(before[-1:])) <= {claim.person.name} and (claim.to in clubs or rivals.isdisjoint(clubs))
+
+    def _clubs(self, words: range) -> set[ClubRef | None]:
+        start, end = self._characters(words)
+        nodes = (node for node in self._reading.nodes.clubs if start <= node.start < end)
+        return {club_ref(club.settled) for node in nodes for club in node.clubs if club.settled}

@@ -1,0 +1,42 @@
+# What puts a move off to the summer; the English file explains the groups.
+lists:
+  saison: ["saison", "spielzeit", "runde"]
+  monat: ["juni", "juli"]
+  neue: ["neue", "neuen", "kommende", "kommenden", "nächste", "nächsten"]
+later:
+  - "für|zur|ab|mit_blick_auf [neue] [saison]"
+  - "für|zur|ab [saison]? <year> / <next>"
+  - "für|zum|ab|mit_blick_auf [neue]? sommer"
+  - "zum|ab dem? 1 . juli"
+  - "sommer-ziel|sommerziel|sommertransfer|sommer-transfer|sommerwechsel|sommer-wechsel"
+  - "erster|ersten|erste sommer-neuzugang|sommerneuzugang|sommerzugang|sommer-zugang"
+  - "vorvertrag .. unterschrieben|unterzeichnet"
+summer:
+  - "im|ab|ende|anfang [neue]? sommer|[monat]"
+  - "nach ende|ablauf|abschluss? laufenden? [saison]"
+  - "am|nach|zum saisonende"
+  - "am ende [saison]"
+  - "in [neue] [saison]"
+  - "sommervorbereitung"
+coming:
+  - "wechselt|wechseln|wechsel|transfer|kommt|stößt|stoßen|schließt_sich|anschließen|holen|verpflichten|begrüßen|angebot"
+  - "verlässt|verliert|geht|gilt"
+meanwhile:
+  - "spielt|bringt .. [saison] .. zu ende"
+  - "bleibt .. bis zum? sommer|saisonende"
+  - "bis zum? sommer|saisonende bleibt|spielt"
+  - "rückrunde .. noch für|in|bei|beim"
+unless:
+  - "leihe|ausgeliehen|verliehen|option|kaufoption|kaufpflicht|klausel|ausstiegsklausel|ausläuft|läuft|endet|vergangenen|letzten"
+  - "ursprünglich|eigentlich|sollte|war|wäre|hatte|hätte|statt|sonst|falls|kam"
+  - "weitere|weiterer|weiteren|andere|ersatz|auch"
+winter:
+  - "januar|winter|winterpause|wintertransfer|winter-transfer|winterwechsel|winter-wechsel|winterneuzugang|winter-neuzugang|winterzugang"
+  - "sofort|sofortiger|sofortigen|sofortige|soforthilfe"
+now:
+  - "für|zur rückrunde"
+  - "trainingslager|vorgezogen|vorgriff"
+  - "sofortiger wirkung"
+  - "ab sofort"
+not_now:
+  - "ausgeschlossen|schließt|schließen|unwahrscheinlich|unverkäuflich|lehnt|lehnte|vergangenen|letzten|seit"

@@ -1,0 +1,65 @@
+# What puts a move off to the summer, anywhere in the sentences on its person. Phrases are written without articles and
+# commas; verbs stand in all their forms. <year> is that of the summer ahead and <next> the one after it, in four digits or in two.
+lists:
+  season: ["season", "campaign", "term"]
+  month: ["june", "july"]
+  next: ["next season", "next campaign", "next term", "<year> / <next>", "<year> - <next>"]
+# Enough by itself.
+later:
+  - "for|ahead_of [next]"
+  - "for summer"
+  - "summer shortlist|priority|wishlist|list|swoop|raid"
+  - "as|is|are .. summer target|targets"
+  - "first summer signing|recruit|addition|arrival"
+  - "first signing|recruit|addition of summer"
+  - "plan|plans|planning|plot|plotting|eye|eyeing|agree|agrees|agreed|over|for|ahead_of|up summer move|deal|transfer|switch|bid"
+  - "signed|signs|agreed|agrees|paper_on pre-contract"
+  - "not|won't|cannot join|arrive|move|link_up .. until summer|[month]|end_of_season"
+# A time. It counts near a phrase of `coming`, in a clause that is not in the past tense.
+summer:
+  - "in|from|this|next summer|[month]|close_season"
+  - "on|from 1 st? july"
+  - "on july"
+  - "at end|conclusion of this|current? [season]|june"
+  - "once|when|after this|current? [season] ends|finishes|concludes|is_over|has_ended"
+  - "after|when turning|he_turns|she_turns 18 in [month]|august"
+  - "when summer transfer? window opens"
+  - "for|in start_of? pre-season"
+  - "from? [next]"
+  - "from start of [next]"
+  - "after .. [season] has? finished|ended"
+coming:
+  - "join|joins|arrive|arrives|move|moves|switch|approach|bid|report"
+  - "link|links up"
+  - "go|goes|going through"
+  - "take|takes effect"
+  - "become|becomes|be .. player"
+  - "sign|bring|welcome|welcoming him|her"
+  - "go|leave|playing|begins|starts"
+# He stays where he is until then. It counts for a move at hand, with a fee or with the selling club behind it.
+meanwhile:
+  - "finish|finishing|complete|see_out|seeing_out|play_out rest_of|remainder_of? this|current? [season]"
+  - "remain|remains|stay|stays|continue .. until summer|june|end_of_season|end_of_campaign"
+  - "remain|remains|stay|stays|continue .. for rest|remainder of [season]"
+# A clause with one of these dates something else: a term of a contract, an older plan, another's move.
+unless:
+  - "loan|loaned|option|obligation|clause|permanent|permanently|expires|expire|out_of_contract|last"
+  - "originally|initially|had|was|were|rather|instead|otherwise|if"
+  - "another|other|further|more|replacement|also"
+# The nearer time. It outweighs all that for mere talk; for a move at hand only near a phrase of `coming`.
+winter:
+  - "january|winter|this_month|this_window|mid-season"
+  - "immediately|immediate|straight_away|right_away|straight_into"
+# He comes now, whatever else is said.
+now:
+  - "bring|brings|brought .. forward"
+  - "months early"
+  - "immediate effect"
+  - "second half of [season]"
+  - "could|will|to make his|her .. debut"
+  - "18 - month"
+  - "half|and-a-half year|years"
+# Like a negation, these take back a phrase of `winter` or `now` in their clause.
+not_now:
+  - "rule|rules|ruled out"
+  - "unlikely|unwilling|reluctant|refuse|refused|impossible|rather_than|last|since|free_to"

@@ -1,0 +1,43 @@
+# What puts a move off to the summer; the English file explains the groups.
+lists:
+  saison: ["saison", "exercice", "championnat"]
+  mois: ["juin", "juillet"]
+  prochaine: ["saison prochaine", "prochaine saison", "prochain exercice", "saison <year> - <next>", "<year> - <next>", "<year> / <next>"]
+later:
+  - "pour|en_vue_de|en_vue_du|dans_optique_de|dans_optique_du cet|prochain? été|[mois]|[prochaine]|mercato_estival|mercato_d'_été"
+  - "cible|priorité|piste|offensive|première_recrue|premier_renfort estivale|estival|de_été"
+  - "pense|prépare déjà? à|son? été|mercato_estival|[prochaine]"
+  - "signé|paraphé précontrat|pré-contrat"
+  - "ne|n' rejoindra|arrivera|débarquera|bougera|viendra .. qu'_en|qu'_à|que_cet|pas_avant été|[mois]|intersaison"
+summer:
+  - "en|1_er|à_partir_de|dès|fin|début [mois]"
+  - "cet|à été"
+  - "été prochain"
+  - "en_fin|à_fin|à_issue|au_terme de|du cette? [saison]"
+  - "fois [saison] terminé|terminée|achevé|achevée"
+  - "au|lors_du mercato estival|d'_été"
+  - "à intersaison"
+  - "[prochaine]"
+  - "à ouverture du marché|mercato estival"
+coming:
+  - "rejoindra|rejoindrait|rejoindre|arrivera|arriverait|débarquera|ralliera|portera|évoluera|jouera|deviendra|intégrera"
+  - "attirer|recruter|accueillir|transfert|arrivée|venue|offensive|offre|opération"
+  - "prendra effet"
+  - "sera effectif|effective"
+  - "engagera|quittera|partira|filera"
+meanwhile:
+  - "terminera|finira|achèvera|bouclera|va_finir|va_terminer bien|cette|sa|d'_abord? [saison]"
+  - "restera|reste .. jusqu' en_juin|à_été|à_fin|en_fin|au_terme"
+unless:
+  - "prêt|prêté|option|obligation|clause|expire|fin_de_contrat|dernier|dernière"
+  - "initialement|devait|était|étaient|avait|avaient|plutôt|sinon|si"
+  - "autre|autres|remplaçant|aussi|également"
+winter:
+  - "janvier|hiver|hivernal|hivernale|ce_mois-ci|joker"
+  - "immédiat|immédiate|immédiatement|tout_de_suite|dès_maintenant"
+now:
+  - "mois d'_avance|plus_tôt"
+  - "seconde|deuxième partie de saison"
+  - "ans|an|saisons et demi|demie"
+not_now:
+  - "exclu|exclut|exclue|impossible|intransférable|refuse|dernier|depuis"
