@@ -151,7 +151,7 @@ def _near(register: Register, name: str) -> list[str]:
 
 
 def doubts_about_person(book: RumourBook, person: str) -> Iterator[str]:
-    """What to say of a name that no rumour has: those with rumours whom the register also calls so, or nearly."""
+    """What to say of a name that neither a rumour nor the register has: those with rumours who are called nearly so."""
     from mercato.register.lookup import nearest
 
     def is_rumoured(name: str) -> bool:
@@ -160,7 +160,7 @@ def doubts_about_person(book: RumourBook, person: str) -> Iterator[str]:
     if is_rumoured(person):
         return
     called = book.register.people_called
-    known = called(person) or [one for name in nearest(book.register, person) for one in called(name)]
+    known = [] if called(person) else [one for name in nearest(book.register, person) for one in called(name)]
     if near := dict.fromkeys(one.name for one in known if is_rumoured(one.name)):
         yield f"No rumour has the name {person!r}. Did you mean {' or '.join(near)}?"
 

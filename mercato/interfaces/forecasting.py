@@ -116,13 +116,14 @@ def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]
     from mercato.forecasting.kept import filed
     from mercato.forecasting.outcomes import end_of
     from mercato.model.folding import fold
+    from mercato.rumours.filters import also_called, has_words
+
+    keys = (filed(name), *also_called(world.register, name)) if name else ()
 
     def fits(key: str, reports: Sequence[Report]) -> bool:
         known = registered(key, world.register)
         names = {known.name if known else "", *(report.person.name for report in reports)}
-        return (
-            name is None or filed(name) == key or any(f" {fold(name)} " in f" {fold(each)} " for each in names - {""})
-        )
+        return name is None or key in keys or has_words(map(fold, names - {""}), name)
 
     found = {key: world.reports.of_person(key, end_of(day)) for key in world.reports.people(end_of(day))}
     return {key: reports for key, reports in found.items() if fits(key, reports)}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from functools import lru_cache
+from functools import lru_cache, partial
 
 from mercato.model import ClaimKind, Stage
 from mercato.model.folding import fold
@@ -55,6 +55,7 @@ class Sieve:
         self._names = names
         # Asked again for every rumour that a club's page looks at.
         self.club_key = lru_cache(maxsize=200)(self._club_key)
+        self._also_called = lru_cache(maxsize=200)(partial(also_called, register))
 
     def _club_key(self, name: str) -> str:
         return name if name in self._register.clubs else self._names.club_meant(name)
@@ -77,8 +78,9 @@ class Sieve:
                 conditions.append(f"{column} IN ({marks(values)})")
                 parameters += map(str, values)
         if asked.person is not None and fold(asked.person).strip():
-            conditions.append(f"(r.person = ? OR {HAS_WORDS})")
-            parameters += [asked.person, words_pattern(asked.person)]
+            people = (asked.person, *self._also_called(asked.person))
+            conditions.append(f"(r.person IN ({marks(people)}) OR {HAS_WORDS})")
+            parameters += [*people, words_pattern(asked.person)]
         few = asked.changed_since is not None or asked.person is not None or bool(asked.people)
         key = next(self._keys(asked), None)
         return store.iterate(" AND ".join(conditions), parameters, key=key, not_before=earliest, few=few)
@@ -86,7 +88,8 @@ class Sieve:
     def _keys(self, asked: RumourFilter) -> Iterator[str]:
         """The keys under which all that a filter asks for is found, the one that narrows most first."""
         person = asked.person or ""
-        if person not in self._register.people and not person.startswith(PLAIN) and fold(person).strip():
+        is_key = person in self._register.people or person.startswith(PLAIN)
+        if not is_key and fold(person).strip() and not self._also_called(person):
             yield word_key_of(longest_word(person))
         for club in (asked.to, asked.from_, asked.club):
             key = self.club_key(club) if club else PLAIN
@@ -112,7 +115,7 @@ class Sieve:
             goal, source = [], [*goal, *source]
         # Each is worked out only where it is asked for: a club's page looks at hundreds of rumours.
         checks: Sequence[tuple[object, Callable[[], bool]]] = (
-            (asked.person, lambda: rumour.person == asked.person or has_words(words_of(rumour), asked.person or "")),
+            (asked.person, lambda: self._is_of(rumour, asked.person or "")),
             (asked.people, lambda: rumour.person in asked.people),
             (asked.to, lambda: self.is_one(asked.to, goal) and rumour.kind is ClaimKind.MOVE),
             (asked.from_, lambda: self.is_one(asked.from_, source)),
@@ -127,6 +130,9 @@ class Sieve:
         )
         return all(fits() for value, fits in checks if value)
 
+    def _is_of(self, rumour: Rumour, person: str) -> bool:
+        return rumour.person in (person, *self._also_called(person)) or has_words(words_of(rumour), person)
+
     def is_one(self, name: str | None, clubs: Sequence[tuple[str, str]]) -> bool:
         """Whether a name or id means one of some clubs."""
         if not name:
@@ -135,6 +141,11 @@ class Sieve:
         if not is_plain(key, self._register):
             return any(club == key for club, _ in clubs)
         return has_words((fold(said) for _, said in clubs), name)
+
+
+def also_called(register: Register, name: str) -> tuple[str, ...]:
+    """The ids of those whom the register has under a name that is no part of their usual one: "Vini Jr"."""
+    return tuple(one.id for one in register.people_called(name) if not has_words([fold(one.name)], name))
 
 
 def longest_word(name: str) -> str:

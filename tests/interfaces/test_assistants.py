@@ -165,10 +165,18 @@ def test_a_loose_name_does_not_pass_for_no_news(at_home: Home) -> None:
         ask = Questions(desk)
         for said in (ask.rumours(to="Gunners"), ask.claims(club="Arsnal")):
             assert "Did you mean Arsenal?" in said["note"]
-        for said in (ask.rumours(person="Vini Jr"), ask.person("Vini Jr"), ask.forecast("Vinicus Junior")):
+        for said in (ask.rumours(person="Vinicus Junior"), ask.forecast("Vinicus Junior")):
             assert "Did you mean Vinícius Júnior?" in said["note"]
         for tool, name in ((ask.club, "Gunners"), (ask.person, "Vinicus Junior")):
             with pytest.raises(NotFound, match="Did you mean"):
                 tool(name)
         assert "note" not in ask.rumours(person="Vinicius", club="Chelsea")
-    assert "Did you mean Vinícius Júnior?" in at_home.run("rumours", "--person", "Vini Jr").err
+    assert "Did you mean Vinícius Júnior?" in at_home.run("rumours", "--person", "Vinicus Junior").err
+
+
+def test_a_person_is_found_by_any_name_that_the_register_has_for_him(at_home: Home) -> None:
+    at_home.say("2025-07-01", "Marca", move("Vinícius Júnior", "Arsenal", "Real Madrid"), move("Ann Other", "Arsenal"))
+    then = ("--as-of", "2025-07-02")
+    for command in (("rumours", "--person"), ("rumours", *then, "--person"), ("forecast", *then)):
+        (found,) = at_home.rows(*command, "Vini Jr")
+        assert "Vinícius Júnior" in found.values()
