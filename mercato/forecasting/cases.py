@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
 from itertools import filterfalse
 
-from mercato.forecasting.destinations import Destination, renewals, sales, with_signings
+from mercato.forecasting.destinations import Destination, renewals, signed_for_good, with_signings
 from mercato.forecasting.identity import registered
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
@@ -24,6 +24,7 @@ from mercato.rumours.outcomes import Seeker, registered_names
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
+_STILL_NEWS = timedelta(days=7)  # so long after a deadline its signings are told
 
 
 @dataclass(frozen=True, slots=True)
@@ -214,7 +215,8 @@ class CaseMaker:
         if not any(report.stage is Stage.DONE and report.published_at > first.published_at for report in older):
             return []
         stories = self._listener.stories(older)
-        return [r for r in (*sales(stories), *renewals(stories, self.world.register)) if not self.looks_back(r)]
+        signings = signed_for_good(stories, self.world.register)
+        return [report for report in signings if not self.looks_back(report, report.published - _STILL_NEWS)]
 
     def _person(self, key: str, reports: Sequence[Report]) -> PersonRef:
         """The person of a key: as the register has them, else as the newest report under that very key does."""

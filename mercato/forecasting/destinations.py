@@ -117,16 +117,18 @@ def renewals(stories: Mapping[Subject, Story], register: Register) -> Iterator[R
             yield from (report for report in later if _announces_a_stay(report, register))
 
 
-def sales(stories: Mapping[Subject, Story]) -> Iterator[Report]:
-    """Of each move for good that stands as done the first report. Who is only lent may be sold in the next window."""
-    for (kind, _, _), story in stories.items():
-        if kind is ClaimKind.MOVE and story.stage is Stage.DONE and not _is_loan(story.reports):
-            yield next(report for report in story.reports if report.stage is Stage.DONE)
-
-
-def _is_loan(reports: Sequence[Report]) -> bool:
-    """By the last word on the form of a deal."""
-    return next((report.deal for report in reversed(reports) if report.deal), None) in LOANS
+def signed_for_good(stories: Mapping[Subject, Story], register: Register) -> Iterator[Report]:
+    """The first reports of sales and new contracts that stand. Who is lent, or lent for longer, may yet be sold."""
+    borrowers = set()
+    for (kind, club, _), story in stories.items():
+        if kind is ClaimKind.MOVE and story.stage is Stage.DONE:
+            since = takewhile(lambda report: report.stage not in _AGAINST, reversed(story.reports))
+            done = [report for report in since if report.stage is Stage.DONE]
+            if next((r.deal for r in (*done, *reversed(story.reports)) if r.deal), None) in LOANS:
+                borrowers.add(club)
+            else:
+                yield from done[-1:]
+    yield from (r for r in renewals(stories, register) if r.deal not in LOANS and r.entry.club not in borrowers)
 
 
 def with_signings(
@@ -157,13 +159,15 @@ def _is_told_since(destination: Destination, signing: Report, register: Register
 def _ends(signing: Report, destination: Destination, register: Register) -> bool:
     """Whether a signing ends the talk of a destination. Who renews, or is bought, may well be lent at once."""
     club = signing.to or signing.club
-    if club is None or club_key(club) == destination.key or _is_told_since(destination, signing, register):
+    if club is None or _is_told_since(destination, signing, register):
         return False
     if destination.word.stage is Stage.DONE and destination.is_settled:
         return False
     is_sooner = order(signing.filed_under) < order(destination.window.name)
     if is_sooner and destination.last.published_at == signing.published_at:
         return False  # "has renewed, and may still be sold in the summer"
+    if club_key(club) == destination.key:
+        return is_sooner and signing.kind is ClaimKind.MOVE and signing.window is not None  # said to be brought forward
     if signing.kind is ClaimKind.STAY:
         return not destination.is_loan
     seller = destination.last.from_

@@ -10,8 +10,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import cache, partial
 from statistics import median
 from typing import NamedTuple
 
@@ -19,7 +20,7 @@ import numpy as np
 from scipy.special import betaln
 from scipy.stats import beta
 
-from mercato.forecasting.cases import CaseMaker, World
+from mercato.forecasting.cases import Case, CaseMaker, World
 from mercato.forecasting.firsts import breaking
 from mercato.forecasting.kept import filed
 from mercato.forecasting.moves import Move, MoveKind
@@ -107,8 +108,8 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     foretells nothing; nor does who tells of a return from loan.
     """
     maker, moment, names = CaseMaker(world), end_of(as_of), Names(world.register)
-    found = []
-    for (person, _, window), named in _tellings(maker, as_of).items():
+    found: dict[tuple[Source, str, str, str, bool], Told] = {}
+    for (person, key, window), named in _tellings(maker, as_of).items():
         tellings = _with_authors(named, names)
         counted = _counted(tellings)
         last = max((one.report for one in counted), key=lambda report: report.known)
@@ -117,16 +118,31 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
         case, club = maker.case(last.node, window, last.day), tellings[0].report.to
         if case is None or club is None:
             continue
-        happened = maker.joined(case, club, as_of)
-        outcome = maker.outcome(case, as_of)
-        move = outcome.joined(club) if happened else None
-        known = world.outcomes.known_at(move) if move else world.outcomes.window_known_at(window)
         firsts = _firsts(tellings, names)
+        verdict = cache(partial(_verdict, maker, case, club, as_of))
         for source, report, _ in counted:
+            outcome, happened, known = verdict(maker.window_for(club, report.published).name)
             if since <= report.day <= until and not _is_after_the_event(report, club, outcome):
                 lead, first = (known - report.published).days, source in firsts
-                found.append(Told(source, person, club, window, report.published, report.stage, first, lead, happened))
-    return found
+                told = Told(source, person, club, outcome.window, report.published, report.stage, first, lead, happened)
+                found.setdefault((source, person, key, outcome.window, report.stage in _AGAINST), told)
+    return list(found.values())
+
+
+def _verdict(
+    maker: CaseMaker, case: Case, club: ClubRef, as_of: date, nearest: str
+) -> tuple[Outcome, bool | None, date]:
+    """What came of a rumour, whether it was true, and when that was known.
+
+    A sale that was told for a later window and made in the `nearest` has come true there.
+    """
+    if nearest != case.window:
+        sooner = replace(case, window=nearest)
+        if (sale := maker.outcome(sooner, as_of).joined(club)) and sale.kind is not MoveKind.LOAN:
+            case = sooner
+    happened, outcome, book = maker.joined(case, club, as_of), maker.outcome(case, as_of), maker.world.outcomes
+    move = outcome.joined(club) if happened else None
+    return outcome, happened, book.known_at(move) if move else book.window_known_at(case.window)
 
 
 def _tellings(maker: CaseMaker, as_of: date) -> dict[tuple[str, str, str], list[_Telling]]:

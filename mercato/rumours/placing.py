@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from mercato.model import ENDS, LOANS, SETTLED, ClaimKind, Role, Stage, rung
+from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, Role, Stage, rung
 from mercato.register.seasons import order
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.entries import Entry
@@ -101,6 +101,7 @@ def windows_of(trails: Iterable[Trail], *, hindsight: bool = True) -> dict[int, 
             # Of one day, a source comes before who cites it, and a story before its denial.
             story.sort(key=lambda t: (t.at, not t.timed, t.stage in ENDS, len(t.sources), t.number))
             _place(story, found)
+            _place_ends(story, found)
             if hindsight:
                 _place_run_up(story, found)
     return found
@@ -119,7 +120,7 @@ def _place(story: Sequence[Trail], found: dict[int, str]) -> None:
             source = last_word.get(trail.sources[0])
             if source and _passes_on(trail, source):
                 found[trail.number] = source.window
-            elif standing and trail.window not in told_for and _undoes(trail, standing, found[standing.number]):
+            elif standing and trail.window not in told_for and _undoes(trail, standing.at, found[standing.number]):
                 found[trail.number] = found[standing.number]
         if found[trail.number] == trail.window:
             last_word.update(dict.fromkeys(trail.sources, trail))
@@ -172,20 +173,43 @@ def _passes_on(trail: Trail, source: Trail) -> bool:
     return ahead == -1 and is_late and not looks_ahead
 
 
-def _undoes(trail: Trail, told: Trail, window: str) -> bool:
-    """Whether a report ends a story that was last `told` for another window."""
-    ahead, since = order(window) - order(trail.window), trail.at - told.at
-    if trail.stage not in UNDOING:
+def _undoes(trail: Trail, told: datetime, window: str) -> bool:
+    """Whether a report ends a story that was last `told` for another window. For an open one see `_place_ends`."""
+    ahead, since = order(window) - order(trail.window), trail.at - told
+    is_near = trail.early and since <= _UNDONE_AHEAD if ahead > 0 else ahead == -1 and since <= _ANSWERED
+    return trail.stage in UNDOING and is_near
+
+
+def _place_ends(story: Sequence[Trail], found: dict[int, str]) -> None:
+    """In an open window an end may mean "not now". It is a later window's only while nothing is told for this one.
+
+    Who contradicts it at once, with the step that was reached, speaks of that later window too.
+    """
+    later: list[Trail] = []  # the reports for a later window since the last for the open one
+    told_for: set[str] = set()
+    for trail in story:
+        if later and found[trail.number] == trail.window and not (trail.timed or trail.early):
+            window = found[later[-1].number]
+            if order(window) > order(trail.window) and trail.window not in told_for and _answers(trail, later):
+                found[trail.number] = window
+        is_later = (trail.timed and trail.early) or order(found[trail.number]) > order(trail.window)
+        if not is_later:
+            later = []
+            told_for.add(trail.window)
+        else:
+            if _is_dated_deal(trail):
+                told_for.clear()  # the talks have led to it
+            later.append(trail)
+
+
+def _answers(trail: Trail, later: Sequence[Trail]) -> bool:
+    """Whether it is a prompt denial, the end of a deal that is not signed yet, or takes back either."""
+    reached, since = max(later, key=lambda one: rung(one.stage)), trail.at - later[-1].at
+    if reached.stage is Stage.DONE or (trail.is_loan and not reached.is_loan):
         return False
-    if ahead <= 0:
-        return ahead == -1 and since <= _ANSWERED
-    return since <= _UNDONE_AHEAD and (trail.early or not _may_mean_not_now(trail, told))
-
-
-def _may_mean_not_now(end: Trail, told: Trail) -> bool:
-    """In an open window it may, unless it is a prompt denial, or there is an unsigned deal that can fall through."""
-    is_answer = end.stage is Stage.DENIED and end.at - told.at <= _ANSWERED
-    return (end.is_loan and not told.is_loan) or not (is_answer or told.stage in (Stage.ADVANCED, Stage.AGREED))
+    if trail.stage not in UNDOING:
+        return later[-1].stage in UNDOING and trail.stage is reached.stage and since <= _ANSWERED
+    return since <= _UNDONE_AHEAD if reached.stage in AT_HAND else trail.stage is Stage.DENIED and since <= _ANSWERED
 
 
 def _runs(story: Iterable[Trail]) -> Iterator[list[Trail]]:

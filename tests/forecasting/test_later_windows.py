@@ -5,8 +5,10 @@ from datetime import date
 import pytest
 
 from mercato.forecasting.forecasts import data_digest
+from mercato.forecasting.moves import MoveKind
+from mercato.forecasting.records import told_by
 from mercato.model import ClaimKind, Deal, Stage
-from tests.forecasting.made import said
+from tests.forecasting.made import moved, said, season, world
 from tests.forecasting.test_sagas import ANN, case_of, chance, changed, sentences
 
 DAY = date(2021, 1, 25)
@@ -18,10 +20,15 @@ def january(day, club, stage, **more):
 
 AGREED = january(5, "Bexley", Stage.AGREED, window="2021-summer")
 SOLD = january(15, "Corby", Stage.DONE)
+LENT = changed(SOLD, deal=Deal.LOAN)
+SOONER = january(15, "Bexley", Stage.DONE, window="2021-winter")
 RENEWED = january(15, "Fleet", Stage.DONE, kind=ClaimKind.STAY)
 
 
-@pytest.mark.parametrize(("signing", "reason"), [(SOLD, "a move to Corby"), (RENEWED, "a new contract with Fleet")])
+@pytest.mark.parametrize(
+    ("signing", "reason"),
+    [(SOLD, "a move to Corby"), (RENEWED, "a new contract with Fleet"), (SOONER, "a move to Bexley")],
+)
 def test_a_signing_in_winter_ends_the_talk_for_the_summer(signing, reason):
     assert chance([AGREED, signing], day=DAY) < chance([AGREED], day=DAY) / 5
     assert f"{reason} has since been reported as done" in sentences([AGREED, signing])
@@ -31,18 +38,38 @@ def test_a_signing_in_winter_ends_the_talk_for_the_summer(signing, reason):
 @pytest.mark.parametrize(
     "winter",
     [
-        pytest.param([changed(SOLD, deal=Deal.LOAN)], id="only lent"),
+        pytest.param([LENT], id="only lent"),
+        pytest.param([LENT, changed(january(20, "Corby", Stage.INTEREST), deal=Deal.PERMANENT)], id="may be bought"),
+        pytest.param([LENT, january(20, "Corby", Stage.DONE, kind=ClaimKind.STAY)], id="lent for longer"),
+        pytest.param([january(15, "Bexley", Stage.DONE)], id="the same deal, perhaps"),
         pytest.param([january(15, "Corby", Stage.TALKS)], id="not signed"),
         pytest.param([SOLD, january(16, "Corby", Stage.DENIED)], id="taken back"),
         pytest.param([january(2, "Corby", Stage.DONE), SOLD], id="known before"),
         pytest.param([january(15, "Corby", Stage.DONE, window="2020-summer")], id="a look back"),
     ],
 )
-def test_other_business_of_the_winter_leaves_it_as_it_was(winter):
-    assert chance([AGREED, *winter], day=DAY) == chance([AGREED], day=DAY)
+def test_other_business_of_the_winter_does_not(winter):
+    assert case_of([AGREED, *winter], day=DAY).destinations[0].overtaken_by is None
 
 
 @pytest.mark.parametrize("day", [15, 20])
 def test_what_is_told_with_a_renewal_or_after_it_stands(day):
     talk = [AGREED, january(day, "Bexley", Stage.TALKS, window="2021-summer")]
     assert chance([*talk, RENEWED], day=DAY) == chance(talk, day=DAY)
+
+
+def test_a_sale_that_is_told_on_the_morning_after_the_deadline_counts():
+    assert "a move to Corby" in sentences([AGREED, said(ANN, "Corby", date(2021, 2, 2), Stage.DONE)])
+
+
+@pytest.mark.parametrize(
+    ("claims", "kind", "judged"),
+    [
+        ([AGREED], MoveKind.PERMANENT, [("2021-winter", True)]),
+        ([AGREED, SOONER], MoveKind.PERMANENT, [("2021-winter", True)]),
+        ([AGREED], MoveKind.LOAN, [("2021-summer", False)]),
+    ],
+)
+def test_a_sale_that_is_brought_forward_is_one_hit_for_who_told_it_for_the_summer(claims, kind, judged):
+    known = world(claims, [moved(ANN, "Bexley", "2021-winter", kind=kind), *season()[1]])
+    assert [(one.window, one.came_true) for one in told_by(known, date.min, DAY, date(2022, 6, 1))] == judged

@@ -71,6 +71,19 @@ STORIES: dict[str, tuple[list[Told], dict[str, int]]] = {
     "it is not brought forward": ([AGREED, ("2025-01-28", "Bild", step("withdrawn", when=JANUARY))], BOTH),
     "no loan until then": ([AGREED, ("2025-01-28", "Bild", step("withdrawn", deal=Deal.LOAN))], BOTH),
     "who is signed is given up only for now": ([SIGNED, ("2025-01-28", "Bild", step("withdrawn"))], BOTH),
+    "a signing is not denied away": ([SIGNED, ("2025-01-12", "Bild", step("denied"))], BOTH),
+    "talks, a pre-contract, its end": (
+        [("2025-01-03", "AS", step("talks")), AGREED, ("2025-01-28", "Bild", step("withdrawn"))],
+        {"2025-summer": 3},
+    ),
+    "not now, passed on without the time": (
+        [AGREED, ("2025-01-27", "Marca", step("withdrawn", when=JANUARY)), ("2025-01-28", "AS", relay("withdrawn"))],
+        {"2025-summer": 1, "2025-winter": 2},
+    ),
+    "denied and told again": (
+        [AGREED, ("2025-01-11", "Bild", step("denied")), ("2025-01-15", "AS", step("agreed"))],
+        {"2025-summer": 3},
+    ),
     "a further step in an open window": (
         [("2025-01-10", "Marca", step("interest", when=SUMMER)), ("2025-01-15", "Bild", relay("talks"))],
         BOTH,
