@@ -19,11 +19,25 @@ from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.names import club_ref
 from mercato.extraction.terms.calendar_seasons import CalendarSeasons
-from mercato.extraction.terms.dating import with_time
-from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, ClubRef, Document, Role, Span, Timing
+from mercato.extraction.terms.dating import STEP_ROLES, with_time
+from mercato.model import (
+    AT_HAND,
+    LADDER,
+    LOANS,
+    BlockKind,
+    Claim,
+    ClaimKind,
+    ClubRef,
+    Document,
+    Role,
+    Span,
+    Stage,
+    Timing,
+)
 
 _MONTHS = (10, 11, 12, 1)  # in which a move without a time is taken for the winter's, and "the summer" lies ahead
 _BEFORE, _BEHIND = 9, 4  # words between a time and the coming that it dates
+_LIMIT = 5  # words from "until" to its time
 _LONGEST, _MOST = 500, 30  # characters of a sentence, and sentences on one person: they bound the time on hostile input
 
 
@@ -61,9 +75,11 @@ def with_deferrals(
     found = []
     for claim in claims:
         name = claim.person.name
-        is_asked = _may_wait(claim, moves[name], year) and not seasons.hold_for(claim)
-        words = _deferring(claim, about[name][:_MOST], moves[name]) if is_asked else None
-        found.append(with_time(claim, Timing(words.text, f"{year}-summer", None, words) if words else None))
+        if _may_wait(claim, moves[name], year) and not seasons.hold_for(claim):
+            words, window = _deferring(claim, about[name][:_MOST], moves[name]), f"{year}-summer"
+        else:
+            words, window = _limiting(claim, about[name][:_MOST]), f"{year}-winter"
+        found.append(with_time(claim, Timing(words.text, window, None, words) if words else None))
     return found
 
 
@@ -93,6 +109,13 @@ def _deferring(claim: Claim, sentences: Sequence[_Sentence], moves: Sequence[Cla
     return None if words is None or any(one.says_now(claim, rivals) for one in sentences) else words
 
 
+def _limiting(claim: Claim, sentences: Sequence[_Sentence]) -> Span | None:
+    """The words by which a move is ruled out for this winter alone: "will not sign him this month"."""
+    if claim.when or claim.kind is not ClaimKind.MOVE or claim.stage not in (Stage.DENIED, Stage.WITHDRAWN):
+        return None
+    return next((words for one in sentences for words in one.limiting(claim)), None)
+
+
 class _Sentence:
     """One with its signs, which are looked for only when they are asked for. `year` is that of the summer ahead."""
 
@@ -109,11 +132,18 @@ class _Sentence:
         told = (one for one in clauses if not (self._is_negated(one) or self._within(Sign.NOT_NOW, one)))
         return any(self._is_of(claim, rivals, clause) for clause in told)
 
+    def limiting(self, claim: Claim) -> Iterator[Span]:
+        """The words for this winter, where it tells a claim's step."""
+        for at in self._signs[Sign.WINTER] if self._tells(claim) else ():
+            if not (self._is_past(at) or self._is_of_another_year(at)):
+                yield self._document.span(*self._characters(at))
+
     def deferring(self, claim: Claim, rivals: set[ClubRef | None]) -> Iterator[Span]:
         """The words that put a move off to the summer. `rivals` are the other clubs that its person may go to."""
         times = filter(self._dates_a_coming, self._signs[Sign.SUMMER])
         stays = (at for at in self._signs[Sign.MEANWHILE] if self._is_at_seller(at, claim))
-        for at in (*self._signs[Sign.LATER], *times, *stays):
+        aims = (at for at in self._signs[Sign.LATER] if self._is_aim(at, claim))
+        for at in (*aims, *times, *stays):
             if self._holds(at) and self._is_of(claim, rivals, self._clause(at)):
                 yield self._document.span(*self._characters(at))
 
@@ -167,20 +197,39 @@ class _Sentence:
         return any(word.isdigit() and len(word) == len("YYYY") and word != str(self._year) for word in behind)
 
     def _dates_a_coming(self, time: range) -> bool:
-        comings = self._within(Sign.COMING, self._clause(time))
-        is_near = any(time.start - at.stop <= _BEFORE and at.start - time.stop <= _BEHIND for at in comings)
-        return is_near and not any(one.is_past for one in self._around(time))
+        def is_near(verb: range) -> bool:
+            start, end = self._characters(range(min(verb.start, time.start), max(verb.stop, time.stop)))
+            is_parted = ", " in self._document.text[start:end]
+            return time.start - verb.stop <= _BEFORE and verb.start - time.stop <= _BEHIND and not is_parted
+
+        return any(map(is_near, self._within(Sign.COMING, self._clause(time)))) and not self._is_past(time)
+
+    def _is_past(self, at: range) -> bool:
+        return any(one.is_past for one in self._around(at))
+
+    def _is_aim(self, at: range, claim: Claim) -> bool:
+        """Whether "for next season" is said of the move. Not in "for now and for next season"."""
+        if at.start and self._words[at.start - 1].key in self._language.words["conjunctions"]:
+            return False
+        is_named = bool(self.players) or claim.to in self._clubs(range(len(self._words)))
+        return (
+            self._tells(claim) or self._reading.row.kind is BlockKind.HEADLINE or (is_named and not self._is_past(at))
+        )
+
+    def _tells(self, claim: Claim) -> bool:
+        row = self._reading.row
+        return any(row.start <= one.span.start < row.end for one in claim.evidence if one.role in STEP_ROLES)
 
     def _is_at_seller(self, stay: range, claim: Claim) -> bool:
-        """ "will stay until June" is also said of who has just come on a short contract; not of who is bought."""
+        """ "will finish the season in Wales" is also said of who has just come there."""
         clubs = self._clubs(range(stay.start, self._clause(stay).stop))
-        return claim.stage in AT_HAND and claim.to not in clubs and (claim.from_ in clubs or claim.fee is not None)
+        return claim.stage in AT_HAND and clubs == {claim.from_}
 
     def _holds(self, at: range) -> bool:
-        """Whether a phrase is not taken back, and is no limit: "bis zum Sommer"."""
+        """Whether a phrase is not taken back, and is no limit: "until the end of next season"."""
         clause = self._clause(at)
         lead = self._lead(at, clause)
-        is_limit = any(self._words[place].key in self._language.words["until_words"] for place in lead[-2:])
+        is_limit = any(self._words[place].key in self._language.words["until_words"] for place in lead[-_LIMIT:])
         against = (one for one in self._within(Sign.UNLESS, clause) if one.start not in at or one.stop > at.stop)
         return not (is_limit or any(against) or self._is_negated(lead) or self._is_of_another_year(at))
 

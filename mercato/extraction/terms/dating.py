@@ -49,7 +49,7 @@ _SUMMER = (6, 7, 8)
 _NOVEMBER = 11  # the last month in which "ha cercato in estate" is of the summer that was
 _FRESH = 7  # days of such a month in which interest that came before something is that of the closed window
 _FARTHEST_MONTH = 9  # months ahead
-_STEP_ROLES = (EvidenceRole.TRIGGER, EvidenceRole.STAGE)
+STEP_ROLES = (EvidenceRole.TRIGGER, EvidenceRole.STAGE)
 _FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
 _OVER = (Stage.DONE, *_FAILED)
 _SEASON_ENDS = ("", "05", "06", "07")  # months of a contract's end that mean the summer
@@ -130,7 +130,7 @@ class Dating:
         """Where such words stand in the clause of a step that costs no fee and has not failed."""
         if claim.deal not in (None, Deal.FREE) or claim.stage in _FAILED:
             return None
-        clauses = (self._clause(e.span) for e in claim.evidence if e.role in _STEP_ROLES)
+        clauses = (self._clause(e.span) for e in claim.evidence if e.role in STEP_ROLES)
         words = next(filter(None, (ahead.search(self._document.text, *clause) for clause in clauses)), None)
         return words.span() if words else None
 
@@ -142,7 +142,7 @@ class Dating:
 
     def _own(self, claim: Claim, day: date) -> _Dated | None:
         """What the sentences of a claim say. A pursuit that goes on is for the window ahead, a refusal for its own."""
-        places = [place for e in claim.evidence if e.role in _STEP_ROLES for place in self._places_in(e.span, claim)]
+        places = [place for e in claim.evidence if e.role in STEP_ROLES for place in self._places_in(e.span, claim)]
         found = [self._at(place, claim, day) for place in places]
         ahead = next((one for one in found if one and not one.behind), None)
         behind = next((one for one in found if one and one.behind), None)

@@ -8,9 +8,8 @@ later:
   - "für|zur|ab [saison]? <year> / <next>"
   - "für|zum|ab|mit_blick_auf [neue]? sommer"
   - "zum|ab dem? 1 . juli"
-  - "sommer-ziel|sommerziel|sommertransfer|sommer-transfer|sommerwechsel|sommer-wechsel"
+  - "sommer-ziel|sommerziel|sommerwechsel|sommer-wechsel"
   - "erster|ersten|erste sommer-neuzugang|sommerneuzugang|sommerzugang|sommer-zugang"
-  - "vorvertrag .. unterschrieben|unterzeichnet"
 summer:
   - "im|ab|ende|anfang [neue]? sommer|[monat]"
   - "nach ende|ablauf|abschluss? laufenden? [saison]"
@@ -19,8 +18,8 @@ summer:
   - "in [neue] [saison]"
   - "sommervorbereitung"
 coming:
-  - "wechselt|wechseln|wechsel|transfer|kommt|stößt|stoßen|schließt_sich|anschließen|holen|verpflichten|begrüßen|angebot"
-  - "verlässt|verliert|geht|gilt"
+  - "wechselt|kommt|stößt|stoßen|schließt_sich|anschließen|holen|verpflichten|begrüßen"
+  - "soll|wird .. wechseln|kommen"
 meanwhile:
   - "spielt|bringt .. [saison] .. zu ende"
   - "bleibt .. bis zum? sommer|saisonende"
@@ -30,13 +29,16 @@ unless:
   - "leihe|ausgeliehen|verliehen|option|kaufoption|kaufpflicht|klausel|ausstiegsklausel|ausläuft|läuft|endet|vergangenen|letzten"
   - "ursprünglich|eigentlich|sollte|war|wäre|hatte|hätte|statt|sonst|falls|kam"
   - "weitere|weiterer|weiteren|andere|ersatz|auch"
+  - "verlängert|geplante|auslaufenden|gewechselt|wechselte"
 winter:
-  - "januar|winter|winterpause|wintertransfer|winter-transfer|winterwechsel|winter-wechsel|winterneuzugang|winter-neuzugang|winterzugang"
+  - "januar|winter|winterpause|wintertransfer|winter-transfer|winterwechsel|winter-wechsel"
   - "sofort|sofortiger|sofortigen|sofortige|soforthilfe"
+  - "vorzeitig|vorzeitigen|vorerst"
 now:
   - "für|zur rückrunde"
   - "trainingslager|vorgezogen|vorgriff"
   - "sofortiger wirkung"
   - "ab sofort"
+  - "winterneuzugang|winter-neuzugang|winterzugang"
 not_now:
   - "ausgeschlossen|schließt|schließen|unwahrscheinlich|unverkäuflich|lehnt|lehnte|vergangenen|letzten|seit"

@@ -4,7 +4,7 @@ lists:
   season: ["season", "campaign", "term"]
   month: ["june", "july"]
   next: ["next season", "next campaign", "next term", "<year> / <next>", "<year> - <next>"]
-# Enough by itself.
+# Enough in a headline, or in a sentence that names him or his new club.
 later:
   - "for|ahead_of [next]"
   - "for summer"
@@ -13,7 +13,6 @@ later:
   - "first summer signing|recruit|addition|arrival"
   - "first signing|recruit|addition of summer"
   - "plan|plans|planning|plot|plotting|eye|eyeing|agree|agrees|agreed|over|for|ahead_of|up summer move|deal|transfer|switch|bid"
-  - "signed|signs|agreed|agrees|paper_on pre-contract"
   - "not|won't|cannot join|arrive|move|link_up .. until summer|[month]|end_of_season"
 # A time. It counts near a phrase of `coming`, in a clause that is not in the past tense.
 summer:
@@ -24,19 +23,21 @@ summer:
   - "once|when|after this|current? [season] ends|finishes|concludes|is_over|has_ended"
   - "after|when turning|he_turns|she_turns 18 in [month]|august"
   - "when summer transfer? window opens"
-  - "for|in start_of? pre-season"
   - "from? [next]"
   - "from start of [next]"
   - "after .. [season] has? finished|ended"
+# Verbs that look ahead. A noun may as well look back: "since his move in the summer".
 coming:
-  - "join|joins|arrive|arrives|move|moves|switch|approach|bid|report"
+  - "join|joins|arrive|arrives|begins|starts"
+  - "will|would|to|could|not then|only|officially|formally? move|switch|bid|approach"
+  - "make their|his|her? move|approach|bid|offer|switch"
   - "link|links up"
   - "go|goes|going through"
   - "take|takes effect"
   - "become|becomes|be .. player"
+  - "will be playing"
   - "sign|bring|welcome|welcoming him|her"
-  - "go|leave|playing|begins|starts"
-# He stays where he is until then. It counts for a move at hand, with a fee or with the selling club behind it.
+# He stays where he is until then. It counts for a move at hand, with the selling club behind it.
 meanwhile:
   - "finish|finishing|complete|see_out|seeing_out|play_out rest_of|remainder_of? this|current? [season]"
   - "remain|remains|stay|stays|continue .. until summer|june|end_of_season|end_of_campaign"
@@ -46,10 +47,15 @@ unless:
   - "loan|loaned|option|obligation|clause|permanent|permanently|expires|expire|out_of_contract|last"
   - "originally|initially|had|was|were|rather|instead|otherwise|if"
   - "another|other|further|more|replacement|also"
+  - "extension|extend|earn|prefer|wanted|planned|became|tickets"
+  - "end of [next]"
+  - "for summer signing|recruit|arrival|buy"
 # The nearer time. It outweighs all that for mere talk; for a move at hand only near a phrase of `coming`.
+# Beside a denial or a withdrawal it limits that to this winter.
 winter:
   - "january|winter|this_month|this_window|mid-season"
-  - "immediately|immediate|straight_away|right_away|straight_into"
+  - "immediately|immediate|straight_away|right_away"
+  - "deadline|early"
 # He comes now, whatever else is said.
 now:
   - "bring|brings|brought .. forward"
@@ -59,6 +65,8 @@ now:
   - "could|will|to make his|her .. debut"
   - "18 - month"
   - "half|and-a-half year|years"
+  - "straight into"
+  - "is|be now? available|eligible for|to"
 # Like a negation, these take back a phrase of `winter` or `now` in their clause.
 not_now:
   - "rule|rules|ruled out"

@@ -5,24 +5,22 @@ lists:
   proxima: ["próxima temporada", "próximo curso", "próxima campaña", "temporada que viene", "curso que viene", "campaña que viene", "temporada <year> / <next>", "temporada <year> - <next>", "<year> / <next>", "<year> - <next>"]
 later:
   - "para|de_cara_a|de_cara_al|con_vistas_a|con_vistas_al|pensando_en próximo? mercado_de? verano|[mes]|[proxima]|mercado_estival"
-  - "objetivo|primer_fichaje|primer_refuerzo veraniego|estival|del_verano"
+  - "primer_fichaje|primer_refuerzo veraniego|estival|del_verano"
   - "fichaje|refuerzo|proyecto|plantilla de|del .. [proxima]"
-  - "firmado|firmó precontrato"
   - "no se? llegará|aterrizará|incorporará|moverá .. hasta verano|[mes]"
 summer:
   - "en|desde|a_partir_de|1_de|próximo|este verano|[mes]"
   - "a_final|a_finales|al_final|al_término de|del esta|este|presente? [temporada]"
   - "cuando|en_cuanto|vez acabe|termine|finalice|concluya esta|este|presente? [temporada]"
   - "en mercado|ventana estival|de_verano"
-  - "pretemporada"
   - "[proxima]"
   - "a partir del 1|30 de [mes]"
   - "al mercado estival|de_verano"
 coming:
-  - "llegará|llegaría|llegar|incorporará|incorporaría|incorporarse|unirá|aterrizará|mudará|vestirá|jugará|será|sumará"
-  - "ficharlo|ficharle|incorporarlo|incorporarle|operación|traspaso|fichaje|incorporación|ofensiva"
+  - "llegará|llegaría|llegue|incorporará|incorporaría|incorpore|incorporarse|unirá|sumará|sume|aterrizará|mudará"
+  - "vestirá|jugará|será|ficharlo|ficharle|incorporarlo|incorporarle"
   - "hará efectivo|efectiva"
-  - "fichar|llegue|sume|incorpore|irá|marchará|vigor"
+  - "entrará en vigor"
 meanwhile:
   - "terminará|acabará|finalizará|completará|concluirá esta|este|presente? [temporada]"
   - "seguirá|continuará|permanecerá|quedará .. hasta junio|verano|final|30_de_junio"
@@ -30,9 +28,11 @@ unless:
   - "cesión|cedido|préstamo|opción|obligación|cláusula|renovación|expira|acaba|termina|finaliza|pasado|pasada"
   - "tenía|iba|estaba|era|inicialmente|en_lugar_de|si"
   - "otro|otros|otra|sustituto|también"
+  - "ampliable|prorrogable|prefiere|prevista|previsto|será_libre|quedará_libre"
 winter:
   - "enero|invierno|invernal|este_mes|este_mercado|esta_ventana"
   - "inmediato|inmediata|inmediatamente"
+  - "ahora"
 now:
   - "adelanta|adelantar|adelantado su? llegada|fichaje|incorporación|operación"
   - "segunda vuelta"

@@ -7,7 +7,6 @@ later:
   - "pour|en_vue_de|en_vue_du|dans_optique_de|dans_optique_du cet|prochain? été|[mois]|[prochaine]|mercato_estival|mercato_d'_été"
   - "cible|priorité|piste|offensive|première_recrue|premier_renfort estivale|estival|de_été"
   - "pense|prépare déjà? à|son? été|mercato_estival|[prochaine]"
-  - "signé|paraphé précontrat|pré-contrat"
   - "ne|n' rejoindra|arrivera|débarquera|bougera|viendra .. qu'_en|qu'_à|que_cet|pas_avant été|[mois]|intersaison"
 summer:
   - "en|1_er|à_partir_de|dès|fin|début [mois]"
@@ -20,11 +19,10 @@ summer:
   - "[prochaine]"
   - "à ouverture du marché|mercato estival"
 coming:
-  - "rejoindra|rejoindrait|rejoindre|arrivera|arriverait|débarquera|ralliera|portera|évoluera|jouera|deviendra|intégrera"
-  - "attirer|recruter|accueillir|transfert|arrivée|venue|offensive|offre|opération"
+  - "rejoindra|rejoindrait|rejoindre|arrivera|arriverait|débarquera|ralliera|intégrera|engagera|filera"
+  - "portera|évoluera|jouera|deviendra|attirer|recruter|accueillir"
   - "prendra effet"
-  - "sera effectif|effective"
-  - "engagera|quittera|partira|filera"
+  - "effectif|effective"
 meanwhile:
   - "terminera|finira|achèvera|bouclera|va_finir|va_terminer bien|cette|sa|d'_abord? [saison]"
   - "restera|reste .. jusqu' en_juin|à_été|à_fin|en_fin|au_terme"
@@ -32,6 +30,7 @@ unless:
   - "prêt|prêté|option|obligation|clause|expire|fin_de_contrat|dernier|dernière"
   - "initialement|devait|était|étaient|avait|avaient|plutôt|sinon|si"
   - "autre|autres|remplaçant|aussi|également"
+  - "prolongé|prolongation|préfère|préférerait|tenté|déjà_piste|déjà_cible"
 winter:
   - "janvier|hiver|hivernal|hivernale|ce_mois-ci|joker"
   - "immédiat|immédiate|immédiatement|tout_de_suite|dès_maintenant"
@@ -39,5 +38,6 @@ now:
   - "mois d'_avance|plus_tôt"
   - "seconde|deuxième partie de saison"
   - "ans|an|saisons et demi|demie"
+  - "dès ce|demain|aujourd'hui"
 not_now:
   - "exclu|exclut|exclue|impossible|intransférable|refuse|dernier|depuis"

@@ -9,7 +9,6 @@ later:
   - "obiettivo|obiettivi|assalto|primo_colpo|primo_acquisto|primo_rinforzo estivo|estivi|dell'_estate"
   - "acquisto|colpo|rinforzo|squadra|rosa della|del [prossima]"
   - "rimandato|rimandata|rinviato|rinviata|slitta a|all' estate|[mese]"
-  - "firmato|siglato precontratto|pre-contratto"
   - "con decorrenza dal? 1 °? luglio"
   - "attendere|aspettare estate|[mese]|fine_del_campionato|fine_della_stagione"
 summer:
@@ -22,11 +21,10 @@ summer:
   - "[prossima]"
   - "sessione estiva"
 coming:
-  - "arriverà|arriverebbe|arriva|arrivare|sbarcherà|approderà|raggiungerà|trasferirà|unirà|aggregherà|passerà|vestirà|giocherà|diventerà"
-  - "portarlo|prenderlo|ingaggiarlo|tesserarlo|assalto|affondo|trasferimento|operazione|affare|decorrenza"
+  - "arriverà|arriverebbe|arriva|arrivare|sbarcherà|approderà|raggiungerà|trasferirà|trasferirsi|unirà|aggregherà|passerà"
+  - "vestirà|giocherà|diventerà|portarlo|prenderlo|ingaggiarlo|tesserarlo"
+  - "assalto|affondo|trasferimento|operazione|affare|contratto sarà|verrà|partirà|avverrà|scatterà"
   - "sarà .. giocatore|calciatore"
-  - "sarà a|ad|al|alla"
-  - "trasferirsi|lascerà|partirà|proposta|offerta"
 meanwhile:
   - "chiuderà|finirà|terminerà|concluderà|completerà regolarmente|però? [stagione]"
   - "resterà|rimarrà|resta|resterebbe .. fino a_giugno|a_fine|al_termine|all'_estate"
@@ -34,9 +32,11 @@ unless:
   - "prestito|riscatto|opzione|obbligo|clausola|rinnovo|scade|scadenza|scorsa|scorso"
   - "era|doveva|inizialmente|anziché|invece|altrimenti|se"
   - "altro|altri|altra|sostituto|anche"
+  - "prolungamento|vorrebbe|preferirebbe|previsto|già_obiettivo"
 winter:
   - "gennaio|invernale|inverno|riparazione|questa_sessione|questa_finestra"
   - "subito|immediato|immediatamente"
+  - "adesso|per_ora"
 now:
   - "anticipa|anticipare|anticipato arrivo|trasferimento|sbarco|operazione"
   - "mesi di|d' anticipo"
@@ -45,5 +45,6 @@ now:
   - "anni|anno e mezzo"
   - "a disposizione"
   - "potrebbe|può|potrà già? esordire|debuttare"
+  - "con .. anticipo"
 not_now:
   - "escluso|esclusa|esclude|difficile|impossibile|incedibile|scorso|no"

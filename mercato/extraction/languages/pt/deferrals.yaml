@@ -7,7 +7,6 @@ later:
   - "para|tendo_em_vista|com_vista_à|com_vista_ao|pensar_na|pensar_no próximo? mercado_de|janela_de? verão|[mes]|[proxima]"
   - "alvo|primeiro_reforço de|do verão"
   - "reforço|plantel de|da [proxima]"
-  - "assinou|assinado pré-contrato"
   - "válido partir de 1_de? julho"
 summer:
   - "em|partir_de|1_de [mes]"
@@ -15,16 +14,16 @@ summer:
   - "no final|fim da|do|desta presente? [epoca]"
   - "quando [epoca] acabar|terminar"
   - "quando acabar|terminar [epoca]"
-  - "pré-época|pré-temporada"
+  - "pré-época"
   - "[proxima]"
   - "assim_que|logo_que acabar|terminar [epoca]"
   - "no próximo defeso"
   - "ao mercado de verão"
 coming:
-  - "chega|chegará|chegar|ruma|rumará|rumar|muda|muda-se|mudar-se|junta|junta-se|juntar-se|apresenta|apresenta-se|apresentar-se"
-  - "reforçar|vestir|representar|contratá-lo|mudança|transferência|negócio|investida|avançar|efeitos"
+  - "chega|chegará|ruma|rumará|rumar|muda|muda-se|mudar-se|junta|junta-se|juntar-se|apresenta|apresenta-se|apresentar-se"
+  - "reforçar|vestir|representar|contratá-lo|avançar|seguirá|integra|integrará"
+  - "produz|produzirá efeitos"
   - "será|ser jogador|reforço"
-  - "segue|seguirá|viajar|integra|integrará|esperado"
 meanwhile:
   - "termina|terminará|acaba|conclui|concluirá|cumpre|cumprirá|vai_terminar|vai_concluir|vai_cumprir|vai_acabar resto_da? [epoca]"
   - "fica|ficará|continua|continuará|permanece|permanecerá .. até junho|ao_verão|ao_final|ao_fim|final"
@@ -32,9 +31,11 @@ unless:
   - "empréstimo|emprestado|cedido|opção|obrigação|cláusula|renovação|expira|termina_contrato|passado|passada|último"
   - "estava|era|tinha|inicialmente|em_vez_de|caso"
   - "outro|outros|outra|substituto|também"
+  - "prorrogável|prefere|prevista|previsto"
 winter:
   - "janeiro|inverno|este_mês|nesta_janela|neste_mercado|reabertura"
   - "imediato|imediata|imediatamente"
+  - "agora|para_já"
 now:
   - "antecipa|antecipar|antecipou chegada|contratação|transferência"
   - "segunda volta|metade"
