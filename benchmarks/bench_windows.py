@@ -2,9 +2,10 @@
 
     python benchmarks/bench_windows.py [--errors]
 
-The labels are in tests/extraction/windows.csv; windows_short.csv has made-up items of which most tell a time. Rules are
-made on the parts "dev"; the errors of the parts "aside" are never shown. Claims that the reader doesn't find are not
-counted. "By the day" is what comes of heeding no word of time.
+The labels are in tests/extraction/windows.csv; windows_short.csv has made-up items of which most tell a time, and
+windows_january.csv made-up articles of January on moves for the summer or for the winter. Rules are made on the parts
+"dev"; the errors of the parts "aside" are never shown. Claims that the reader doesn't find are not counted.
+"By the day" is what comes of heeding no word of time.
 """
 
 from __future__ import annotations
@@ -62,9 +63,10 @@ def filed() -> Iterator[Filed]:
                 if claim := next((c for c in claims if same_claim(wanted, claim_to_schema(c))), None):
                     by_day = maker.window(replace(claim, when=None), day)
                     yield Filed(label, document, claim, maker.window(claim, day), by_day)
-    with LABELS.with_name("windows_short.csv").open(encoding="utf-8") as file:
-        for label in csv.DictReader(file):
-            document = document_from_text(label["text"], key="item", date=label["day"], language=label["language"])
+    for name in ("windows_short.csv", "windows_january.csv"):
+        for label in csv.DictReader(LABELS.with_name(name).read_text(encoding="utf-8").splitlines(keepends=True)):
+            text = label["text"].replace(r"\n", "\n")
+            document = document_from_text(text, key="item", date=label["day"], language=label["language"])
             moves = (claim for claim in reader.read(document) if claim.to)
             if claim := next((c for c in moves if _goes_to(c, label["to"])), None):
                 day = date.fromisoformat(label["day"])

@@ -17,7 +17,7 @@ from mercato.extraction.grammar.lexicon import Lexicon
 from mercato.extraction.grammar.signs import Word, load_signs, plain_words, signs_in
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.learned.trace import Reading
-from mercato.extraction.mentions.names import club_ref
+from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.calendar_seasons import CalendarSeasons
 from mercato.extraction.terms.dating import STEP_ROLES, with_time
 from mercato.model import (
@@ -48,6 +48,7 @@ class Sign(StrEnum):
     SUMMER = "summer"
     COMING = "coming"
     MEANWHILE = "meanwhile"
+    AFTERWARDS = "afterwards"
     UNLESS = "unless"
     WINTER = "winter"
     NOW = "now"
@@ -66,7 +67,8 @@ def with_deferrals(
     """The claims, each move without a time dated for the summer where the text on its person says so."""
     if document.published is None or document.published.day.month not in _MONTHS:
         return claims
-    year = document.published.day.year + (document.published.day.month > 1)
+    is_january = document.published.day.month == 1
+    year = document.published.day.year + (not is_january)
     moves: dict[str, list[Claim]] = defaultdict(list)
     for claim in claims:
         if claim.kind is ClaimKind.MOVE:
@@ -78,7 +80,7 @@ def with_deferrals(
         if _may_wait(claim, moves[name], year) and not seasons.hold_for(claim):
             words, window = _deferring(claim, about[name][:_MOST], moves[name]), f"{year}-summer"
         else:
-            words, window = _limiting(claim, about[name][:_MOST]), f"{year}-winter"
+            words, window = _limiting(claim, about[name][:_MOST]) if is_january else None, f"{year}-winter"
         found.append(with_time(claim, Timing(words.text, window, None, words) if words else None))
     return found
 
@@ -135,7 +137,7 @@ class _Sentence:
     def limiting(self, claim: Claim) -> Iterator[Span]:
         """The words for this winter, where it tells a claim's step."""
         for at in self._signs[Sign.WINTER] if self._tells(claim) else ():
-            if not (self._is_past(at) or self._is_of_another_year(at)):
+            if not self._is_of_another_year(at):
                 yield self._document.span(*self._characters(at))
 
     def deferring(self, claim: Claim, rivals: set[ClubRef | None]) -> Iterator[Span]:
@@ -223,7 +225,8 @@ class _Sentence:
     def _is_at_seller(self, stay: range, claim: Claim) -> bool:
         """ "will finish the season in Wales" is also said of who has just come there."""
         clubs = self._clubs(range(stay.start, self._clause(stay).stop))
-        return claim.stage in AT_HAND and clubs == {claim.from_}
+        moves_on = any(at.start >= stay.stop for at in self._signs[Sign.AFTERWARDS])
+        return claim.stage in AT_HAND and (clubs == {claim.from_} or (moves_on and claim.to not in clubs))
 
     def _holds(self, at: range) -> bool:
         """Whether a phrase is not taken back, and is no limit: "until the end of next season"."""
@@ -243,5 +246,5 @@ class _Sentence:
 
     def _clubs(self, words: range) -> set[ClubRef | None]:
         start, end = self._characters(words)
-        nodes = (node for node in self._reading.nodes.clubs if start <= node.start < end)
-        return {club_ref(club.settled) for node in nodes for club in node.clubs if club.settled}
+        names = (item.value for item in self._reading.row.items if start <= item.start < end)
+        return {club_ref(name) for name in names if isinstance(name, ClubName)}

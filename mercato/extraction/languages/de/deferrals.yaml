@@ -25,6 +25,8 @@ meanwhile:
   - "bleibt .. bis zum? sommer|saisonende"
   - "bis zum? sommer|saisonende bleibt|spielt"
   - "rückrunde .. noch für|in|bei|beim"
+afterwards:
+  - "erst danach|dann|anschließend"
 unless:
   - "leihe|ausgeliehen|verliehen|option|kaufoption|kaufpflicht|klausel|ausstiegsklausel|ausläuft|läuft|endet|vergangenen|letzten"
   - "ursprünglich|eigentlich|sollte|war|wäre|hatte|hätte|statt|sonst|falls|kam"

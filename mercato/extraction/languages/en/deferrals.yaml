@@ -37,11 +37,14 @@ coming:
   - "become|becomes|be .. player"
   - "will be playing"
   - "sign|bring|welcome|welcoming him|her"
-# He stays where he is until then. It counts for a move at hand, with the selling club behind it.
+# He stays where he is until then. It counts for a move at hand, with the selling club or `afterwards` behind it.
 meanwhile:
   - "finish|finishing|complete|see_out|seeing_out|play_out rest_of|remainder_of? this|current? [season]"
   - "remain|remains|stay|stays|continue .. until summer|june|end_of_season|end_of_campaign"
   - "remain|remains|stay|stays|continue .. for rest|remainder of [season]"
+afterwards:
+  - "before joining|moving|making|linking|heading|arriving"
+  - "then join|move|link|head"
 # A clause with one of these dates something else: a term of a contract, an older plan, another's move.
 unless:
   - "loan|loaned|option|obligation|clause|permanent|permanently|expires|expire|out_of_contract|last"

@@ -24,6 +24,9 @@ coming:
 meanwhile:
   - "terminará|acabará|finalizará|completará|concluirá esta|este|presente? [temporada]"
   - "seguirá|continuará|permanecerá|quedará .. hasta junio|verano|final|30_de_junio"
+afterwards:
+  - "antes de incorporarse|unirse|llegar|mudarse"
+  - "después se mudará|incorporará|unirá"
 unless:
   - "cesión|cedido|préstamo|opción|obligación|cláusula|renovación|expira|acaba|termina|finaliza|pasado|pasada"
   - "tenía|iba|estaba|era|inicialmente|en_lugar_de|si"

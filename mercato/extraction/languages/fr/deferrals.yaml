@@ -26,6 +26,8 @@ coming:
 meanwhile:
   - "terminera|finira|achèvera|bouclera|va_finir|va_terminer bien|cette|sa|d'_abord? [saison]"
   - "restera|reste .. jusqu' en_juin|à_été|à_fin|en_fin|au_terme"
+afterwards:
+  - "avant de rejoindre|rallier|débarquer|s'_engager"
 unless:
   - "prêt|prêté|option|obligation|clause|expire|fin_de_contrat|dernier|dernière"
   - "initialement|devait|était|étaient|avait|avaient|plutôt|sinon|si"

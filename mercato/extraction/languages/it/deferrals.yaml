@@ -28,6 +28,9 @@ coming:
 meanwhile:
   - "chiuderà|finirà|terminerà|concluderà|completerà regolarmente|però? [stagione]"
   - "resterà|rimarrà|resta|resterebbe .. fino a_giugno|a_fine|al_termine|all'_estate"
+afterwards:
+  - "prima di trasferirsi|raggiungere|approdare|sbarcare|unirsi"
+  - "solo dopo"
 unless:
   - "prestito|riscatto|opzione|obbligo|clausola|rinnovo|scade|scadenza|scorsa|scorso"
   - "era|doveva|inizialmente|anziché|invece|altrimenti|se"

@@ -27,6 +27,9 @@ coming:
 meanwhile:
   - "termina|terminará|acaba|conclui|concluirá|cumpre|cumprirá|vai_terminar|vai_concluir|vai_cumprir|vai_acabar resto_da? [epoca]"
   - "fica|ficará|continua|continuará|permanece|permanecerá .. até junho|ao_verão|ao_final|ao_fim|final"
+afterwards:
+  - "só depois"
+  - "antes de rumar|se_mudar|se_juntar"
 unless:
   - "empréstimo|emprestado|cedido|opção|obrigação|cláusula|renovação|expira|termina_contrato|passado|passada|último"
   - "estava|era|tinha|inicialmente|em_vez_de|caso"
