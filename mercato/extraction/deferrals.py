@@ -136,8 +136,8 @@ class _Sentence:
 
     def limiting(self, claim: Claim) -> Iterator[Span]:
         """The words for this winter, where it tells a claim's step."""
-        for at in self._signs[Sign.WINTER] if self._tells(claim) else ():
-            if not self._is_of_another_year(at):
+        for at in self._signs[Sign.WINTER]:
+            if self._tells(claim, self._clause(at)) and not self._is_of_another_year(at):
                 yield self._document.span(*self._characters(at))
 
     def deferring(self, claim: Claim, rivals: set[ClubRef | None]) -> Iterator[Span]:
@@ -146,7 +146,7 @@ class _Sentence:
         stays = (at for at in self._signs[Sign.MEANWHILE] if self._is_at_seller(at, claim))
         aims = (at for at in self._signs[Sign.LATER] if self._is_aim(at, claim))
         for at in (*aims, *times, *stays):
-            if self._holds(at) and self._is_of(claim, rivals, self._clause(at)):
+            if self._holds(at) and not self._is_a_term(at) and self._is_of(claim, rivals, self._clause(at)):
                 yield self._document.span(*self._characters(at))
 
     @cached_property
@@ -210,17 +210,16 @@ class _Sentence:
         return any(one.is_past for one in self._around(at))
 
     def _is_aim(self, at: range, claim: Claim) -> bool:
-        """Whether "for next season" is said of the move. Not in "for now and for next season"."""
-        if at.start and self._words[at.start - 1].key in self._language.words["conjunctions"]:
-            return False
-        is_named = bool(self.players) or claim.to in self._clubs(range(len(self._words)))
-        return (
-            self._tells(claim) or self._reading.row.kind is BlockKind.HEADLINE or (is_named and not self._is_past(at))
-        )
+        """Whether "for next season" is said of the move, and not of the plans of one of its clubs."""
+        if self._tells(claim, range(len(self._words))) or self._reading.row.kind is BlockKind.HEADLINE:
+            return True
+        is_sellers = self._clubs(self._clause(at)) == {claim.from_}
+        return bool(self.players) and not (is_sellers or self._is_past(at))
 
-    def _tells(self, claim: Claim) -> bool:
-        row = self._reading.row
-        return any(row.start <= one.span.start < row.end for one in claim.evidence if one.role in STEP_ROLES)
+    def _tells(self, claim: Claim, words: range) -> bool:
+        """Whether a claim's step stands among some words."""
+        start, end = self._characters(words)
+        return any(start < one.span.end and one.span.start < end for one in claim.evidence if one.role in STEP_ROLES)
 
     def _is_at_seller(self, stay: range, claim: Claim) -> bool:
         """ "will finish the season in Wales" is also said of who has just come there."""
@@ -229,12 +228,23 @@ class _Sentence:
         return claim.stage in AT_HAND and (clubs == {claim.from_} or (moves_on and claim.to not in clubs))
 
     def _holds(self, at: range) -> bool:
-        """Whether a phrase is not taken back, and is no limit: "until the end of next season"."""
+        """Whether a phrase is not taken back: by a negation, by a "but" behind it, or by what its clause is about."""
         clause = self._clause(at)
-        lead = self._lead(at, clause)
-        is_limit = any(self._words[place].key in self._language.words["until_words"] for place in lead[-_LIMIT:])
         against = (one for one in self._within(Sign.UNLESS, clause) if one.start not in at or one.stop > at.stop)
-        return not (is_limit or any(against) or self._is_negated(lead) or self._is_of_another_year(at))
+        is_denied = self._is_negated(self._lead(at, clause)) or self._has("contrasts", range(at.stop, len(self._words)))
+        return not (is_denied or any(against) or self._is_of_another_year(at) or self._has_stranger(clause))
+
+    def _is_a_term(self, at: range) -> bool:
+        """ "until the end of next season", "for this and for next season": how long he stays, not when he comes."""
+        lead = self._lead(at, self._clause(at))
+        return self._has("until_words", lead[-_LIMIT:]) or self._has("conjunctions", range(at.start)[-1:])
+
+    def _has(self, listed: str, words: range) -> bool:
+        return any(self._words[place].key in self._language.words[listed] for place in words)
+
+    def _has_stranger(self, clause: range) -> bool:
+        """ "a goalkeeper will arrive in the summer": a position, and nobody whom it describes."""
+        return not self.players and self._has("position_nouns", clause)
 
     def _is_of(self, claim: Claim, rivals: set[ClubRef | None], clause: range) -> bool:
         """Whether the clause is on the claim's person and no other player, and not on a rival club alone."""

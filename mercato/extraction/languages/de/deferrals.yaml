@@ -18,7 +18,7 @@ summer:
   - "in [neue] [saison]"
   - "sommervorbereitung"
 coming:
-  - "wechselt|kommt|stößt|stoßen|schließt_sich|anschließen|holen|verpflichten|begrüßen"
+  - "wechselt|kommt|stößt|stoßen|schließt_sich|anschließen|begrüßen"
   - "soll|wird .. wechseln|kommen"
 meanwhile:
   - "spielt|bringt .. [saison] .. zu ende"
@@ -28,6 +28,7 @@ meanwhile:
 afterwards:
   - "erst danach|dann|anschließend"
 unless:
+  - "klubs|vereine|profis|seit|nach_seinem"
   - "leihe|ausgeliehen|verliehen|option|kaufoption|kaufpflicht|klausel|ausstiegsklausel|ausläuft|läuft|endet|vergangenen|letzten"
   - "ursprünglich|eigentlich|sollte|war|wäre|hatte|hätte|statt|sonst|falls|kam"
   - "weitere|weiterer|weiteren|andere|ersatz|auch"

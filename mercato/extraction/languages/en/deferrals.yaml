@@ -4,11 +4,11 @@ lists:
   season: ["season", "campaign", "term"]
   month: ["june", "july"]
   next: ["next season", "next campaign", "next term", "<year> / <next>", "<year> - <next>"]
-# Enough in a headline, or in a sentence that names him or his new club.
+# Enough in a headline, or in a sentence that names him or tells the step.
 later:
   - "for|ahead_of [next]"
   - "for summer"
-  - "summer shortlist|priority|wishlist|list|swoop|raid"
+  - "summer swoop|raid"
   - "as|is|are .. summer target|targets"
   - "first summer signing|recruit|addition|arrival"
   - "first signing|recruit|addition of summer"
@@ -23,20 +23,19 @@ summer:
   - "once|when|after this|current? [season] ends|finishes|concludes|is_over|has_ended"
   - "after|when turning|he_turns|she_turns 18 in [month]|august"
   - "when summer transfer? window opens"
-  - "from? [next]"
+  - "from [next]"
   - "from start of [next]"
   - "after .. [season] has? finished|ended"
 # Verbs that look ahead. A noun may as well look back: "since his move in the summer".
 coming:
   - "join|joins|arrive|arrives|begins|starts"
-  - "will|would|to|could|not then|only|officially|formally? move|switch|bid|approach"
+  - "will|would then|only|officially|formally? move|switch|bid|approach"
   - "make their|his|her? move|approach|bid|offer|switch"
   - "link|links up"
   - "go|goes|going through"
   - "take|takes effect"
   - "become|becomes|be .. player"
-  - "will be playing"
-  - "sign|bring|welcome|welcoming him|her"
+  - "welcome|welcoming him|her"
 # He stays where he is until then. It counts for a move at hand, with the selling club or `afterwards` behind it.
 meanwhile:
   - "finish|finishing|complete|see_out|seeing_out|play_out rest_of|remainder_of? this|current? [season]"
@@ -47,6 +46,7 @@ afterwards:
   - "then join|move|link|head"
 # A clause with one of these dates something else: a term of a contract, an older plan, another's move.
 unless:
+  - "clubs|rivals|first_team|under-21s"
   - "loan|loaned|option|obligation|clause|permanent|permanently|expires|expire|out_of_contract|last"
   - "originally|initially|had|was|were|rather|instead|otherwise|if"
   - "another|other|further|more|replacement|also"
@@ -58,7 +58,7 @@ unless:
 winter:
   - "january|winter|this_month|this_window|mid-season"
   - "immediately|immediate|straight_away|right_away"
-  - "deadline|early"
+  - "before_deadline|early"
 # He comes now, whatever else is said.
 now:
   - "bring|brings|brought .. forward"

@@ -18,7 +18,7 @@ summer:
   - "al mercado estival|de_verano"
 coming:
   - "llegará|llegaría|llegue|incorporará|incorporaría|incorpore|incorporarse|unirá|sumará|sume|aterrizará|mudará"
-  - "vestirá|jugará|será|ficharlo|ficharle|incorporarlo|incorporarle"
+  - "vestirá|jugará|será|incorporarlo|incorporarle"
   - "hará efectivo|efectiva"
   - "entrará en vigor"
 meanwhile:
@@ -28,10 +28,11 @@ afterwards:
   - "antes de incorporarse|unirse|llegar|mudarse"
   - "después se mudará|incorporará|unirá"
 unless:
+  - "clubes|primer_equipo|de_aquí"
   - "cesión|cedido|préstamo|opción|obligación|cláusula|renovación|expira|acaba|termina|finaliza|pasado|pasada"
   - "tenía|iba|estaba|era|inicialmente|en_lugar_de|si"
   - "otro|otros|otra|sustituto|también"
-  - "ampliable|prorrogable|prefiere|prevista|previsto|será_libre|quedará_libre"
+  - "ampliable|prorrogable|prefiere|prevista|previsto|será_libre|agente_libre|quedará_libre"
 winter:
   - "enero|invierno|invernal|este_mes|este_mercado|esta_ventana"
   - "inmediato|inmediata|inmediatamente"

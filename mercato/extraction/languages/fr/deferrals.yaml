@@ -5,7 +5,7 @@ lists:
   prochaine: ["saison prochaine", "prochaine saison", "prochain exercice", "saison <year> - <next>", "<year> - <next>", "<year> / <next>"]
 later:
   - "pour|en_vue_de|en_vue_du|dans_optique_de|dans_optique_du cet|prochain? été|[mois]|[prochaine]|mercato_estival|mercato_d'_été"
-  - "cible|priorité|piste|offensive|première_recrue|premier_renfort estivale|estival|de_été"
+  - "première_recrue|premier_renfort estivale|estival|de_été"
   - "pense|prépare déjà? à|son? été|mercato_estival|[prochaine]"
   - "ne|n' rejoindra|arrivera|débarquera|bougera|viendra .. qu'_en|qu'_à|que_cet|pas_avant été|[mois]|intersaison"
 summer:
@@ -19,8 +19,8 @@ summer:
   - "[prochaine]"
   - "à ouverture du marché|mercato estival"
 coming:
-  - "rejoindra|rejoindrait|rejoindre|arrivera|arriverait|débarquera|ralliera|intégrera|engagera|filera"
-  - "portera|évoluera|jouera|deviendra|attirer|recruter|accueillir"
+  - "rejoindra|rejoindrait|va_rejoindre|devrait_rejoindre|arrivera|arriverait|débarquera|ralliera|intégrera|engagera|filera"
+  - "portera|évoluera|jouera|deviendra|attirer|accueillir"
   - "prendra effet"
   - "effectif|effective"
 meanwhile:
@@ -29,10 +29,11 @@ meanwhile:
 afterwards:
   - "avant de rejoindre|rallier|débarquer|s'_engager"
 unless:
+  - "clubs|équipe_première|supplémentaire"
   - "prêt|prêté|option|obligation|clause|expire|fin_de_contrat|dernier|dernière"
   - "initialement|devait|était|étaient|avait|avaient|plutôt|sinon|si"
   - "autre|autres|remplaçant|aussi|également"
-  - "prolongé|prolongation|préfère|préférerait|tenté|déjà_piste|déjà_cible"
+  - "prolongé|prolongation|préfère|préférerait"
 winter:
   - "janvier|hiver|hivernal|hivernale|ce_mois-ci|joker"
   - "immédiat|immédiate|immédiatement|tout_de_suite|dès_maintenant"

@@ -6,7 +6,7 @@ lists:
 later:
   - "per|in_vista_di|in_vista_dell'|in_vista_della|in_vista_del|in_ottica prossima|prossimo? estate|[mese]|[prossima]"
   - "per mercato|sessione|finestra estivo|estiva"
-  - "obiettivo|obiettivi|assalto|primo_colpo|primo_acquisto|primo_rinforzo estivo|estivi|dell'_estate"
+  - "primo_colpo|primo_acquisto|primo_rinforzo estivo|estivi|dell'_estate"
   - "acquisto|colpo|rinforzo|squadra|rosa della|del [prossima]"
   - "rimandato|rimandata|rinviato|rinviata|slitta a|all' estate|[mese]"
   - "con decorrenza dal? 1 °? luglio"
@@ -22,7 +22,7 @@ summer:
   - "sessione estiva"
 coming:
   - "arriverà|arriverebbe|arriva|arrivare|sbarcherà|approderà|raggiungerà|trasferirà|trasferirsi|unirà|aggregherà|passerà"
-  - "vestirà|giocherà|diventerà|portarlo|prenderlo|ingaggiarlo|tesserarlo"
+  - "vestirà|giocherà|diventerà|portarlo|tesserarlo"
   - "assalto|affondo|trasferimento|operazione|affare|contratto sarà|verrà|partirà|avverrà|scatterà"
   - "sarà .. giocatore|calciatore"
 meanwhile:
@@ -32,10 +32,11 @@ afterwards:
   - "prima di trasferirsi|raggiungere|approdare|sbarcare|unirsi"
   - "solo dopo"
 unless:
+  - "prima_squadra|da_qui"
   - "prestito|riscatto|opzione|obbligo|clausola|rinnovo|scade|scadenza|scorsa|scorso"
   - "era|doveva|inizialmente|anziché|invece|altrimenti|se"
   - "altro|altri|altra|sostituto|anche"
-  - "prolungamento|vorrebbe|preferirebbe|previsto|già_obiettivo"
+  - "prolungamento|vorrebbe|preferirebbe|previsto"
 winter:
   - "gennaio|invernale|inverno|riparazione|questa_sessione|questa_finestra"
   - "subito|immediato|immediatamente"

@@ -5,7 +5,7 @@ lists:
   proxima: ["próxima época", "próxima temporada", "época <year> / <next>", "temporada <year> / <next>", "<year> / <next>"]
 later:
   - "para|tendo_em_vista|com_vista_à|com_vista_ao|pensar_na|pensar_no próximo? mercado_de|janela_de? verão|[mes]|[proxima]"
-  - "alvo|primeiro_reforço de|do verão"
+  - "primeiro_reforço de|do verão"
   - "reforço|plantel de|da [proxima]"
   - "válido partir de 1_de? julho"
 summer:
@@ -20,8 +20,8 @@ summer:
   - "no próximo defeso"
   - "ao mercado de verão"
 coming:
-  - "chega|chegará|ruma|rumará|rumar|muda|muda-se|mudar-se|junta|junta-se|juntar-se|apresenta|apresenta-se|apresentar-se"
-  - "reforçar|vestir|representar|contratá-lo|avançar|seguirá|integra|integrará"
+  - "chega|chegará|ruma|rumará|vai_rumar|muda|muda-se|mudar-se|junta|junta-se|juntar-se|apresenta|apresenta-se|apresentar-se"
+  - "reforçar|vestir|representar|avançar|seguirá|integra|integrará"
   - "produz|produzirá efeitos"
   - "será|ser jogador|reforço"
 meanwhile:
@@ -31,6 +31,7 @@ afterwards:
   - "só depois"
   - "antes de rumar|se_mudar|se_juntar"
 unless:
+  - "clubes|equipa_principal|plantel_principal|nesta_e"
   - "empréstimo|emprestado|cedido|opção|obrigação|cláusula|renovação|expira|termina_contrato|passado|passada|último"
   - "estava|era|tinha|inicialmente|em_vez_de|caso"
   - "outro|outros|outra|substituto|também"
