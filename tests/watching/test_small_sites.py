@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from mercato.interfaces.cli.main import main
+from mercato.model import Document
 from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
 from mercato.sources.discovery import find_source
@@ -139,3 +140,12 @@ def test_an_article_keeps_the_feeds_link_where_its_template_slips(world: World, 
     world.sites[A] = Site(page(TITLE, canonical=f"https://desk.example/{own}"))
     world.run(once=True)
     assert [document.address for document in world.documents] == [A]
+
+
+@pytest.mark.parametrize("path", ["?p=12", "articles/c4gxwkd7e2lo", "123456/article.html"])
+def test_a_dated_article_under_an_id_is_no_notice(world: World, path: str) -> None:
+    address, dated = f"https://desk.example/{path}", b'<head><meta name="date" content="2025-07-01T10:00:00Z">'
+    world.sites[address] = Site(page(TITLE, "The ground is under maintenance.").replace(b"<head>", dated))
+    assert isinstance(next(open_source(address)), Document)
+    world.sites[address] = article("Back soon", "This site is down for maintenance until the evening.")
+    assert "shows a notice" in str(next(open_source(address)))
