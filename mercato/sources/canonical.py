@@ -20,7 +20,7 @@ MAX_ADDRESS = 2_000
 _INDEX_FILE = re.compile(r"(?:^|/)(?:index|default)\.(?:php|[sx]?html?|aspx?|jsp|cfm)$", re.IGNORECASE)
 _SCRIPT = re.compile(r"\.(?:php|aspx?|jsp|cfm)$", re.IGNORECASE)
 # What a script writes for a value that it lacks, and the lists of WordPress.
-_NO_ARTICLE = re.compile(r"(?:.*/)?(?:undefined|null)|(?:category|tag)/[^/]+")
+_NO_ARTICLE = re.compile(r"(?:.*/)?(?:undefined|null)|(?P<lists>category|tag)/[^/]+")
 _LANGUAGE_FOLDER = re.compile(r"[a-z]{2}(?:[-_][a-z]{2})?", re.IGNORECASE)
 # A folder that is named as sections are: in words, maybe with a small number ("ligue-1"), but by no id or date.
 _WORDS = re.compile(r"(?:\d[-_])?[^\W\d_]+(?:[-_](?:[^\W\d_]+|\d\d?))*")
@@ -165,7 +165,8 @@ def leads_away(asked: str, other: str) -> bool:
         return bool(article.query) and (not path or folder != path or _picks_article(path, article.query))
     if not other_path or _LANGUAGE_FOLDER.fullmatch(other_path):
         return True
-    if _NO_ARTICLE.fullmatch(other_path) and not path.endswith(other_path.rpartition("/")[2]):
+    slip = _NO_ARTICLE.fullmatch(other_path)  # but some sites keep their articles in a folder of that name
+    if slip and slip["lists"] != path.partition("/")[0] and not path.endswith(other_path.rpartition("/")[2]):
         return True
     return path.startswith(f"{other_path}/") and _is_section(other_path, path[len(other_path) + 1 :])
 

@@ -149,3 +149,10 @@ def test_a_dated_article_under_an_id_is_no_notice(world: World, path: str) -> No
     assert isinstance(next(open_source(address)), Document)
     world.sites[address] = article("Back soon", "This site is down for maintenance until the evening.")
     assert "shows a notice" in str(next(open_source(address)))
+
+
+@pytest.mark.parametrize("asked", ["perin-nears-como/", "perin-joins-como/amp/"])
+def test_a_site_may_keep_its_articles_under_category(asked: str) -> None:
+    folder = "https://desk.example/category/"
+    assert not leads_away(folder + asked, f"{folder}perin-joins-como/")
+    assert leads_away(f"{folder}news/{asked}", f"{folder}news/")
