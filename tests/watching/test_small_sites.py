@@ -7,14 +7,16 @@ from pathlib import Path
 
 import pytest
 
+from mercato.engines.watch import WatchState
 from mercato.interfaces.cli.main import main
 from mercato.model import Document
+from mercato.settings import watch_path
 from mercato.sources import open_source
 from mercato.sources.canonical import leads_away
 from mercato.sources.discovery import find_source
 from mercato.sources.entries import SourceKind
 from mercato.sources.fetch import Known
-from mercato.sources.watchlist import Source, read_list
+from mercato.sources.watchlist import Source, read_list, starter_list
 from tests.watching.test_odd_sites import HOUR, LEAD, TITLE, WALL, A, article, index, keys, read_again
 from tests.watching.world import FEED, Site, World, page, rss
 
@@ -156,3 +158,11 @@ def test_a_site_may_keep_its_articles_under_category(asked: str) -> None:
     folder = "https://desk.example/category/"
     assert not leads_away(folder + asked, f"{folder}perin-joins-como/")
     assert leads_away(f"{folder}news/{asked}", f"{folder}news/")
+
+
+@pytest.mark.usefixtures("world")
+def test_who_has_watched_the_shipped_feeds_keeps_them(tmp_path: Path) -> None:
+    with WatchState(watch_path()) as state:
+        state.start(starter_list().sources, 0)
+    assert main(["sources", "add", FEED]) == 0
+    assert list(read_list(tmp_path / "sources.yaml").sources) == [*starter_list().sources, FEED]

@@ -230,15 +230,28 @@ def _record_of(row: dict[str, Any], records: Callable[[str], Record | None]) -> 
 
 
 def _own_list(path: Path | None) -> tuple[WatchList, Path]:
-    """The list to add to; where the user has none yet, it begins empty."""
+    """The list to add to; where the user has none yet, it begins empty, unless he has watched the shipped one."""
     from mercato.sources.watchlist import STARTER_FILE, WatchList, read_list
 
     place = path or sources_path()
     if place.exists():
         return read_list(place), place
     if path is None:
+        if _was_watched(shipped := read_list(STARTER_FILE)):
+            say("mercato: your list begins with the shipped feeds, as you have watched them; --list FILE begins empty.")
+            return shipped, place
         say(f"mercato: your own list replaces the shipped one; `mercato sources opml {STARTER_FILE}` adds that.")
     return WatchList(), place
+
+
+def _was_watched(watch_list: WatchList) -> bool:
+    """Whether the watch remembers most of a list: another list may share a few sources with it."""
+    from mercato.engines.watch import WatchState
+
+    if not watch_path().exists():
+        return False
+    with WatchState(watch_path()) as state:
+        return 2 * sum(one.address in watch_list.sources for one in state.health()) > len(watch_list.sources)
 
 
 def _write(watch_list: WatchList, place: Path) -> None:
