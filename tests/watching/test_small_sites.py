@@ -166,3 +166,11 @@ def test_who_has_watched_the_shipped_feeds_keeps_them(tmp_path: Path) -> None:
         state.start(starter_list().sources, 0)
     assert main(["sources", "add", FEED]) == 0
     assert list(read_list(tmp_path / "sources.yaml").sources) == [*starter_list().sources, FEED]
+
+
+@pytest.mark.usefixtures("world")
+def test_options_change_a_source_that_is_listed(tmp_path: Path) -> None:
+    assert main(["sources", "add", FEED, "--name", "Mine", "--under", "/news"]) == 0
+    assert main(["sources", "add", FEED, "--language", "it"]) == 0
+    assert main(["sources", "add", FEED, "--under", "/other"]) == 2
+    assert read_list(tmp_path / "sources.yaml").sources == {FEED: Source(FEED, "Mine", language="it", under="/news")}

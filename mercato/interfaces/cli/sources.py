@@ -74,19 +74,25 @@ def add(
         found = find_source(address, ask, limit, parse_apart)
     finally:
         close()
-    source = dataclasses.replace(
-        found.source, name=name or found.source.name, outlet=outlet, language=code or "", under=under
-    )
     watch_list, place = _own_list(list_file)
-    if not watch_list.add(source):
+    listed = watch_list.sources.get(found.source.address)
+    given: dict[str, Any] = {"name": name, "outlet": outlet, "language": code, "under": under}
+    source = dataclasses.replace(listed or found.source, **{key: value for key, value in given.items() if value})
+    if listed and under and listed.under not in ("", under):
+        raise Misused(
+            f"{source.address} is listed for {listed.under}, and a source has one section. Change `under` in {place}."
+        )
+    if source == listed:
         say(f"mercato: {source.address} is on the list already.")
         return
+    watch_list.sources[source.address] = source
     _write(watch_list, place)
     if as_json:
         print_json(_row(source) | {"listed": len(found.listing.entries)})
     else:
         print_lines([f"{source.kind}: {source.name}, {source.address} ({len(found.listing.entries)} articles listed)"])
-    say(f"mercato: added to {place}, which now holds {len(watch_list.sources):,} sources.")
+    done = "changed in" if listed else "added to"
+    say(f"mercato: {done} {place}, which now holds {len(watch_list.sources):,} sources.")
 
 
 @sources.command()
