@@ -174,3 +174,9 @@ def test_options_change_a_source_that_is_listed(tmp_path: Path) -> None:
     assert main(["sources", "add", FEED, "--language", "it"]) == 0
     assert main(["sources", "add", FEED, "--under", "/other"]) == 2
     assert read_list(tmp_path / "sources.yaml").sources == {FEED: Source(FEED, "Mine", language="it", under="/news")}
+
+
+@pytest.mark.usefixtures("world")
+def test_a_bare_host_is_told_what_it_lacks(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["sources", "add", "desk.example"]) == 2
+    assert "https:// in front" in capsys.readouterr().err

@@ -68,6 +68,8 @@ def add(
     from mercato.sources.discovery import find_source
     from mercato.sources.files import max_bytes
 
+    if "://" not in address:
+        raise Misused(f"{address} is no whole address. Write it with https:// in front.")
     limit = max_bytes()
     ask, close = asker(limit)
     try:
