@@ -1,12 +1,14 @@
 """Which forecast is shown, and what is said beside it."""
 
 import json
+from unittest.mock import patch
 
 import pytest
 
 from mercato.forecasting import store
 from mercato.interfaces.assistants import Questions
 from mercato.model import Timing
+from mercato.rumours.book import RumourBook
 from tests.rumours.made import move
 
 ADA = "Ada Novello"
@@ -72,3 +74,11 @@ def test_news_of_a_rival_club_makes_a_chance_old_on_cards_and_for_programs(at_ho
     assert marked() == {False}
     at_home.say("2099-07-03", "Bild", move(ADA, "Ajax", "Roma", "agreed"))
     assert marked() == {True}
+
+
+def test_the_rivals_of_all_cards_are_asked_for_at_once(at_home, forecast_at):
+    at_home.say("2099-07-01", "Marca", *(move(ADA, club, "Roma") for club in ("Arsenal", "Ajax", "Chelsea")))
+    forecast_at("2099-07-02T09:00")
+    with patch.object(RumourBook, "rumours", autospec=True, side_effect=RumourBook.rumours) as asked:
+        at_home.page("/api/v1/today?as_of=2099-07-03")
+    assert sum(bool(call.args[1].people) for call in asked.call_args_list) == 1

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sized
+from collections.abc import Iterable, Sequence, Sized
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any
@@ -216,10 +216,25 @@ def is_behind(said: KeptForecast, his: Iterable[Rumour]) -> bool:
     return any(said.is_behind(rumour) for rumour in his if rumour.window == said.window and not rumour.loan_return)
 
 
-def chance_is_behind(book: RumourBook, said: KeptForecast, rumour: Rumour) -> bool:
-    """Whether a rumour or one of its rivals has had news since a forecast."""
-    his = RumourFilter(people=frozenset([rumour.person]))
-    return said.is_behind(rumour) or (bool(rumour.rivals) and is_behind(said, book.rumours(his)))
+def with_old_chances(book: RumourBook, chances: Sequence[tuple[Rumour, KeptForecast]]) -> set[str]:
+    """The ids of the rumours that have had news since their forecast, or whose rivals have.
+
+    All rivals are asked for at once: on a past day each question goes through every rumour.
+    """
+    old = {rumour.id for rumour, said in chances if said.is_behind(rumour)}
+    in_doubt = [(rumour, said) for rumour, said in chances if rumour.rivals and rumour.id not in old]
+    theirs: dict[str, list[Rumour]] = {rumour.person: [] for rumour, _ in in_doubt}
+    for rumour in book.rumours(RumourFilter(people=frozenset(theirs))) if theirs else ():
+        theirs[rumour.person].append(rumour)
+    return old | {rumour.id for rumour, said in in_doubt if is_behind(said, theirs[rumour.person])}
+
+
+def last_chances(desk: Desk, book: RumourBook, rumours: Iterable[Rumour]) -> dict[str, dict[str, Any]]:
+    """By the id of each rumour that has one: the forecast last `said`, the chance `of` it, whether it `is_behind`."""
+    latest = ((r, desk.kept.latest_of(r, book.person_keys(r), book.moment)) for r in rumours)
+    chances = [(rumour, said) for rumour, said in latest if said and said.of(rumour)]
+    old = with_old_chances(book, chances)
+    return {r.id: {"said": said, "of": said.of(r), "is_behind": r.id in old} for r, said in chances}
 
 
 def latest_forecasts_of(desk: Desk, person: str, moment: datetime | None, count: int) -> list[dict[str, Any]]:

@@ -11,9 +11,9 @@ from fastapi import APIRouter, Query, Response
 from mercato.errors import NotFound
 from mercato.forecasting.kept import RECORDS, SCORES, KeptForecast
 from mercato.interfaces.api.answers import (
-    chance_is_behind,
     closed_page,
     kept_forecasts_of,
+    last_chances,
     records_of_source,
     rumour_filter,
     rumour_place,
@@ -25,7 +25,6 @@ from mercato.interfaces.api.shapes import ForecastRecord, TodayRecord
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
 from mercato.model.rumours import Rumour
-from mercato.rumours.book import RumourBook
 
 router = APIRouter()
 
@@ -40,16 +39,9 @@ def _whole(desk: Desk, name: str, moment: datetime | None) -> tuple[datetime, An
     return kept
 
 
-def _chance(book: RumourBook, said: KeptForecast, rumour: Rumour) -> dict[str, Any] | None:
-    chance = said.of(rumour)
-    if chance is None:
-        return None
-    return {
-        "moment": said.moment.isoformat(),
-        "model": said.model,
-        "chance": msgspec.to_builtins(chance),
-        "before_latest_news": chance_is_behind(book, said, rumour),
-    }
+def _chance(said: KeptForecast, of: object, is_behind: bool) -> dict[str, Any]:
+    chance = msgspec.to_builtins(of)
+    return {"moment": said.moment.isoformat(), "model": said.model, "chance": chance, "before_latest_news": is_behind}
 
 
 @router.get("/today", response_model=Answer[list[TodayRecord]], tags=["rumours"])
@@ -65,12 +57,8 @@ def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, curso
 
     with desk.book(as_of) as book:
         page, following = paged(found, rumour_place, limit, cursor)
-        cards = []
-        for rumour in page:
-            said = desk.kept.latest_of(rumour, book.person_keys(rumour), as_of)
-            cards.append(
-                {"rumour": rumour_record(book, rumour), "chance": _chance(book, said, rumour) if said else None}
-            )
+        chances = {id_: _chance(**chance) for id_, chance in last_chances(desk, book, page).items()}
+        cards = [{"rumour": rumour_record(book, rumour), "chance": chances.get(rumour.id)} for rumour in page]
     return answer(cards, following)
 
 

@@ -13,13 +13,13 @@ from starlette.responses import Response
 from mercato.errors import NotFound
 from mercato.forecasting.kept import filed
 from mercato.interfaces.api.answers import (
-    chance_is_behind,
     club_is_named,
     document_of,
     is_behind,
     newest_claims,
     person_rumours,
     something_said,
+    with_old_chances,
 )
 from mercato.interfaces.claims import contracts_asked
 from mercato.interfaces.finding import clubs_fitting
@@ -65,7 +65,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
             terms=[(said.claim, said_terms(said)) for said in found.terms],
             drawing=drawing.story(nodes, visit.carried, link), plot=plot.plot(found, history, book.now),
             forecast=history[-1] if history else None, chance=history[-1].of(found) if history else None,
-            is_behind=bool(history) and chance_is_behind(book, history[-1], found),
+            is_behind=bool(history) and found.id in with_old_chances(book, [(found, history[-1])]),
             evidence=_evidence(book, shown), documents=_documents_of_claims(found),
             link=link, earlier=found.reports[max(0, start - show.MOST_REPORTS) : start],
             later=found.reports[start + show.MOST_REPORTS :], rivals=book.rivals(found),

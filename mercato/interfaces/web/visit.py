@@ -15,7 +15,7 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 
 from mercato.errors import Misused
-from mercato.interfaces.api.answers import chance_is_behind
+from mercato.interfaces.api.answers import last_chances
 from mercato.interfaces.api.reading import AtDesk
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import plot, show
@@ -96,21 +96,15 @@ class Visit:
 
     def cards(self, book: RumourBook, rumours: Sequence[Rumour]) -> list[dict[str, Any]]:
         """Rumours with where they stand, who was first, the chance last said of them, and whether they are news."""
+        chances = last_chances(self.desk, book, rumours)
         return [
             {
                 "rumour": r, "standing": book.standing(r), "lead": lead_words(r.lead),
-                "chance": self._chance(book, r),
+                "chance": chances.get(r.id),
                 "fresh": self.before is not None and r.last_news.seen_at > self.before,
             }
             for r in rumours
         ]  # fmt: skip
-
-    def _chance(self, book: RumourBook, rumour: Rumour) -> Any:
-        said = self.desk.kept.latest_of(rumour, book.person_keys(rumour), self.moment)
-        chance = said.of(rumour) if said else None
-        return (
-            {"said": said, "of": chance, "is_behind": chance_is_behind(book, said, rumour)} if said and chance else None
-        )
 
 
 def last_visit(cookie: str, now: datetime) -> tuple[datetime | None, datetime]:
