@@ -155,3 +155,16 @@ def test_damaged_outcomes_stop_a_restore_before_it_begins(run: Run, tmp_path: Pa
     beside.unlink()
     assert run("ledger", "restore", saved, "--replace").exit_code == 0
     assert goals(run, "done") == {"Como"}
+
+
+def test_a_ledger_is_saved_though_its_outcomes_are_damaged(run: Run, tmp_path: Path) -> None:
+    (tmp_path / "ledger.forecasts.sqlite").write_text("nonsense")
+    assert "lacks outcomes" in str(run("ledger", "backup", str(tmp_path / "saved.sqlite")).exception)
+    assert (tmp_path / "saved.sqlite").exists()
+
+
+def test_a_backup_that_fails_at_the_outcomes_leaves_nothing(run: Run, tmp_path: Path) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    with patch("mercato.forecasting.tables._InFile.append", side_effect=LedgerError("The disk is full.")):
+        assert run("ledger", "backup", str(tmp_path / "saved.sqlite")).exit_code != 0
+    assert not list(tmp_path.glob("saved*"))

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 import click
 
 from mercato import settings
-from mercato.errors import Misused
+from mercato.errors import LedgerError, Misused
 from mercato.interfaces.cli.options import LedgerPlace, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.opening import book_of, ledger_place
@@ -60,9 +60,12 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
         raise Misused(f"{target}: there is no such folder. Make it, or give the name of a file.")
     source = ledger_place(ledger_file)
     _check_apart(source, place)
+    damage: list[LedgerError] = []
     with progress("copying rows") as step:
-        made = transfer.backup(source, place, step, partial(_bring_along, source))
+        made = transfer.backup(source, place, step, partial(_save_along, source, damage))
     _tell("backed up to", made, as_json)
+    if damage:
+        raise LedgerError(f"This backup lacks outcomes and forecasts, so keep the earlier ones: {damage[0]}")
 
 
 @ledger.command()
@@ -145,6 +148,26 @@ def _bring_along(source: Path | str, target: Path | str) -> None:
     if added := copy_tables(store_place(source), store_place(target)):
         beside = f", in {store_place(target)}" if isinstance(target, Path) else ""
         say(f"{added:,} rows of outcomes and forecasts went along{beside}.")
+
+
+def _save_along(source: Path | str, damage: list[LedgerError], target: Path | str) -> None:
+    """The same for a backup. A damaged file is noted in `damage`: the ledger beside it needs saving all the more."""
+    from mercato.forecasting.tables import store_place
+    from mercato.interfaces.health import check_outcomes
+
+    beside = Path(store_place(target))
+    is_new = not os.access(beside, os.F_OK)
+    try:
+        _bring_along(source, target)
+    except LedgerError:
+        try:
+            check_outcomes(source)
+        except LedgerError as error:
+            damage.append(error)
+            return
+        if is_new:  # the next backup into a folder has another name
+            beside.unlink(missing_ok=True)
+        raise
 
 
 def _tell(done: str, copied: Copied, as_json: bool) -> None:
