@@ -56,7 +56,21 @@ class Tables(Protocol):
 
 def store_place(ledger: Path | str) -> Path | str:
     """Where the outcomes and forecasts of a ledger lie."""
-    return ledger if isinstance(ledger, str) else ledger.with_name(f"{ledger.stem}.forecasts.sqlite")
+    return store_places(ledger)[0]
+
+
+def store_places(ledger: Path | str) -> list[Path | str]:
+    """The place in use, then any other. Those of a link lie beside its file, unless some lie beside the link."""
+    if isinstance(ledger, str):
+        return [ledger]
+    if not (os.path.lexists(ledger) and ledger.is_symlink()):
+        return [_beside(ledger)]
+    own, real = _beside(ledger), _beside(Path(os.path.realpath(ledger)))
+    return [one for one in (own, real) if os.access(one, os.F_OK)] or [own if _is_read_only(real) else real]
+
+
+def _beside(ledger: Path) -> Path:
+    return ledger.with_name(f"{ledger.stem}.forecasts.sqlite")
 
 
 def open_tables(place: Path | str, create: bool) -> Tables:

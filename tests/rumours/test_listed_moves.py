@@ -168,3 +168,15 @@ def test_a_backup_that_fails_at_the_outcomes_leaves_nothing(run: Run, tmp_path: 
     with patch("mercato.forecasting.tables._InFile.append", side_effect=LedgerError("The disk is full.")):
         assert run("ledger", "backup", str(tmp_path / "saved.sqlite")).exit_code != 0
     assert not list(tmp_path.glob("saved*"))
+
+
+@pytest.mark.parametrize("has_own", [False, True])
+def test_the_outcomes_are_saved_through_a_link(run: Run, tmp_path: Path, has_own: bool) -> None:
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    link, saved = tmp_path / "link.sqlite", str(tmp_path / "saved.sqlite")
+    link.symlink_to("ledger.sqlite")
+    if has_own:
+        tables.open_tables(tmp_path / "link.forecasts.sqlite", create=True).close()
+    assert store_place(link) == tmp_path / f"{'link' if has_own else 'ledger'}.forecasts.sqlite"
+    assert run("ledger", "backup", saved, "--ledger", str(link)).exit_code == 0
+    assert goals(run, "done", "--ledger", saved) == {"Como"}

@@ -130,22 +130,22 @@ def _file(given: str) -> Path:
 
 def _check_apart(source: Path | str, target: Path | str) -> None:
     """Misused where a new file would have the very file of outcomes and forecasts that its source has."""
-    from mercato.forecasting.tables import store_place
+    from mercato.forecasting.tables import store_place, store_places
 
     if isinstance(source, str) or isinstance(target, str) or not source.name or os.access(target, os.F_OK):
         return
-    if Path(store_place(source)).resolve() == Path(store_place(target)).resolve():
+    if Path(store_place(target)).resolve() in {Path(place).resolve() for place in store_places(source)}:
         raise Misused(
-            f"{target} would share {store_place(source)} with the ledger, and have no copy of its outcomes and "
+            f"{target} would share {store_place(target)} with the ledger, and have no copy of its outcomes and "
             f"forecasts. Give a name that differs before its last dot, such as {target.stem}-copy{target.suffix}."
         )
 
 
 def _bring_along(source: Path | str, target: Path | str) -> None:
     """The outcomes and forecasts of a ledger go where it goes: what was forecast on a day can't be made again."""
-    from mercato.forecasting.tables import copy_tables, store_place
+    from mercato.forecasting.tables import copy_tables, store_place, store_places
 
-    if added := copy_tables(store_place(source), store_place(target)):
+    if added := sum(copy_tables(place, store_place(target)) for place in store_places(source)):
         beside = f", in {store_place(target)}" if isinstance(target, Path) else ""
         say(f"{added:,} rows of outcomes and forecasts went along{beside}.")
 
