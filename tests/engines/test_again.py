@@ -196,3 +196,10 @@ def test_files_that_are_passed_over_are_told(
         put(Path("news"), name, b"")
     assert main(["archive", "news", "out", "--workers", "1"]) == 0
     assert "2 files passed over (b.jsonl.bz2, part-0.json)" in capsys.readouterr().err
+
+
+def test_unfinished_attempts_are_read_only_where_named() -> None:
+    before = shards_of("news")
+    put(Path("news/_temporary/0"), "part-0.jsonl", b"")
+    assert shards_of("news") == shards_of("news/") == before
+    assert len(shards_of("news/_temporary")) == 1

@@ -21,6 +21,7 @@ SUFFIXES = (
     ".warc", ".warc.gz", ".warc.zst", ".wet", ".wet.gz", ".parquet",
     ".jsonl", ".jsonl.gz", ".jsonl.zst", ".ndjson", ".ndjson.gz", ".ndjson.zst", ".json.gz", ".json.zst",
 )  # fmt: skip
+_UNFINISHED = "/_temporary/"  # where Spark and Hadoop leave attempts, cut off or doubled
 _ADDRESS = re.compile(r"[a-z][a-z0-9+.-]{0,20}://", re.IGNORECASE)
 _KEPT = "%:/?#[]@!$&'()*+,;="
 """What `quote` leaves in an address that somebody wrote: all that means something there. Spaces and accents go."""
@@ -89,6 +90,8 @@ def list_shards(address: str, other: Callable[[str], None] = lambda _: None) -> 
     base = address.rstrip("/")
     found = []
     for file in sorted(i.path for i in inside if i.type == fs.FileType.File):
+        if _UNFINISHED in file[len(path.rstrip("/")) :]:
+            continue
         if file.lower().endswith(SUFFIXES):
             found.append(file)
         else:
