@@ -218,6 +218,7 @@ def test_an_answer_is_sent_once(client: TestClient) -> None:
     again = client.get(f"{API}/rumours?limit=2", headers={"If-None-Match": f'"other", {tag}'})
     assert (again.status_code, again.content) == (304, b"")
     assert again.headers["etag"] == tag
+    assert client.get(first.url, headers={"If-None-Match": tag.removeprefix("W/")}).status_code == 304
     assert client.get(f"{API}/rumours?limit=3", headers={"If-None-Match": tag}).status_code == 200
 
 

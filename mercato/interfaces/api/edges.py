@@ -158,8 +158,8 @@ async def _send_tagged(scope: Scope, start: Message, body: bytes, send: Send) ->
     headers = MutableHeaders(scope=start)
     headers["ETag"] = tag
     headers.setdefault("Cache-Control", "no-cache")
-    known = {known.strip() for known in Headers(scope=scope).get("if-none-match", "").split(",")}
-    if tag in known or "*" in known:
+    known = {known.strip().removeprefix("W/") for known in Headers(scope=scope).get("if-none-match", "").split(",")}
+    if tag.removeprefix("W/") in known or "*" in known:
         for name in ("content-length", "content-type"):
             if name in headers:
                 del headers[name]
