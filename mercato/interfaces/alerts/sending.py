@@ -20,11 +20,12 @@ from mercato import settings
 from mercato.errors import Misused, SourceUnusable
 from mercato.interfaces.alerts.outbox import Delivery
 from mercato.interfaces.wording.harmless import one_line
-from mercato.sources.canonical import canonical_address
+from mercato.sources.canonical import canonical_address, host_of
 from mercato.sources.fetch import user_agent
 from mercato.sources.post import MaybeDelivered, NotDelivered, is_postable, post_json
 
 _MAIL = re.compile(r"[\w.!#$%&'*+/^`{|}~=-]+@[\w.-]+\Z")
+_ADDRESS = re.compile(r"(https?://)\S+", re.IGNORECASE)
 _PATIENCE = 30.0
 _TLS_FROM_THE_START = 465
 _THIS_MACHINE = ("localhost", "127.0.0.1")
@@ -44,6 +45,11 @@ def check_receiver(receiver: str) -> None:
     raise Misused(
         f"{receiver!r} is no receiver. Write webhook:https://..., mail:name@host or command:PROGRAM ARGUMENTS."
     )
+
+
+def without_secrets(words: str) -> str:
+    """Words for a log, with no more of each address than its host: whoever has all of a webhook's can post to it."""
+    return _ADDRESS.sub(lambda found: f"{found[1]}{host_of(found[0])}/...", words)
 
 
 def _is_command(line: str) -> bool:

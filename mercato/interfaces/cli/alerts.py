@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 import time
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -177,13 +178,15 @@ def send(
     can know whether it arrived it is kept as unsure: `mercato alerts log` shows it, `mercato alerts again` sends it.
     """
     from mercato.interfaces.alerts.outbox import Outbox
+    from mercato.interfaces.alerts.sending import without_secrets
     from mercato.register import load_register
 
     def watch(delivery: Delivery, state: State, told: str) -> None:
+        to, told = without_secrets(delivery.receiver), without_secrets(told)
         if as_json:
-            print_json({"alert": delivery.alert, "to": delivery.receiver, "state": str(state), "told": told})
+            print_json({"alert": delivery.alert, "to": to, "state": str(state), "told": told})
         else:
-            print(one_line(f"{state}: {delivery.title} to {delivery.receiver}{' (' + told + ')' if told else ''}"))
+            print(one_line(f"{state}: {delivery.title} to {to}{' (' + told + ')' if told else ''}"))
         sys.stdout.flush()
 
     register = load_register()
@@ -229,9 +232,11 @@ def _round(
 def log(as_json: bool, limit: int) -> None:
     """Show what was sent to whom, and what was not."""
     from mercato.interfaces.alerts.outbox import Outbox
+    from mercato.interfaces.alerts.sending import without_secrets
 
     with Outbox(outbox_path()) as outbox:
         found = outbox.all(limit)
+    found = [replace(d, receiver=without_secrets(d.receiver), told=without_secrets(d.told)) for d in found]
     if as_json:
         for d in found:
             told = {"alert": d.alert, "rule": d.rule, "title": d.title, "to": d.receiver, "state": str(d.state)}

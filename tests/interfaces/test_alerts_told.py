@@ -1,0 +1,16 @@
+"""What the commands for alerts say of receivers."""
+
+import pytest
+
+from tests.rumours.made import move
+
+
+@pytest.mark.parametrize("form", [(), ("--json",)])
+def test_the_address_of_a_webhook_stays_out_of_logs(at_home, form):
+    hook = "https://10.0.0.1/s3cret?key=s3cret"
+    at_home.say("2025-07-01", "Marca", move("Ada Novello", "Arsenal", "Roma"))
+    at_home.run("alerts", "add", "all", "--to", f"webhook:{hook}", "--to", f"command:cat {hook}")
+    for command in (("send", "--since", "2001-01-01"), ("log",)):
+        said = "".join(at_home.run("alerts", *command, *form))
+        assert "webhook:https://10.0.0.1/" in said
+        assert "s3cret" not in said
