@@ -14,3 +14,11 @@ def test_the_address_of_a_webhook_stays_out_of_logs(at_home, form):
         said = "".join(at_home.run("alerts", *command, *form))
         assert "webhook:https://10.0.0.1/" in said
         assert "s3cret" not in said
+
+
+@pytest.mark.parametrize("server", ["", "localhost:25"])
+def test_a_rule_for_mail_says_that_no_server_is_set(at_home, monkeypatch, server):
+    monkeypatch.setenv("MERCATO_MAIL_SERVER", server)
+    monkeypatch.setenv("MERCATO_MAIL_FROM", "desk@example.org")
+    said = at_home.run("alerts", "add", "all", "--to", "mail:me@example.org").err
+    assert ("MERCATO_MAIL_SERVER" in said) == (not server)

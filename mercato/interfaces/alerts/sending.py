@@ -109,10 +109,17 @@ def _plain(value: object) -> str:
     return ", ".join(map(str, value)) if isinstance(value, list) else str(value)
 
 
+def why_no_mail() -> str:
+    """What is to be set before a mail can go out; empty where nothing is."""
+    if settings.MAIL_SERVER.value.partition(":")[0] and settings.MAIL_FROM.value:
+        return ""
+    return "no mail server: set MERCATO_MAIL_SERVER (host:port) and MERCATO_MAIL_FROM"
+
+
 def _mail(delivery: Delivery, address: str) -> None:
     host, _, port = settings.MAIL_SERVER.value.partition(":")
-    if not host or not settings.MAIL_FROM.value:
-        raise NotDelivered("no mail server: set MERCATO_MAIL_SERVER (host:port) and MERCATO_MAIL_FROM")
+    if why := why_no_mail():
+        raise NotDelivered(why)
     on_its_way = False
     try:
         with closing(_mail_server(host, int(port or 25))) as server:

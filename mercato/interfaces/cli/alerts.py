@@ -69,6 +69,7 @@ def add(
     """Add a rule, or put another in the place of the one of that name. It looks at what comes from now on."""
     from mercato.interfaces.alerts.outbox import Outbox
     from mercato.interfaces.alerts.rules import load_rules, make_rule, save_rules
+    from mercato.interfaces.alerts.sending import why_no_mail
 
     wanted = events or (("probability",) if probability is not None else ("news",))
     rule = make_rule(
@@ -85,6 +86,8 @@ def add(
     say(f"{'changed' if len(others) < len(rules) else 'added'}: {rule.name}; rules in {alerts_path()}")
     for doubt in doubts:
         say(doubt)
+    if any(receiver.startswith("mail:") for receiver in rule.to) and (why := why_no_mail()):
+        say(f"{why} where `mercato alerts send` runs")
 
 
 def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
