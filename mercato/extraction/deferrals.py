@@ -13,13 +13,12 @@ from enum import StrEnum
 from functools import cached_property, lru_cache
 
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.lexicon import Lexicon
-from mercato.extraction.grammar.signs import Word, load_signs, plain_words, signs_in
+from mercato.extraction.grammar.signs import Signs, Word, load_signs, plain_words, signs_in
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.learned.trace import Reading
-from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.calendar_seasons import CalendarSeasons
 from mercato.extraction.terms.dating import STEP_ROLES, with_time
+from mercato.extraction.topics import by_player, clubs_in, players_in
 from mercato.model import (
     AT_HAND,
     LADDER,
@@ -38,7 +37,6 @@ from mercato.model import (
 _MONTHS = (10, 11, 12, 1)  # in which a move without a time is taken for the winter's, and "the summer" lies ahead
 _BEFORE, _BEHIND = 9, 4  # words between a time and the coming that it dates
 _LIMIT = 5  # words from "until" to its time
-_LONGEST, _MOST = 500, 30  # characters of a sentence, and sentences on one person: they bound the time on hostile input
 
 
 class Sign(StrEnum):
@@ -53,10 +51,11 @@ class Sign(StrEnum):
     WINTER = "winter"
     NOW = "now"
     NOT_NOW = "not_now"
+    SOONER = "sooner"
 
 
 @lru_cache(maxsize=16)
-def load_deferrals(code: str) -> Lexicon:
+def load_deferrals(code: str) -> Signs:
     """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong."""
     return load_signs(code, "deferrals", Sign)
 
@@ -64,7 +63,7 @@ def load_deferrals(code: str) -> Lexicon:
 def with_deferrals(
     claims: list[Claim], document: Document, language: Language, read: Sequence[Reading], seasons: CalendarSeasons
 ) -> list[Claim]:
-    """The claims, each move without a time dated for the summer where the text on its person says so."""
+    """The claims, with the moves dated that the text on their person puts off, or has for this winter after all."""
     if document.published is None or document.published.day.month not in _MONTHS:
         return claims
     is_january = document.published.day.month == 1
@@ -73,35 +72,24 @@ def with_deferrals(
     for claim in claims:
         if claim.kind is ClaimKind.MOVE:
             moves[claim.person.name].append(claim)
-    about = _by_person([_Sentence(document, language, one, year) for one in read])
-    found = []
-    for claim in claims:
-        name = claim.person.name
-        if _may_wait(claim, moves[name], year) and not seasons.hold_for(claim):
-            words, window = _deferring(claim, about[name][:_MOST], moves[name]), f"{year}-summer"
-        else:
-            words, window = _limiting(claim, about[name][:_MOST]) if is_january else None, f"{year}-winter"
-        found.append(with_time(claim, Timing(words.text, window, None, words) if words else None))
-    return found
+    about, sentences = by_player(read), {one: _Sentence(document, language, one, year) for one in read}
+
+    def dated(claim: Claim) -> Claim:
+        his, his_moves = [sentences[one] for one in about[claim.person.name]], moves[claim.person.name]
+        if words := _advancing(claim, his, his_moves, year) or (is_january and _limiting(claim, his)):
+            return with_time(claim, Timing(words.text, f"{year}-winter", None, words))
+        if _may_wait(claim, his_moves, year) and (words := _deferring(claim, his, his_moves)):
+            return with_time(claim, Timing(words.text, f"{year}-summer", None, words))
+        return claim
+
+    return [dated(one) if one.kind is ClaimKind.MOVE and not seasons.hold_for(one) else one for one in claims]
 
 
 def _may_wait(claim: Claim, moves: Sequence[Claim], year: int) -> bool:
     """Who is lent, or bought and lent back, changes hands now; the summer is then only the loan's end."""
-    is_transfer = claim.kind is ClaimKind.MOVE and claim.role is Role.PLAYER and claim.stage in LADDER
+    is_transfer = claim.role is Role.PLAYER and claim.stage in LADDER
     is_undated = claim.when is None or (claim.when.window is None and (claim.when.date or "") < f"{year}-07")
     return is_transfer and is_undated and not any(one.deal in LOANS or one.loan_return for one in moves)
-
-
-def _by_person(sentences: Sequence[_Sentence]) -> dict[str, list[_Sentence]]:
-    """A sentence that names no player goes on with the last named; a headline with the first."""
-    about: dict[str, list[_Sentence]] = defaultdict(list)
-    topic = next((one.players[0][1] for one in sentences if one.players), "")
-    for sentence in sentences:
-        names = [name for _, name in sentence.players] or [topic]
-        for name in set(names) if sentence.is_short else ():
-            about[name].append(sentence)
-        topic = names[-1]
-    return about
 
 
 def _deferring(claim: Claim, sentences: Sequence[_Sentence], moves: Sequence[Claim]) -> Span | None:
@@ -111,9 +99,17 @@ def _deferring(claim: Claim, sentences: Sequence[_Sentence], moves: Sequence[Cla
     return None if words is None or any(one.says_now(claim, rivals) for one in sentences) else words
 
 
+def _advancing(claim: Claim, sentences: Sequence[_Sentence], moves: Sequence[Claim], year: int) -> Span | None:
+    """The words by which a deal is brought forward: the summer beside its step is then the plan that was given up."""
+    if claim.stage not in AT_HAND or (claim.when and claim.when.window != f"{year}-summer"):
+        return None
+    rivals = {one.to for one in moves} - {claim.to}
+    return next((words for one in sentences for words in one.advancing(claim, rivals)), None)
+
+
 def _limiting(claim: Claim, sentences: Sequence[_Sentence]) -> Span | None:
     """The words by which a move is ruled out for this winter alone: "will not sign him this month"."""
-    if claim.when or claim.kind is not ClaimKind.MOVE or claim.stage not in (Stage.DENIED, Stage.WITHDRAWN):
+    if claim.when or claim.stage not in (Stage.DENIED, Stage.WITHDRAWN):
         return None
     return next((words for one in sentences for words in one.limiting(claim)), None)
 
@@ -123,9 +119,7 @@ class _Sentence:
 
     def __init__(self, document: Document, language: Language, reading: Reading, year: int) -> None:
         self._document, self._language, self._reading, self._year = document, language, reading, year
-        self.is_short = reading.row.end - reading.row.start <= _LONGEST
-        named = ((node.start, one.being) for node in reading.nodes.people for one in node.people)
-        self.players = [(start, being.name) for start, being in named if being and being.role == Role.PLAYER]
+        self._players = players_in(reading)
 
     def says_now(self, claim: Claim, rivals: set[ClubRef | None]) -> bool:
         """Whether it has a move in this winter. Mere talk is for the nearer window wherever that is left open."""
@@ -133,6 +127,13 @@ class _Sentence:
         clauses = (self._clause(at) for at in (*self._signs[Sign.NOW], *times) if not self._is_of_another_year(at))
         told = (one for one in clauses if not (self._is_negated(one) or self._within(Sign.NOT_NOW, one)))
         return any(self._is_of(claim, rivals, clause) for clause in told)
+
+    def advancing(self, claim: Claim, rivals: set[ClubRef | None]) -> Iterator[Span]:
+        """The words that bring a move forward to this winter."""
+        for at in self._signs[Sign.SOONER]:
+            clause = self._clause(at)
+            if self._is_of(claim, rivals, clause) and not self._is_negated(self._lead(at, clause)):
+                yield self._document.span(*self._characters(at))
 
     def limiting(self, claim: Claim) -> Iterator[Span]:
         """The words for this winter, where it tells a claim's step."""
@@ -214,7 +215,7 @@ class _Sentence:
         if self._tells(claim, range(len(self._words))) or self._reading.row.kind is BlockKind.HEADLINE:
             return True
         is_sellers = self._clubs(self._clause(at)) == {claim.from_}
-        return bool(self.players) and not (is_sellers or self._is_past(at))
+        return bool(self._players) and not (is_sellers or self._is_past(at))
 
     def _tells(self, claim: Claim, words: range) -> bool:
         """Whether a claim's step stands among some words."""
@@ -244,17 +245,15 @@ class _Sentence:
 
     def _has_stranger(self, clause: range) -> bool:
         """ "a goalkeeper will arrive in the summer": a position, and nobody whom it describes."""
-        return not self.players and self._has("position_nouns", clause)
+        return not self._players and self._has("position_nouns", clause)
 
     def _is_of(self, claim: Claim, rivals: set[ClubRef | None], clause: range) -> bool:
         """Whether the clause is on the claim's person and no other player, and not on a rival club alone."""
         start, end = self._characters(clause)
-        inside = {player for place, player in self.players if start <= place < end}
-        before = [player for place, player in self.players if place < start]
+        inside = {player for place, player in self._players if start <= place < end}
+        before = [player for place, player in self._players if place < start]
         clubs = self._clubs(clause)
         return (inside or set(before[-1:])) <= {claim.person.name} and (claim.to in clubs or rivals.isdisjoint(clubs))
 
     def _clubs(self, words: range) -> set[ClubRef | None]:
-        start, end = self._characters(words)
-        names = (item.value for item in self._reading.row.items if start <= item.start < end)
-        return {club_ref(name) for name in names if isinstance(name, ClubName)}
+        return clubs_in(self._reading, *self._characters(words))

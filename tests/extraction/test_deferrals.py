@@ -76,3 +76,16 @@ def test_it_holds_from_the_autumn_on(day: str, window: str | None) -> None:
 def test_a_move_that_is_ruled_out_for_now_is_so_for_the_winter_alone(limit: str, window: str | None) -> None:
     when = move(f"Stoke will not sign Hull striker Tom Ashby{limit}.").when
     assert (when and when.window) == window
+
+
+@pytest.mark.parametrize(
+    ("sequel", "window"),
+    [
+        ("The move has been brought forward.", "2025-winter"),
+        ("The move has not been brought forward.", "2025-summer"),
+        ("They hope to bring the move forward.", "2025-summer"),
+    ],
+)
+def test_a_deal_for_the_summer_is_the_winters_once_it_is_brought_forward(sequel: str, window: str) -> None:
+    when = move(f"Stoke have agreed to sign Tom Ashby from Hull in the summer. {sequel}").when
+    assert (when and when.window) == window

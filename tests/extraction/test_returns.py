@@ -1,4 +1,4 @@
-"""A move is a return from loan where its sentence says so, and nowhere else."""
+"""A move is a return from loan where its text says so, and nowhere else."""
 
 from __future__ import annotations
 
@@ -26,8 +26,17 @@ RETURNS = [
     ("it", "Il Chelsea ha richiamato Tom Ashby dal prestito al Lecce."),
     ("nl", "Chelsea haalt Tom Ashby vervroegd terug van Vitesse."),
     ("pt", "Tom Ashby regressa ao Chelsea após empréstimo ao Braga."),
+    ("en", "Tom Ashby is back at Chelsea. His loan with Hull ended on Monday."),
+    ("de", "Tom Ashby kehrt vom FC Augsburg zum FC Chelsea zurück. Die Leihe wurde vorzeitig beendet."),
+    ("es", "El Chelsea repesca a Tom Ashby. El central estaba cedido en el Getafe."),
+    ("fr", "Chelsea rapatrie Tom Ashby. Le défenseur était prêté à Lorient."),
+    ("it", "Il Lecce annuncia la risoluzione del prestito di Tom Ashby. Il difensore torna al Chelsea."),
+    ("pt", "Tom Ashby regressa ao Chelsea. O defesa estava emprestado ao Braga."),
 ]
 OTHER_MOVES = [
+    ("en", "Stoke have signed Tom Ashby from Hull. He was recalled from his loan at Hull on Monday."),
+    ("en", "Tom Ashby has returned to Stoke from Hull. His loan at Hull was cut short by Chelsea."),
+    ("en", "Tom Ashby goes back to Hull after a deal with Chelsea on loan until June."),
     ("en", "Tom Ashby has returned to Chelsea from Hull."),
     ("en", "Tom Ashby returns to Hull on loan from Chelsea."),
     ("en", "Back from a loan at Hull, Tom Ashby has joined Stoke."),
@@ -88,6 +97,6 @@ def test_a_claim_that_was_stored_without_the_field_is_no_return() -> None:
 
 
 def test_a_wrong_key_of_the_table_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("mercato.extraction.grammar.signs.load_table", lambda *_, optional: {"home": ["home"]})
-    with pytest.raises(DataFileError, match=r"en/returns\.yaml, entry 'home'.*known keys: return"):
+    monkeypatch.setattr("mercato.extraction.grammar.signs.load_table", lambda *_, optional: {"hearth": ["home"]})
+    with pytest.raises(DataFileError, match=r"en/returns\.yaml, entry 'hearth'.*known keys: return"):
         returns.load_returns.__wrapped__("en")

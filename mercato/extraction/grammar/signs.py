@@ -5,14 +5,15 @@ They are written without articles and commas. The networks know nothing of them,
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import Language, load_language, load_table
 from mercato.extraction.grammar.lexicon import Lexicon, Lists
+
+Signs = Mapping[str, Lexicon]
 
 
 class Word(NamedTuple):
@@ -25,23 +26,24 @@ class Word(NamedTuple):
 
 def load_signs(
     code: str, file: str, signs: type[StrEnum], lists: Lists | None = None, barred: Iterable[str] = ()
-) -> Lexicon:
+) -> Signs:
     """The phrases of a language's `file`; none where it lacks that. No gap passes over a negation or what is `barred`.
 
     Raises DataFileError where a key is none of the `signs`, or a pattern is wrong.
     """
     table = load_table(code, file, optional=True)
     lists = {**(lists or {}), **table.pop("lists", {})}
-    lexicon = Lexicon({}, lists=lists, barred={*barred, *load_language(code).negations})
+    barred = {*barred, *load_language(code).negations}
+    lexicons = {sign.value: Lexicon({}, lists=lists, barred=barred) for sign in signs}
     for name, patterns in table.items():
         try:
             for pattern in patterns:
-                lexicon.add(pattern, signs(name), name)
+                lexicons[signs(name)].add(pattern, file, name)
         except ValueError as fault:
             raise DataFileError(
                 f"extraction/languages/{code}/{file}.yaml, entry {name!r}: {fault}; known keys: {', '.join(signs)}"
             ) from fault
-    return lexicon
+    return lexicons
 
 
 def plain_words(text: str, start: int, end: int, language: Language) -> Iterator[Word]:
@@ -52,12 +54,12 @@ def plain_words(text: str, start: int, end: int, language: Language) -> Iterator
             yield Word(*word.span(), key)
 
 
-def signs_in(words: Sequence[Word], lexicon: Lexicon) -> dict[str, list[range]]:
-    """For each sign the places of its phrases among some words; from one word on only the longest counts."""
+def signs_in(words: Sequence[Word], signs: Signs) -> dict[str, list[range]]:
+    """For each sign the places of its phrases among some words; from one word on only its longest counts."""
     keys = [word.key for word in words]
-    found: dict[str, list[range]] = defaultdict(list)
-    for at, key in enumerate(keys):
-        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
-            for entry in match[1]:
-                found[entry.name].append(range(at, match[0]))
-    return found
+
+    def places(lexicon: Lexicon) -> list[range]:
+        starts = (at for at, key in enumerate(keys) if key in lexicon.first_words)
+        return [range(at, match[0]) for at in starts if (match := lexicon.match(keys, at))]
+
+    return {sign: places(lexicon) for sign, lexicon in signs.items()}

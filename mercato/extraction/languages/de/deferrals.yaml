@@ -45,3 +45,7 @@ now:
   - "winterneuzugang|winter-neuzugang|winterzugang"
 not_now:
   - "ausgeschlossen|schließt|schließen|unwahrscheinlich|unverkäuflich|lehnt|lehnte|vergangenen|letzten|seit"
+sooner:
+  - "wird|wurde|ist|hat|haben .. vorgezogen"
+  - "zieht .. transfer|wechsel|verpflichtung vor"
+  - "kommt|wechselt .. früher als geplant"

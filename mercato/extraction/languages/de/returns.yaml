@@ -26,3 +26,17 @@ unless:
   - "fest|endgültig|dauerhaft|rückkauf|rückkaufoption|rückkaufklausel"
   - "ex-klub|ex-verein|jugendverein|jugendklub|heimatverein"
   - "zurück von|aus seiner|ihrer|seinem|<him>? [leihe]"
+away:
+  - "[leihe] .. [bei]|mit <from>"
+  - "an|nach|zum <from> ausgeliehen|verliehen|ausgeliehene|verliehene"
+home:
+  - "zurückgeholt|zurückbeordert|rückholoption|rückholklausel|stammverein|stammklub"
+  - "vorzeitig .. zurück"
+  - "vorzeitige rückkehr"
+cut_short:
+  - "[leihe] .. beendet|abgebrochen|aufgelöst"
+  - "beendet|beenden|bricht|brechen|abbruch .. [leihe]"
+  - "leihende|leih-ende|leihabbruch|leih-abbruch"
+hired:
+  - "verpflichtet|unterschreibt|unterschrieben"
+  - "nach .. jahren"

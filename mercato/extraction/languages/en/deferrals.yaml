@@ -74,3 +74,9 @@ now:
 not_now:
   - "rule|rules|ruled out"
   - "unlikely|unwilling|reluctant|refuse|refused|impossible|rather_than|last|since|free_to"
+# A deal at hand has been brought forward to this winter; a wish to do so is not enough.
+sooner:
+  - "have|has been? brought forward"
+  - "have|has brought .. move|transfer|arrival|signing forward"
+  - "was|had_been originally|initially due|set|expected to join|arrive|move .. summer|[month]"
+  - "not|won't wait until|for summer|[month]"

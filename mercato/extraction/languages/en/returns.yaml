@@ -52,3 +52,25 @@ unless:
   - "[loan] last season|year|term"
   # He is back already, and this is his next move.
   - "back|returned|returning|recalled from [his]? [long]? [loan] at_<from>|with_<from>? [him]"
+# The rest may stand in any sentences on him, if these name no third club and the move is at hand.
+# He has been lent to <from>. It counts with a phrase of `back` or `home`.
+away:
+  - "[loan]|loaned at|with|to <from>"
+  - "<from> [long]? [loan]"
+  - "joined <from> .. on .. loan"
+home:
+  - "[recall]"
+  - "parent club"
+  - "<to> .. [end]"
+  - "go|goes|gone|head|heads|headed|sent back"
+# A loan ends early, whose is not said. It counts with a phrase of `back` only, which tells where he goes.
+cut_short:
+  - "[end]|cancel|cancelled .. [loan]"
+  - "[loan] .. cut_short|terminated|cancelled|ended_early"
+  - "break|recall clause"
+# Like `unless`, for all those sentences: <to> takes him on anew.
+hired:
+  - "<to> .. sign|signs|signed|signing"
+  - "join|joins|joined|joining|signed_for|signs_for <to>"
+  - "ex|former|academy_graduate"
+  - "years after|later|away"

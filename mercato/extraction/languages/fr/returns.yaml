@@ -19,3 +19,17 @@ unless:
   - "nouveau|second|deuxième prêt|prêté"
   - "rachat|racheté|rachète|définitif|définitivement|ancien_club|club_formateur"
   - "retour|revenu de|du|d' son|<him>? prêt"
+away:
+  - "prêt|prêté|prêtée .. à|au <from>"
+  - "prêté|prêtée sans option d'_achat? à|au <from>"
+  - "<from> où il était prêté"
+home:
+  - "rappelle|rappelé|rappeler|rapatrie|rapatrié|rapatrier|récupère|récupérer|réintègre"
+  - "retour anticipé"
+  - "<to> .. [casse]"
+cut_short:
+  - "[casse]|résilié|résiliation|rupture|fin .. prêt"
+  - "prêt .. écourté|cassé|interrompu|rompu|résilié"
+hired:
+  - "recrute|signe|signé|engage|engagé|ancien"
+  - "ans après"

@@ -47,3 +47,7 @@ now:
   - "pode|poderá estrear-se"
 not_now:
   - "descartada|descarta|difícil|impossível|recusa|recusou|recusaram|passado|desde|rio_de"
+sooner:
+  - "antecipa|antecipou chegada|transferência|mudança"
+  - "chegada|transferência|mudança foi antecipada"
+  - "não espera|esperará pelo|por verão|[mes]"

@@ -19,3 +19,17 @@ unless:
   - "por|novo|outro|segundo empréstimo"
   - "definitivo|definitivamente|recompra|ex-clube|antigo_clube"
   - "[volta] de|do empréstimo"
+away:
+  - "empréstimo|cedência|emprestado|emprestada|cedido|cedida .. [ao] <from>"
+  - "<from> onde estava emprestado|cedido"
+home:
+  - "resgata|resgatou|resgatado|reintegrado|reintegrar|devolve|devolveu|devolvido"
+  - "chamado de volta"
+  - "fazer|faz|fez regressar"
+  - "clube de origem"
+  - "<to> .. [rompe]"
+cut_short:
+  - "[rompe]|fim|cessação|revogação|interrupção|rescisão .. empréstimo|cedência"
+hired:
+  - "contrata|contratou|assina|assinou|ex"
+  - "anos depois"
