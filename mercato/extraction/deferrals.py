@@ -132,8 +132,10 @@ class _Sentence:
         """The words that bring a move forward to this winter."""
         for at in self._signs[Sign.SOONER]:
             clause = self._clause(at)
-            if self._is_of(claim, rivals, clause) and not self._is_negated(self._lead(at, clause)):
-                yield self._document.span(*self._characters(at))
+            words, lead = self._document.span(*self._characters(at)), self._lead(at, clause)
+            is_open = self._reading.is_in_doubt or self._is_negated(lead) or self._within(Sign.UNLESS, lead)
+            if self._is_of(claim, rivals, clause) and not is_open and "," not in words.text:
+                yield words
 
     def limiting(self, claim: Claim) -> Iterator[Span]:
         """The words for this winter, where it tells a claim's step."""

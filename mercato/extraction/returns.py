@@ -66,7 +66,8 @@ def _marked(claim: Claim, document: Document, language: Language, read: Sequence
 
 def _told_apart(claim: Claim, sentences: Sequence[_Sentence]) -> Span | None:
     """The words for a loan, where others have him go back. With no third club beside him, he goes to its lender."""
-    if claim.stage not in AT_HAND or claim.from_ is None or any(one.has_third_club() for one in sentences):
+    is_plain = claim.stage in AT_HAND and claim.from_ is not None and not claim.terms.length_years
+    if not is_plain or any(one.has_third_club() for one in sentences):
         return None
 
     def told(*signs: Sign) -> Span | None:

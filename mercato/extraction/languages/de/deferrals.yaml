@@ -46,6 +46,4 @@ now:
 not_now:
   - "ausgeschlossen|schließt|schließen|unwahrscheinlich|unverkäuflich|lehnt|lehnte|vergangenen|letzten|seit"
 sooner:
-  - "wird|wurde|ist|hat|haben .. vorgezogen"
-  - "zieht .. transfer|wechsel|verpflichtung vor"
-  - "kommt|wechselt .. früher als geplant"
+  - "transfer|wechsel wird|wurde .. vorgezogen"

@@ -27,16 +27,16 @@ unless:
   - "ex-klub|ex-verein|jugendverein|jugendklub|heimatverein"
   - "zurück von|aus seiner|ihrer|seinem|<him>? [leihe]"
 away:
-  - "[leihe] .. [bei]|mit <from>"
+  - "[leihe] .. [bei] <from>"
   - "an|nach|zum <from> ausgeliehen|verliehen|ausgeliehene|verliehene"
 home:
-  - "zurückgeholt|zurückbeordert|rückholoption|rückholklausel|stammverein|stammklub"
-  - "vorzeitig .. zurück"
-  - "vorzeitige rückkehr"
+  - "stammverein|stammklub <to>"
+  - "<to> zieht|nutzt .. rückholoption|rückholklausel"
 cut_short:
   - "[leihe] .. beendet|abgebrochen|aufgelöst"
   - "beendet|beenden|bricht|brechen|abbruch .. [leihe]"
-  - "leihende|leih-ende|leihabbruch|leih-abbruch"
+  - "leihabbruch|leih-abbruch|vorzeitiges_leihende"
 hired:
   - "verpflichtet|unterschreibt|unterschrieben"
   - "nach .. jahren"
+  - "leiht|erneut"

@@ -76,7 +76,6 @@ not_now:
   - "unlikely|unwilling|reluctant|refuse|refused|impossible|rather_than|last|since|free_to"
 # A deal at hand has been brought forward to this winter; a wish to do so is not enough.
 sooner:
-  - "have|has been? brought forward"
+  - "move|transfer|arrival|deal has now? been brought forward"
+  - "have|has brought forward .. move|transfer|arrival|signing"
   - "have|has brought .. move|transfer|arrival|signing forward"
-  - "was|had_been originally|initially due|set|expected to join|arrive|move .. summer|[month]"
-  - "not|won't wait until|for summer|[month]"

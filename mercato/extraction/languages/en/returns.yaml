@@ -55,22 +55,22 @@ unless:
 # The rest may stand in any sentences on him, if these name no third club and the move is at hand.
 # He has been lent to <from>. It counts with a phrase of `back` or `home`.
 away:
-  - "[loan]|loaned at|with|to <from>"
-  - "<from> [long]? [loan]"
-  - "joined <from> .. on .. loan"
+  - "[loan]|loaned at|to <from>"
+  - "[his]|on .. [loan] with <from>"
+  - "[his] <from> [loan]"
+# <to> acts as his own club, or is called so.
 home:
-  - "[recall]"
-  - "parent club"
-  - "<to> .. [end]"
-  - "go|goes|gone|head|heads|headed|sent back"
+  - "<to> .. [recall]|[end]"
+  - "parent club <to>"
 # A loan ends early, whose is not said. It counts with a phrase of `back` only, which tells where he goes.
 cut_short:
-  - "[end]|cancel|cancelled .. [loan]"
+  - "[end]|cancelled [his] [long]? [loan]"
   - "[loan] .. cut_short|terminated|cancelled|ended_early"
-  - "break|recall clause"
+  - "activated|triggered|exercised .. break|recall clause"
 # Like `unless`, for all those sentences: <to> takes him on anew.
 hired:
   - "<to> .. sign|signs|signed|signing"
   - "join|joins|joined|joining|signed_for|signs_for <to>"
   - "ex|former|academy_graduate"
   - "years after|later|away"
+  - "on loan until|for"

@@ -45,6 +45,4 @@ now:
 not_now:
   - "descarta|descartado|descartada|difícil|imposible|inviable|niega|pasado|desde"
 sooner:
-  - "adelanta|anticipa|ha_adelantado|acordado_adelantar|acordado_anticipar su? llegada|incorporación|traspaso"
-  - "iba_a|debía llegar|incorporarse .. verano|[mes]"
-  - "no espera|esperará a|al|hasta verano|[mes]"
+  - "adelanta|anticipa|ha_adelantado|acordado_adelantar|acordado_anticipar su? llegada|incorporación"

@@ -19,15 +19,15 @@ unless:
   - "recompra|en_propiedad|definitivo|definitiva|definitivamente|traspasado|exequipo|exclub"
   - "[vuelve] de|del su|<him>? [cesión]"
 away:
-  - "[cesión]|cedido|cedida|prestado .. en|al|con <from>"
+  - "[cesión]|cedido|cedida|prestado .. en|al <from>"
   - "<from> donde estaba|jugaba cedido|cedida"
 home:
-  - "repesca|repescado|repescar|recupera|recuperar|reincorpora"
-  - "club de origen"
   - "<to> .. [corta]"
-  - "dueño|propietario de sus derechos"
+  - "<to> .. club de origen"
+  - "<to> .. dueño|propietario de sus derechos"
 cut_short:
-  - "[corta]|ruptura|rescisión|rescinde|rescindir|rescindido|cancelación|finalizada|finalización|fin .. [cesión]"
+  - "[corta]|ruptura|rescisión|rescinde|rescindir|rescindido|cancelación|por_finalizada .. [cesión]"
 hired:
   - "ficha_a|ficha_por|fichado|firma|firmado|ex"
   - "años después"
+  - "llega .. cedido|cedida"

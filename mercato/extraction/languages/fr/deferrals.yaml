@@ -45,8 +45,4 @@ now:
 not_now:
   - "exclu|exclut|exclue|impossible|intransférable|refuse|dernier|depuis"
 sooner:
-  - "avance|anticipe|a_avancé son|sa? arrivée|venue"
-  - "devait initialement? arriver|rejoindre|débarquer .. été|[mois]"
-  - "attendu|prévu|prévue initialement en|pour|cet été|[mois]"
-  - "initialement attendu|prévu|prévue en|pour|cet été|[mois]"
-  - "n' attend|attendra pas été|[mois]"
+  - "avance|anticipe|a_avancé son_arrivée|sa_venue|arrivée_de|venue_de"

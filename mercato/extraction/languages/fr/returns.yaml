@@ -24,11 +24,11 @@ away:
   - "prêté|prêtée sans option d'_achat? à|au <from>"
   - "<from> où il était prêté"
 home:
-  - "rappelle|rappelé|rappeler|rapatrie|rapatrié|rapatrier|récupère|récupérer|réintègre"
-  - "retour anticipé"
+  - "<to> .. rapatrie|rapatrié|rapatrier [him]"
+  - "<to> .. retour anticipé"
   - "<to> .. [casse]"
 cut_short:
-  - "[casse]|résilié|résiliation|rupture|fin .. prêt"
+  - "[casse]|résilié|résiliation|rupture .. prêt"
   - "prêt .. écourté|cassé|interrompu|rompu|résilié"
 hired:
   - "recrute|signe|signé|engage|engagé|ancien"

@@ -53,6 +53,4 @@ now:
 not_now:
   - "escluso|esclusa|esclude|difficile|impossibile|incedibile|scorso|no"
 sooner:
-  - "anticipa|anticipato arrivo|ingaggio|trasferimento|sbarco|acquisto"
-  - "doveva|avrebbe_dovuto|sarebbe_dovuto arrivare|sbarcare|trasferirsi .. estate|[mese]"
-  - "non si? aspetta|aspetterà|attenderà estate|[mese]"
+  - "anticipa|anticipato arrivo|sbarco"

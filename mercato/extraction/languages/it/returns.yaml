@@ -23,16 +23,15 @@ unless:
   - "definitivo|definitivamente|recompra|riacquisto|controriscatto|ex_club|ex_squadra"
   - "rientrato|rientrata|tornato|tornata|ritorno|rientro|reduce dal prestito"
 away:
-  - "prestito .. [a]|con <from>"
+  - "prestito .. [a] <from>"
   - "prestato|prestata|girato [a] <from>"
 home:
-  - "[richiama]|riprende|riabbraccia"
-  - "[torna] alla base"
   - "<to> .. interrompe|interrotto|interrompere"
-  - "proprietario|proprietaria|titolare del cartellino"
+  - "<to> .. proprietario|proprietaria|titolare del cartellino"
 cut_short:
   - "interrompe|interrotto|interrompere|interruzione|risolto|risolvere|risoluzione|fine_anticipata .. prestito|temporaneo|temporanea"
   - "prestito .. interrotto|risolto"
 hired:
   - "acquistato|acquisito|ingaggiato|firma|firmato|ex"
   - "anni dopo"
+  - "arriva|arrivato .. in prestito"

@@ -50,4 +50,3 @@ not_now:
 sooner:
   - "antecipa|antecipou chegada|transferência|mudança"
   - "chegada|transferência|mudança foi antecipada"
-  - "não espera|esperará pelo|por verão|[mes]"

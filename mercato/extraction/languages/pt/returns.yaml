@@ -20,16 +20,16 @@ unless:
   - "definitivo|definitivamente|recompra|ex-clube|antigo_clube"
   - "[volta] de|do empréstimo"
 away:
-  - "empréstimo|cedência|emprestado|emprestada|cedido|cedida .. [ao] <from>"
+  - "empréstimo|cedência|emprestado|emprestada|cedido|cedida [ao] <from>"
+  - "empréstimo|cedência de|do [him] [ao] <from>"
   - "<from> onde estava emprestado|cedido"
 home:
-  - "resgata|resgatou|resgatado|reintegrado|reintegrar|devolve|devolveu|devolvido"
-  - "chamado de volta"
-  - "fazer|faz|fez regressar"
-  - "clube de origem"
-  - "<to> .. [rompe]"
+  - "<to> .. resgata|resgatou|[rompe]"
+  - "<to> .. fazer regressar"
+  - "<to> .. clube de origem"
 cut_short:
-  - "[rompe]|fim|cessação|revogação|interrupção|rescisão .. empréstimo|cedência"
+  - "[rompe]|cessação|revogação|interrupção|rescisão|fim_antecipado .. empréstimo|cedência"
 hired:
-  - "contrata|contratou|assina|assinou|ex"
+  - "contrata|contratou|contratado|assina|assinou|ex"
   - "anos depois"
+  - "chega .. emprestado|cedido"
