@@ -10,13 +10,12 @@ from itertools import groupby
 from pathlib import Path
 
 from mercato.engines.batches import Reader
-from mercato.evaluation.matching import same_claim, same_club
+from mercato.evaluation.matching import same_claim
 from mercato.evaluation.runner import corpus_sets
 from mercato.extraction import RuleReader
 from mercato.model import Claim, Document
 from mercato.model.schema import claim_to_schema
 from mercato.register import load_register
-from mercato.sources import document_from_text
 
 ROOT = Path(__file__).resolve().parents[1]
 PARTS = {"dev": ROOT / "retold" / "reports", "aside": ROOT / "retold" / "held_out" / "reports"}
@@ -46,16 +45,6 @@ def labelled(name: str, part: str, reader: Reader | None = None) -> Iterator[tup
         for label in labels:
             if claim := next((c for c in claims if same_claim(label, claim_to_schema(c))), None):
                 yield label, document, claim
-
-
-def made_up(name: str, reader: Reader) -> Iterator[tuple[Label, Document, Claim | None]]:
-    """The rows of a table in tests/extraction that holds its own texts, each with the move `to` its club, if read."""
-    with (ROOT / "tests" / "extraction" / name).open(encoding="utf-8") as file:
-        for label in csv.DictReader(file):
-            text = label["text"].replace(r"\n", "\n")
-            document = document_from_text(text, key="item", date=label["day"], language=label["language"])
-            moves = (claim for claim in reader.read(document) if claim.to and same_club(label["to"], claim.to.name))
-            yield label, document, next(moves, None)
 
 
 def print_shares(what: str, counts: Mapping[tuple[str, str], Counter[str]]) -> None:

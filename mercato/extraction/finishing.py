@@ -7,7 +7,6 @@ from dataclasses import replace
 from typing import TypeVar
 
 from mercato.extraction.citations.speakers import Speakers
-from mercato.extraction.deferrals import with_deferrals
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.returns import with_returns
@@ -34,8 +33,7 @@ def with_windows(
 ) -> list[Claim]:
     """The claims with their times, by the sentences as the rules have `read` them."""
     rows, events = [(one.row, one.marks) for one in read], [event for one in read for event in one.events]
-    dated = Dating(document, language, rows, events, seasons).dated(claims)
-    return with_deferrals(dated, document, language, read, seasons)
+    return Dating(document, language, rows, events, seasons).dated(claims)
 
 
 def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:

@@ -9,6 +9,7 @@ from datetime import date
 from typing import Literal, NamedTuple
 
 from mercato.extraction.assembly import READER_VERSION, Assembler
+from mercato.extraction.circumstances import Circumstances
 from mercato.extraction.citations.outlet_names import OutletNamer
 from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
@@ -118,6 +119,8 @@ class RuleReader:
         sure = (claim for claim in claims if claim.confidence is None or claim.confidence >= self.threshold)
         claims = unmixed(rules.conditions.finished(sure), rules.document, rules.language, read)
         claims = finished(claims, rules.document, rules.language, read, rules.terms.seasons)
+        if ruled.trace and self.judge and self.judge.circumstances:
+            claims = Circumstances(ruled.trace, claims).decided(self.judge.circumstances)
         return claims if rules.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:

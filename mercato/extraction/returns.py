@@ -1,4 +1,4 @@
-"""Which moves are returns from loan, where the text says so: `languages/<code>/returns.yaml`.
+"""Which moves are returns from loan, where a sentence says so: `languages/<code>/returns.yaml`.
 
 The same words tell of a return and of the move after it ("recalled from Hull and sent to Stoke"). So a sentence is
 looked at anew for each claim, with its names replaced by their parts in that claim.
@@ -6,23 +6,25 @@ looked at anew for each claim, with its names replaced by their parts in that cl
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from enum import StrEnum
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from itertools import product
+from typing import NamedTuple
 
-from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.signs import Signs, Word, load_signs, plain_words, signs_in
+from mercato.errors import DataFileError
+from mercato.extraction.grammar.language import Language, load_language, load_table
+from mercato.extraction.grammar.lexicon import Lexicon
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node
-from mercato.extraction.topics import by_player, clubs_in
 from mercato.model import AT_HAND, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span
 
 _TO, _FROM, _CLUB = "<to>", "<from>", "<club>"
 _HIM, _THEIRS, _PERSON = "<him>", "<theirs>", "<person>"
 _BEHIND = 2  # words behind a phrase that may name whose loan it was: "after his loan at Hull"
+_LONGEST, _MOST = 500, 12  # characters of a sentence, and sentences on one person: they bound the time on hostile input
 _OTHER_SIDE = {EvidenceRole.TO: EvidenceRole.FROM, EvidenceRole.FROM: EvidenceRole.TO}
 
 
@@ -33,101 +35,97 @@ class Sign(StrEnum):
     BACK = "back"
     LENT = "lent"
     UNLESS = "unless"
-    AWAY = "away"
-    HOME = "home"
-    CUT_SHORT = "cut_short"
-    HIRED = "hired"
+
+
+class Word(NamedTuple):
+    """Its characters, and how a table writes it."""
+
+    start: int
+    end: int
+    key: str
 
 
 @lru_cache(maxsize=16)
-def load_returns(code: str) -> Signs:
+def load_returns(code: str) -> Lexicon:
     """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong."""
-    return load_signs(code, "returns", Sign, {"him": [_HIM, _THEIRS]}, barred=(_TO, _FROM))
+    table = load_table(code, "returns", optional=True)
+    lists = {"him": [_HIM, _THEIRS], **table.pop("lists", {})}
+    lexicon = Lexicon({}, lists=lists, barred={_TO, _FROM, *load_language(code).negations})
+    for name, patterns in table.items():
+        try:
+            for pattern in patterns:
+                lexicon.add(pattern, Sign(name), name)
+        except ValueError as fault:
+            raise DataFileError(
+                f"extraction/languages/{code}/returns.yaml, entry {name!r}: {fault}; known keys: {', '.join(Sign)}"
+            ) from fault
+    return lexicon
 
 
 def with_returns(claims: list[Claim], document: Document, language: Language, read: Sequence[Reading]) -> list[Claim]:
-    """The claims, each return from loan marked as one. Its loan is over, and so not the form of this move."""
-    about = by_player(read)
-    return [_marked(claim, document, language, about[claim.person.name]) for claim in claims]
+    """The claims, each return from loan marked as one."""
+    naming: dict[str, list[Reading]] = {}
+    for reading in read:
+        if reading.row.end - reading.row.start <= _LONGEST:
+            for name in {one.being.name for node in reading.nodes.people for one in node.people if one.being}:
+                naming.setdefault(name, []).append(reading)
+    return [_marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST]) for claim in claims]
+
+
+def as_return(claim: Claim, words: Span) -> Claim:
+    """A move that some words tell as a return. Its loan is over, and so not the form of this move."""
+    kept = (one for one in claim.evidence if one.role is not EvidenceRole.DEAL)
+    return replace(claim, loan_return=True, deal=None, evidence=(*kept, Evidence(EvidenceRole.LOAN_RETURN, words)))
 
 
 def _marked(claim: Claim, document: Document, language: Language, read: Sequence[Reading]) -> Claim:
     is_bought = claim.fee is not None or claim.deal not in (None, Deal.LOAN)
     if claim.kind is not ClaimKind.MOVE or claim.role is not Role.PLAYER or is_bought:
         return claim
-    sentences = [_Sentence(claim, document, language, reading) for reading in read]
-    span = next(filter(None, (one.telling() for one in sentences)), None) or _told_apart(claim, sentences)
-    if span is None:
-        return claim
-    kept = (words for words in claim.evidence if words.role is not EvidenceRole.DEAL)
-    claim = replace(claim, loan_return=True, deal=None, evidence=(*kept, Evidence(EvidenceRole.LOAN_RETURN, span)))
-    return _turned(claim) if _is_to_borrower(claim, document, read) else claim
+    for reading in read:
+        if span := _telling(claim, document.text, language, reading):
+            claim = as_return(claim, span)
+            return _turned(claim) if _is_to_borrower(claim, document, reading) else claim
+    return claim
 
 
-def _told_apart(claim: Claim, sentences: Sequence[_Sentence]) -> Span | None:
-    """The words for a loan, where others have him go back. With no third club beside him, he goes to its lender."""
-    is_plain = claim.stage in AT_HAND and claim.from_ is not None and not claim.terms.length_years
-    if not is_plain or any(one.has_third_club() for one in sentences):
+def _telling(claim: Claim, text: str, language: Language, reading: Reading) -> Span | None:
+    """The words of a sentence that make the claim a return."""
+    if not any(_part(node, claim) in (_TO, _THEIRS) for node in reading.nodes):
         return None
+    words = _words(claim, text, language, reading)
+    found = _phrases(words, load_returns(language.code))
+    both = (range(min(a.start, b.start), max(a.stop, b.stop)) for a, b in product(found[Sign.BACK], found[Sign.LENT]))
+    # Who is only wanted back after a loan is as often wanted by a former club.
+    phrases = (*found[Sign.RETURN], *(both if claim.stage in AT_HAND else ()))
+    told = next((at for at in phrases if _is_his(at, words)), None)
+    if not told or rules_out(claim, text, language, reading):
+        return None
+    start, end = words[told[0]].start, words[told[-1]].end
+    return Span(start, end, text[start:end])
 
-    def told(*signs: Sign) -> Span | None:
-        return next((span for one in sentences for sign in signs for span in one.spans(sign)), None)
 
-    span = (told(Sign.BACK, Sign.HOME) and told(Sign.AWAY)) or (told(Sign.BACK) and told(Sign.CUT_SHORT))
-    return span if span and not any(one.has(Sign.UNLESS) or one.has(Sign.HIRED) for one in sentences) else None
+def rules_out(claim: Claim, text: str, language: Language, reading: Reading) -> bool:
+    """Whether a sentence speaks against a return, be it within a name's phrase: "former club Leeds"."""
+    ways = _words(claim, text, language, reading), list(_plain(text, reading.row.start, reading.row.end, language))
+    return any(_phrases(words, load_returns(language.code))[Sign.UNLESS] for words in ways)
 
 
-class _Sentence:
-    """One as it stands to a claim."""
+def _words(claim: Claim, text: str, language: Language, reading: Reading) -> list[Word]:
+    names = sorted(Word(node.start, node.end, key) for node in reading.nodes if (key := _part(node, claim)))
+    words, reached = [], reading.row.start
+    for name in (*names, Word(reading.row.end, reading.row.end, ".")):
+        words += [*_plain(text, reached, name.start, language), name]
+        reached = max(reached, name.end)
+    return words
 
-    def __init__(self, claim: Claim, document: Document, language: Language, reading: Reading) -> None:
-        self._claim, self._document, self._language, self._reading = claim, document, language, reading
-        self._table = load_returns(language.code)
-        self._names = sorted(Word(node.start, node.end, key) for node in reading.nodes if (key := _part(node, claim)))
 
-    def telling(self) -> Span | None:
-        """The words by which it alone makes the claim a return."""
-        if not any(name.key in (_TO, _THEIRS) for name in self._names):
-            return None
-        pairs = product(self._signs[Sign.BACK], self._signs[Sign.LENT])
-        both = (range(min(a.start, b.start), max(a.stop, b.stop)) for a, b in pairs)
-        # Who is only wanted back after a loan is as often wanted by a former club.
-        phrases = (*self._signs[Sign.RETURN], *(both if self._claim.stage in AT_HAND else ()))
-        told = next((at for at in phrases if _is_his(at, self._words, unnamed=_PERSON)), None)
-        return self._span(told) if told and not self.has(Sign.UNLESS) else None
-
-    def spans(self, sign: Sign) -> list[Span]:
-        """The phrases of a sign that are said of the claim's person."""
-        return [self._span(at) for at in self._signs[sign] if _is_his(at, self._words, unnamed=_HIM)]
-
-    def has(self, sign: Sign) -> bool:
-        """Whether a sign stands anywhere in it, be it as part of a name's phrase: "former club Leeds"."""
-        row = self._reading.row
-        return bool(self._signs[sign] or signs_in(self._plain(row.start, row.end), self._table)[sign])
-
-    def has_third_club(self) -> bool:
-        """Whether it names another club than the two of the claim."""
-        row = self._reading.row
-        return not clubs_in(self._reading, row.start, row.end) <= {self._claim.to, self._claim.from_}
-
-    @cached_property
-    def _words(self) -> list[Word]:
-        row = self._reading.row
-        words, reached = [], row.start
-        for name in (*self._names, Word(row.end, row.end, ".")):
-            words += [*self._plain(reached, name.start), name]
-            reached = max(reached, name.end)
-        return words
-
-    @cached_property
-    def _signs(self) -> dict[str, list[range]]:
-        return signs_in(self._words, self._table)
-
-    def _plain(self, start: int, end: int) -> list[Word]:
-        return list(plain_words(self._document.text, start, end, self._language))
-
-    def _span(self, at: range) -> Span:
-        return self._document.span(self._words[at[0]].start, self._words[at[-1]].end)
+def _plain(text: str, start: int, end: int, language: Language) -> Iterator[Word]:
+    """The words without articles and commas."""
+    for word in language.tokens.finditer(text, start, end):
+        key = word[0].lower().replace("’", "'")
+        if key != "," and (key not in language.articles or key in language.negations):
+            yield Word(*word.span(), key)
 
 
 def _part(node: Node, claim: Claim) -> str:
@@ -147,18 +145,28 @@ def _side(club: ClubName, claim: Claim) -> str:
     return _CLUB if club.is_national else {claim.from_: _FROM, claim.to: _TO}.get(club_ref(club), _CLUB)
 
 
-def _is_his(at: range, words: Sequence[Word], unnamed: str) -> bool:
-    """Whether some words are said of the claim's person, and of no third club; of `unnamed` where nobody is named."""
+def _phrases(words: Sequence[Word], lexicon: Lexicon) -> dict[str, list[range]]:
+    keys = [word.key for word in words]
+    found: dict[str, list[range]] = {sign: [] for sign in Sign}
+    for at, key in enumerate(keys):
+        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
+            for entry in match[1]:
+                found[entry.name].append(range(at, match[0]))
+    return found
+
+
+def _is_his(at: range, words: Sequence[Word]) -> bool:
+    """Whether some words are said of the claim's person, and of no third club."""
     keys = [word.key for word in words]
     if _PERSON in keys[at.start : at.stop] or _CLUB in keys[at.start : at.stop + _BEHIND]:
         return False
     around = (*reversed(keys[: at.stop]), *keys[at.stop :])
-    return next((key for key in around if key in (_HIM, _THEIRS, _PERSON)), unnamed) != _PERSON
+    return next((key for key in around if key in (_HIM, _THEIRS, _PERSON)), _PERSON) != _PERSON
 
 
-def _is_to_borrower(claim: Claim, document: Document, read: Sequence[Reading]) -> bool:
+def _is_to_borrower(claim: Claim, document: Document, reading: Reading) -> bool:
     """Whether the register has the loan the other way round: "Hull's striker" is what owner and borrower call him."""
-    beings = (one.being for reading in read for node in reading.nodes.people for one in node.people if one.being)
+    beings = (one.being for node in reading.nodes.people for one in node.people if one.being)
     person = next((being.person for being in beings if being.ref == claim.person), None)
     if not (person and document.published and claim.to and claim.from_):
         return False

@@ -68,6 +68,7 @@ def test_it_runs_in_an_empty_folder_and_leaves_it_empty(tmp_path: Path) -> None:
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.long
 def test_json_gives_one_row_an_entry_with_its_evidence_and_a_limit_takes_the_newest(tmp_path: Path) -> None:
     ran, limited = run("--json", folder=tmp_path), run("--json", "--limit", "3", folder=tmp_path)
     assert ran.returncode == 0
@@ -188,7 +189,7 @@ def test_a_long_sentence_is_cut_at_words_round_its_trigger() -> None:
     assert shown.split()[0] in ("many", "words")
 
 
-@pytest.mark.parametrize("columns", [80, 200])
+@pytest.mark.parametrize("columns", [80, pytest.param(200, marks=pytest.mark.long)])
 def test_on_a_terminal_it_fits_the_width(columns: int, tmp_path: Path) -> None:
     """A real terminal of that many columns: no line is longer, colours are there, letters are whole."""
     shown = in_terminal(columns, tmp_path)

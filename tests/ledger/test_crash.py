@@ -39,6 +39,7 @@ def numbered(number: int) -> tuple:
     return made, [claim(made), claim(made, "Mike Maignan")]
 
 
+@pytest.mark.long
 def test_twenty_kills_lose_no_acknowledged_document(tmp_path: Path) -> None:
     path, chance = tmp_path / "ledger.sqlite", random.Random(20250609)
     acknowledged: list[int] = []

@@ -30,6 +30,7 @@ from mercato.model import Claim, ClaimKind, Document
 
 SHIPPED = Path(str(files("mercato"))) / "extraction" / "learned"
 RECORD = "record.json"
+CIRCUMSTANCES_FILE = "circumstances.npz"
 RULES_ALONE = "none"
 LONGEST = 40_000
 """Characters of the longest text that the network reads; the rules decide alone about a longer one."""
@@ -49,6 +50,7 @@ class Judge:
 
     Without a model of `terms` a claim keeps the wage and the like that the rules have given it. Without one of
     `conditions` the networks alone say what it hangs on, and without one of `briefs` their scores stand as they are.
+    That of `circumstances` is asked by the reader, once the rules have dated the claims.
     """
 
     ensemble: Ensemble
@@ -56,6 +58,7 @@ class Judge:
     terms: TermModel | None = None
     conditions: LinearModel | None = None
     briefs: LinearModel | None = None
+    circumstances: LinearModel | None = None
 
     def judged(self, proposals: Sequence[Proposal], least: float = 0.0) -> Iterator[list[Claim]]:
         """The claims of each document in the order of the text, each with the chance that it is what the text says.
@@ -109,14 +112,14 @@ class Judge:
 
 
 def load_judge(folder: Path) -> Judge:
-    """The judge of a folder's fitted networks, with its models of terms and conditions or else the shipped ones.
+    """The judge of a folder's fitted networks, with its linear models or else the shipped ones.
 
     A model of briefs fits only the networks that it lies beside. Raises DataFileError where a file can't be read.
     """
     ensemble, record = load_ensemble(folder), folder / RECORD
-    terms, conditions = (
+    terms, conditions, circumstances = (
         load_linear_model((folder if (folder / name).exists() else SHIPPED) / name)
-        for name in (TERMS_FILE, CONDITIONS_FILE)
+        for name in (TERMS_FILE, CONDITIONS_FILE, CIRCUMSTANCES_FILE)
     )
     try:
         data = json.loads(record.read_text(encoding="utf-8"))
@@ -126,7 +129,7 @@ def load_judge(folder: Path) -> Judge:
             f"{record}: not the record of a network ({fault}). Write one with `mercato train-network --write`."
         ) from fault
     briefs = load_linear_model(folder / BRIEFS_FILE, (COLUMNS,)) if (folder / BRIEFS_FILE).exists() else None
-    return Judge(ensemble, fitted, TermModel(terms), conditions, briefs)
+    return Judge(ensemble, fitted, TermModel(terms), conditions, briefs, circumstances)
 
 
 def chosen_judge() -> Judge | None:

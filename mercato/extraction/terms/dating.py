@@ -80,9 +80,11 @@ class Dating:
         self._times = StepTimes(document, language, read, seasons)
         self._arrivals = Arrivals(document.text, language, events, self._times)
         self._at_expiry = any_of(language.words.get("at_expiry", frozenset()))
+        self._for_now = any_of(language.words.get("for_now", frozenset()))
         self._persisting = any_of(language.words.get("persisting", frozenset()))
         self._pre_contract = any_of(language.words.get("pre_contract", frozenset()))
         self._preceding: frozenset[str] = language.words.get("preceding", frozenset())
+        self._conjunctions: frozenset[str] = language.words["conjunctions"]
         self._relatives: frozenset[str] = language.words["relatives"]
         self._named: dict[str, list[int]] = defaultdict(list)
         for item in (item for row, _ in read for item in row.items):
@@ -106,7 +108,7 @@ class Dating:
         contracted = {claim.person.name for claim in claims if claim.kind is ClaimKind.CONTRACT}
         dated = []
         for claim, found in zip(claims, own, strict=True):
-            when = found.timing if found else None
+            when = found.timing if found else self._not_now(claim, day)
             if when is None and _is_open(claim):
                 name = claim.person.name
                 when = ends[name] if claim.deal is Deal.FREE and name in ends else ahead.get(name)
@@ -117,6 +119,12 @@ class Dating:
                     when = ends.get(claim.person.name)
             dated.append(claim if claim.when else with_time(claim, when))
         return dated
+
+    def _not_now(self, claim: Claim, day: date) -> Timing | None:
+        """ "will not sign him this month" says nothing of the summer."""
+        is_off = day.month == 1 and claim.kind is ClaimKind.MOVE and claim.stage in (Stage.DENIED, Stage.WITHDRAWN)
+        words = self._in_step(self._for_now, claim) if is_off else None
+        return self._timing(*words, f"{day.year}-winter") if words else None
 
     def _next_expiry(self, claim: Claim, day: date) -> Timing | None:
         """The summer ahead for a pre-contract, and from the autumn to January for "when his contract ends"."""
@@ -130,8 +138,11 @@ class Dating:
         """Where such words stand in the clause of a step that costs no fee and has not failed."""
         if claim.deal not in (None, Deal.FREE) or claim.stage in _FAILED:
             return None
+        return self._in_step(ahead, claim)
+
+    def _in_step(self, sought: re.Pattern[str], claim: Claim) -> tuple[int, int] | None:
         clauses = (self._clause(e.span) for e in claim.evidence if e.role in STEP_ROLES)
-        words = next(filter(None, (ahead.search(self._document.text, *clause) for clause in clauses)), None)
+        words = next(filter(None, (sought.search(self._document.text, *clause) for clause in clauses)), None)
         return words.span() if words else None
 
     def _clause(self, words: Span) -> tuple[int, int]:
@@ -153,7 +164,8 @@ class Dating:
         is_signed = claim.kind is ClaimKind.MOVE and claim.stage is Stage.DONE and claim.deal not in LOANS
         if is_signed and not behind and not (found and all(found)):
             relative = (told for told in beside if self._times.tells_arrival(told.stretch) and not ahead)
-            return self._coming((*relative, *self._arrivals.of(claim)), claim, day)
+            aim = ahead if ahead and self._is_aim(ahead.timing) else None
+            return self._coming((*relative, *self._arrivals.of(claim)), claim, day) or aim
         if claim.stage in _OVER:
             if all(found):
                 return behind or ahead
@@ -171,6 +183,13 @@ class Dating:
         near = next((one for one in nearby if one and not one.behind and one.timing.window), None)
         stretches = (self._times.at(place) for place in places)
         return near and near._replace(in_passing=all(t and t.stretch.opener in self._relatives for t in stretches))
+
+    def _is_aim(self, timing: Timing) -> bool:
+        """Who is signed "for next season" is so, though that is not told each time. Not "for this and for next"."""
+        if (words := timing.span) is None:
+            return False
+        lead = self._document.text[self._times.row(words.start).start : words.start].split()[-2:]
+        return self._times.is_aim(Time(words.start, words.end)) and self._conjunctions.isdisjoint(lead)
 
     def _coming(self, stretches: Iterable[TimedStretch], claim: Claim, day: date) -> _Dated | None:
         found = (self._of(told, claim, day) for told in stretches)
@@ -360,5 +379,4 @@ def with_time(claim: Claim, when: Timing | None) -> Claim:
     """The claim with a time and the words for it; as it is where there are none."""
     if when is None or when.span is None:
         return claim
-    kept = (words for words in claim.evidence if words.role is not EvidenceRole.WHEN)
-    return replace(claim, when=when, evidence=(*kept, Evidence(EvidenceRole.WHEN, when.span)))
+    return replace(claim, when=when, evidence=(*claim.evidence, Evidence(EvidenceRole.WHEN, when.span)))

@@ -72,6 +72,9 @@ COMMANDS: dict[str, LazyCommand] = {
     "train-terms": LazyCommand(f"{_HERE}.train_terms", "train_terms", "Fit how wages and contracts are read."),
     "train-briefs": LazyCommand(f"{_HERE}.train_briefs", "train_briefs", "Fit how headlines and leads are read."),
     "train-conditions": LazyCommand(f"{_HERE}.train_conditions", "train_conditions", "Fit how conditions are read."),
+    "train-circumstances": LazyCommand(
+        f"{_HERE}.train_circumstances", "train_circumstances", "Fit how summer deals and recalls are read."
+    ),
     "ledger": LazyCommand(f"{_HERE}.ledger", "ledger", "Copy, back up, restore and upgrade ledgers."),
     "doctor": LazyCommand(f"{_HERE}.doctor", "doctor", "Check this installation and the ledger; say what to do."),
 }

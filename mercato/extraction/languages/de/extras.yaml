@@ -131,5 +131,6 @@ arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechsel
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["derselben zeitung", "dieselbe zeitung", "dasselbe blatt", "demselben blatt", "dasselbe portal", "demselben portal", "im blick", "in die welt", "halbe welt", "ganze welt", "korrektur", "richtigstellung", "aktualisierung", "analyse", "kommentar", "überblick", "zusammenfassung", "erste wahl", "zweite wahl", "die wahl", "der welt", "die welt des", "aller welt", "blick auf", "ersten blick", "im bild", "anderes bild", "klares bild", "ein bild", "das bild ist", "im spiegel der", "der kicker wechselt", "der kicker wechselte", "der kicker unterschreibt", "der kicker unterschrieb", "der kicker verlässt", "der kicker verlängert", "der kicker spielte", "der kicker kehrt", "jährige kicker", "jährigen kicker", "jähriger kicker", "junge kicker", "jungen kicker", "talentierte kicker", "talentierten kicker", "einen kicker"]
 durations:
+  for_now: ["sofort", "sofortigen", "sofortige", "vorzeitig", "vorzeitigen", "vorerst"]
   ending: ["ende*", "läuft", "lauf*", "ausläuft", "auslauf*", "abläuft", "ablauf*", "rest*", "zurück*", "rückkehr*", "gültig*", "datiert*", "befristet*", "leihende"]
   lending: ["*leih*", "*lieh*", "*borg*", "*park*", "spielpraxis"]

@@ -165,6 +165,8 @@ arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "paid", "lo
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["sky bet", "arbitration for sport", "correction", "clarification", "analysis", "recap", "opinion", "comment", "explained", "verdict", "briefing", "summary", "reminder", "as reported", "as revealed", "as confirmed", "as detailed", "goal machine", "times are", "rumour mill", "rumor mill", "rumour reel", "rumour roundup", "rumor roundup", "rumour round-up", "paper chase", "paper round"]
 durations:
+  # What limits a denial or a withdrawal of January to that window.
+  for_now: ["this month", "this window", "mid-season", "immediate", "immediately", "early", "for now", "before the deadline"]
   # Without one of these or of `until_words` beside it, no loan ends at a time. "*" is any letters.
   ending: ["end*", "expir*", "run*", "ran", "lasts", "lasting", "laps*", "finish*", "conclu*", "remainder", "rest", "return*", "back at", "back to", "due back", "rejoin*", "til", "is up", "extend*"]
   # Without one of these, a length or an end, a time alone makes no move a loan.

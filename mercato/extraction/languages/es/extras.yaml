@@ -141,6 +141,7 @@ arrivals: ["llegó", "llegado", "llegada", "fichado", "fichó", "costó", "compr
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["corrección", "rectificación", "actualización", "aclaración", "análisis", "resumen", "del mundo", "relevo en", "relevo de", "relevo para", "relevo generacional", "marca diferencias", "marca goles"]
 durations:
+  for_now: ["este mes", "en este mercado", "por ahora", "de momento", "inmediato", "inmediata"]
   ending: ["acab*", "termin*", "finali*", "venc*", "expir*", "caduc*", "conclu*", "extin*", "rest*", "qued*", "volver*", "vuel*", "regres*", "retorn*", "de aquí a"]
   lending: ["ced*", "cesi*", "prest*", "présta*", "alquil*"]
   starting: ["desde"]

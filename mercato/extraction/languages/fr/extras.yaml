@@ -139,5 +139,6 @@ arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée"
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["rectificatif", "correction", "précision", "analyse", "récapitulatif", "décryptage", "du monde", "equipe de france"]
 durations:
+  for_now: ["ce mois-ci", "immédiat", "immédiate", "tout de suite", "pour l'instant"]
   ending: ["fin", "fini*", "expir*", "termin*", "achèv*", "achev*", "échéance", "court", "courant", "rest*", "retour*", "revien*"]
   lending: ["*prêt*", "disposition"]

@@ -138,6 +138,7 @@ birthdays: ["compirà", "compie", "compleanno"]
 arrivals: ["arrivato", "arrivata", "acquistato", "acquistata", "preso", "prelevato", "pagato", "pagata", "costato", "costata", "comprato", "approdato", "sbarcato", "arrivò", "costò", "prestato"]
 no_outlets: ["rettifica", "correzione", "aggiornamento", "precisazione", "analisi", "riepilogo", "editoriale"]
 durations:
+  for_now: ["subito", "adesso", "per ora", "in questa sessione", "in anticipo"]
   ending: ["scad*", "termin*", "fini*", "conclu*", "dur*", "resto", "torn*", "rientr*", "ritorn*", "valid*", "da qui"]
   lending: ["prestit*", "presta*", "preste*", "temporane*", "parchegg*", "gira*", "riscatt*"]
   starting: ["da", "dal", "dall'"]

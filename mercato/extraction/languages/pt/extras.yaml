@@ -139,5 +139,6 @@ arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou"
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["correção", "retificação", "atualização", "esclarecimento", "análise", "resumo", "do mundo", "boletim informativo diário"]
 durations:
+  for_now: ["este mês", "nesta janela", "neste mercado", "para já", "imediato", "imediata"]
   ending: ["acab*", "termin*", "término", "venc*", "expir*", "caduc*", "find*", "encerr*", "rest*", "volt*", "regress*", "retorn*", "válid*"]
   lending: ["emprest*", "emprést*", "ced*", "cessão", "rodar"]
