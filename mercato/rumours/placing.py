@@ -192,14 +192,13 @@ def _place_ends(story: Sequence[Trail], found: dict[int, str]) -> None:
             window = found[later[-1].number]
             if order(window) > order(trail.window) and trail.window not in told_for and _answers(trail, later):
                 found[trail.number] = window
-        is_later = (trail.timed and trail.early) or order(found[trail.number]) > order(trail.window)
-        if not is_later:
-            later = []
-            told_for.add(trail.window)
-        else:
-            if _is_dated_deal(trail):
-                told_for.clear()  # the talks have led to it
+        if _is_dated_deal(trail):
+            told_for.clear()  # the talks have led to it
+        told_for.add(found[trail.number])
+        if (trail.timed and trail.early) or order(found[trail.number]) > order(trail.window):
             later.append(trail)
+        else:
+            later = []
 
 
 def _answers(trail: Trail, later: Sequence[Trail]) -> bool:

@@ -66,6 +66,10 @@ STORIES: dict[str, tuple[list[Told], dict[str, int]]] = {
         BOTH,
     ),
     "a prompt denial in an open window": ([WANTED, ("2025-01-11", "Bild", step("denied"))], {"2025-summer": 2}),
+    "a denial in it beside the autumn's story for January": (
+        [("2024-12-10", "AS", step("talks", when=JANUARY)), WANTED, ("2025-01-11", "Bild", step("denied"))],
+        {"2025-summer": 1, "2025-winter": 2},
+    ),
     "a denial weeks later in it": ([WANTED, ("2025-01-28", "Bild", step("denied"))], BOTH),
     "a pre-contract falls through": ([AGREED, ("2025-01-28", "Bild", step("withdrawn"))], {"2025-summer": 2}),
     "it is not brought forward": ([AGREED, ("2025-01-28", "Bild", step("withdrawn", when=JANUARY))], BOTH),
