@@ -32,6 +32,8 @@ from mercato.extraction.terms.dating import STEP_ROLES, with_time
 from mercato.model import AT_HAND, LADDER, LOANS, Claim, ClaimKind, Deal, EvidenceRole, Role, Span, Timing
 
 ZONE_BITS = 3
+MOST_DEALS = 20
+"""That are weighed in one text; about later ones the rules decide alone."""
 _MONTHS = (10, 11, 12, 1)  # in which a move without a time is taken for the winter's, and "the summer" lies ahead
 _BESIDE, _AROUND = 6, 2  # words on either side of a cue, and sentences on either side of its own
 _QUOTED = 4  # words on either side of a cue
@@ -105,7 +107,9 @@ class Circumstances:
             words = told(claim, Circumstance.SUMMER)
             return with_time(claim, Timing(words.text, self.summer, None, words)) if words else claim
 
-        return list(map(marked, self._claims))
+        deals = (one.id for one in self._claims if one.kind is ClaimKind.MOVE and one.stage in AT_HAND)
+        weighed = set(islice(deals, MOST_DEALS))
+        return [marked(one) if one.id in weighed else one for one in self._claims]
 
     def cues(self, claim: Claim, asked: Circumstance) -> Iterator[Cue]:
         """The words that may tell a circumstance of a claim; none where it can't be so, nor in a lone sentence."""

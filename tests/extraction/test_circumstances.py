@@ -89,3 +89,10 @@ def test_it_holds_from_the_autumn_on(day: str, window: str | None) -> None:
 def test_a_move_that_is_ruled_out_for_now_is_so_for_the_winter_alone(limit: str, window: str | None) -> None:
     when = move(f"Stoke will not sign Hull striker Tom Ashby{limit}.").when
     assert (when and when.window) == window
+
+
+def test_of_endless_deals_only_the_first_are_weighed(monkeypatch: pytest.MonkeyPatch) -> None:
+    text = "Leeds have signed Ben Orton.\n\n" + LATER[0][1]
+    assert move(text).when
+    monkeypatch.setattr("mercato.extraction.circumstances.MOST_DEALS", 1)
+    assert move(text).when is None
