@@ -15,6 +15,7 @@ from mercato.extraction.confidence import Confidence, chosen, least
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.drafter import Drafter, cap, targets
 from mercato.extraction.drafts.opinions import without_opinions
+from mercato.extraction.drafts.outcomes import settle_outcomes
 from mercato.extraction.finishing import finished, in_known_money
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
@@ -186,6 +187,7 @@ class RuleReader:
                 resolver.headlined.extend(b for b in local if resolver.is_player(b))
             elif row.block != rows[number - 1].block:
                 drafter.open_paragraph()
+            settle_outcomes(nodes, events)
             found = drafter.drafts(events, local, _continued(nodes), targets(nodes, number))
             found, is_opinion = without_opinions(nodes, found, language.words.get("opinion", frozenset()))
             if chunker.order is not None:

@@ -28,11 +28,10 @@ class Drafter(Participants, Outcomes):
         continued: list[tuple[Being, Offsets]] | None = None,
         targeted: Iterable[Draft] = (),
     ) -> list[Draft]:
-        """The drafts of one sentence's events; `local` are the people that the sentence names, in order.
+        """The drafts of one sentence's events, after `settle_outcomes`; `local` are the people that it names.
 
         `continued` are the people of a sentence that goes on with a list ("The list includes A and B").
         """
-        self._settle_outcomes(events)
         self.taken = {id(being): event for event in reversed(events) for being, _ in event.people}
         self.capped = self.capped or any(e.entry.get("caps") for e in events)
         found: list[Draft] = list(targeted)

@@ -7,7 +7,8 @@ from itertools import pairwise
 
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.drafts.frame_rules import OPEN_STEPS, PULLS, REFUSABLE, FrameRules
-from mercato.extraction.steps.event import Club, Event
+from mercato.extraction.phrases.nodes import Node
+from mercato.extraction.steps.event import FINITE, Club, Event, is_signing
 from mercato.model import LADDER, ClaimKind, EvidenceRole, Stage
 
 
@@ -52,42 +53,43 @@ class Outcomes(FrameRules):
             for club in suitors:
                 yield self._draft(event, ClaimKind.MOVE, draft.being, person, club, Stage.REJECTED)
 
-    def _settle_outcomes(self, events: list[Event]) -> None:
-        """ "a bid was rejected by", "his move to X collapsed": the outcome belongs to the step before it."""
-        for before, event in pairwise(events):
-            if event.governors or event.stage is None:
-                continue
-            if (
-                event.frame == "reject"
-                and (event.passive or event.entry.form in ("pp", "past"))
-                and before.frame in REFUSABLE
-            ):
-                before.stage = Stage.REJECTED
-                before.sellers.extend(_refusers(before, event))
-                event.frame = "none"
-            elif (
-                event.frame == "withdraw"
-                and all(being in [b for b, _ in before.people] for being, _ in event.people)
-                and before.frame in ("join", "acquire", "agree", "talks")
-                and event.entry.form in ("past", "pp")
-            ):
-                before.stage = Stage.WITHDRAWN
-                event.frame = "none"
-            elif event.frame == "accept" and event.passive and before.frame == "bid" and not event.people:
-                before.stage = event.stage  # "a bid from Spurs has been accepted"
-                event.frame = "none"
-            elif event.frame == "deny" and before.frame in PULLS and event.entry.get("noun"):
-                before.stage = event.stage  # "reports linking X with Spurs are wide of the mark"
-                event.frame = "none"
-            elif before.frame == "deny" and before.at < event.at and before.entry.get("clause"):
-                event.stage = before.stage  # "has denied that Spurs are after X"
-                before.frame = "none"
-            elif event.frame == "settled" and before.frame in OPEN_STEPS and event.unreached:
-                before.stage, before.unreached = Stage.INTEREST, event.unreached  # "the move is not done"
-            elif event.frame in ("collapse", "settled") and before.frame in OPEN_STEPS and not event.negated:
-                agreed = event.stage is Stage.DONE and any(e.frame == "agree" and e.at < before.at for e in events)
-                before.stage = Stage.AGREED if agreed else event.stage
-                event.frame = "none"
+
+def settle_outcomes(nodes: list[Node], events: list[Event]) -> None:
+    """ "a bid was rejected by", "his move to X collapsed": the outcome belongs to the step before it."""
+    for before, event in pairwise(events):
+        if event.governors or event.stage is None or _is_beside_a_signing(before, event, nodes):
+            continue
+        if (
+            event.frame == "reject"
+            and (event.passive or event.entry.form in ("pp", "past"))
+            and before.frame in REFUSABLE
+        ):
+            before.stage = Stage.REJECTED
+            before.sellers.extend(_refusers(before, event))
+            event.frame = "none"
+        elif (
+            event.frame == "withdraw"
+            and all(being in [b for b, _ in before.people] for being, _ in event.people)
+            and before.frame in ("join", "acquire", "agree", "talks")
+            and event.entry.form in ("past", "pp")
+        ):
+            before.stage = Stage.WITHDRAWN
+            event.frame = "none"
+        elif event.frame == "accept" and event.passive and before.frame == "bid" and not event.people:
+            before.stage = event.stage  # "a bid from Spurs has been accepted"
+            event.frame = "none"
+        elif event.frame == "deny" and before.frame in PULLS and event.entry.get("noun"):
+            before.stage = event.stage  # "reports linking X with Spurs are wide of the mark"
+            event.frame = "none"
+        elif before.frame == "deny" and before.at < event.at and before.entry.get("clause"):
+            event.stage = before.stage  # "has denied that Spurs are after X"
+            before.frame = "none"
+        elif event.frame == "settled" and before.frame in OPEN_STEPS and event.unreached:
+            before.stage, before.unreached = Stage.INTEREST, event.unreached  # "the move is not done"
+        elif event.frame in ("collapse", "settled") and before.frame in OPEN_STEPS and not event.negated:
+            agreed = event.stage is Stage.DONE and any(e.frame == "agree" and e.at < before.at for e in events)
+            before.stage = Stage.AGREED if agreed else event.stage
+            event.frame = "none"
 
 
 def without_renewed(found: list[Draft]) -> list[Draft]:
@@ -98,6 +100,12 @@ def without_renewed(found: list[Draft]) -> list[Draft]:
         if d.kind is not ClaimKind.MOVE or d.event is None or d.club is None
         or d.event.frame not in ("agree", "talks") or (id(d.being), d.club.key) not in renewed
     ]  # fmt: skip
+
+
+def _is_beside_a_signing(before: Event, event: Event, nodes: list[Node]) -> bool:
+    """ "signed for Leeds, who rejected him as a boy": such a clause, or his words behind a colon, undo nothing."""
+    is_apart = any(node.has("relatives") or node.key == ":" for node in nodes[before.at : event.at])
+    return is_apart and event.frame in ("reject", "withdraw") and is_signing(before) and before.entry.form in FINITE
 
 
 def _refusers(before: Event, event: Event) -> Iterator[Club]:

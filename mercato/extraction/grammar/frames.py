@@ -57,5 +57,7 @@ FRAMES: dict[str, Frame] = {
     "settled": Frame(),
     "collapse": Frame(),
 }
+ENDING = frozenset({"reject", "withdraw", "collapse", "deny"})
+"""The frames by which a move is off."""
 STAYING = frozenset({"renew", "stay", "keep"})
 """The frames of somebody's staying with his club."""

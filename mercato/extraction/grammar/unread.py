@@ -1,7 +1,8 @@
 """Words that are better left unread where they stand: "a fee close to £12m" brings no deal close.
 
 `languages/<code>/unread.txt` has one phrase on each line, with those words in brackets: `fee|sum (close to) <money>`.
-"a|b" is either word, `_` joins the words of one choice, and a phrase may end in `<money>` or `<date>`.
+"a|b" is either word, `_` joins the words of one choice, and a phrase may end in `<money>`, `<date>`, or `<end>`
+for a mark or the end of the sentence.
 """
 
 from __future__ import annotations
@@ -15,7 +16,8 @@ from mercato.extraction.grammar.items import Item
 from mercato.extraction.grammar.tokens import Offsets, one_of
 from mercato.model.languages import language_folders
 
-_LINE = re.compile(r"(?:([^()<>]+) )?\(([^()<>]+)\)(?: ([^()<>]+))?(?: (<money>|<date>))?")
+_LINE = re.compile(r"(?:([^()<>]+) )?\(([^()<>]+)\)(?: ([^()<>]+))?(?: (<money>|<date>)|( <end>))?")
+_END = r"(?= ?(?:[.,;:!]|$))"
 _WORD = re.compile(r"\w+")
 
 
@@ -30,8 +32,9 @@ class Unread:
                 continue
             if (parts := _LINE.fullmatch(line)) is None:
                 raise DataFileError(f"{name}:{number}: not `words (unread words) words`, as in `(close to) <money>`.")
-            before, unread, behind, figure = parts.groups()
-            pattern = re.compile(f"{_pattern(before)}({_pattern(unread)}){_pattern(behind)}", re.IGNORECASE)
+            before, unread, behind, figure, ends = parts.groups()
+            closing = _pattern(behind) + (_END if ends else "")
+            pattern = re.compile(f"{_pattern(before)}({_pattern(unread)}){closing}", re.IGNORECASE)
             for first in {re.split(r"[\W_]", choice)[0] for choice in (before or unread).split()[0].split("|")}:
                 self._by_first_word.setdefault(first, []).append((pattern, figure))
 

@@ -16,25 +16,20 @@ from mercato.extraction.drafts.opinions import WISHES
 from mercato.extraction.learned.add_ons import with_add_ons
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.citing import CITED_TOO, Citing
-from mercato.extraction.learned.conjuncts import align_conjuncts
-from mercato.extraction.learned.ellipses import fill_ellipses
+from mercato.extraction.learned.corrections import correct
 from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
 from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.hanging import Hanging
-from mercato.extraction.learned.landmarks import settle_landmarks
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.linear import LinearModel
 from mercato.extraction.learned.no_sources import is_no_source
 from mercato.extraction.learned.odds import Odds
-from mercato.extraction.learned.offices import settle_offices
-from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.parts import Parts
 from mercato.extraction.learned.purchases import DEAL_OF, purchases_of
 from mercato.extraction.learned.qualifiers import Qualifiers
-from mercato.extraction.learned.respective import align_parallels
 from mercato.extraction.learned.stage_words import StageWords
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.vetoes import Vetoes
@@ -101,11 +96,7 @@ class Decisions:
         self._odds = Odds(found, wordings, scores)
         self._claimed, self._home = self._odds.claimed, self._odds.home
         self._parts = Parts(self._odds, wordings)
-        for settle in (settle_owners, settle_offices, settle_landmarks):
-            settle(self._odds, wordings)
-        align_conjuncts(self._odds)
-        align_parallels(self._odds)
-        fill_ellipses(self._odds, wordings)
+        correct(self._odds, wordings)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
         self._citing = Citing(found, likely)
         self._qualifiers = Qualifiers(found, wordings, likely)

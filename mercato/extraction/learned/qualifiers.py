@@ -14,10 +14,9 @@ from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading, Trace
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.names import ClubName
-from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, Node
+from mercato.extraction.phrases.nodes import PARTING_WORDS, Node, parts_clauses
 from mercato.model import ENDS, STEP_KINDS, Money, Stage
 
-_PARTING = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 _ALIVE = ("undenied", "end_denied")
 _LASTING = frozenset(
     {("bid", Stage.BID), ("agree", Stage.ADVANCED), ("reject", Stage.REJECTED), ("withdraw", Stage.WITHDRAWN)}
@@ -154,7 +153,7 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
 
 def _ends_at(stage: Stage, told: Reading) -> bool:
     """Whether a sentence's last clause tells of the stage: "that is not the case" may be said of an injury."""
-    start = max((node.start for node in told.nodes if not node.categories.isdisjoint(_PARTING)), default=0)
+    start = max((node.start for node in told.nodes if not node.categories.isdisjoint(PARTING_WORDS)), default=0)
     return any(event.span[0] >= start and event.stage is stage for event in told.events)
 
 
@@ -182,7 +181,7 @@ def _has_other_date(wording: Wording, sentence: Reading) -> bool:
 
 def _clause(wording: Wording, sentence: Reading) -> tuple[Node | None, int, int]:
     """What opens the clause of some words, and its characters."""
-    parting = [n for n in sentence.nodes if n.key in CLAUSE_MARKS or not n.categories.isdisjoint(_PARTING)]
+    parting = list(filter(parts_clauses, sentence.nodes))
     opener = next((node for node in reversed(parting) if node.start <= wording.start), None)
     end = next((node.start for node in parting if node.start >= wording.end), sentence.row.end)
     return opener, opener.start if opener else sentence.row.start, end

@@ -128,6 +128,7 @@ class Node(msgspec.Struct, eq=False):
 # The marks that open a clause, and the meanings of words that do.
 CLAUSE_MARKS = frozenset({",", ";", ":"})
 CLAUSE_WORDS = frozenset({"breaks", "conditions", "background", "relatives"})
+PARTING_WORDS = CLAUSE_WORDS | {"contrasts", "conjunctions"}
 
 NO_ENTRIES = Entries()
 
@@ -196,3 +197,8 @@ def aside_around(nodes: Sequence[Node], place: int) -> Aside | None:
         if nodes[opening].end <= place < nodes[closing - 1].end:
             return Aside(nodes[opening - 1], nodes[opening + 1 : closing], nodes[opening].end)
     return None
+
+
+def parts_clauses(node: Node) -> bool:
+    """Whether a clause may end before it: a comma, "who", "and", "but"."""
+    return node.key in CLAUSE_MARKS or not node.categories.isdisjoint(PARTING_WORDS)

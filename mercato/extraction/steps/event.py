@@ -80,6 +80,11 @@ class Chain(msgspec.Struct, eq=False):
     purposive: bool = False
 
 
+def is_signing(step: Event) -> bool:
+    """Whether it tells that somebody has joined a club, or that a club has got him."""
+    return step.frame in ("join", "acquire") and step.stage is Stage.DONE and not step.negated
+
+
 def is_pronoun_owner(node: Node) -> bool:
     """ "his", "their"."""
     return node.owner and bool(node.people) and node.people[0].pronoun

@@ -123,3 +123,5 @@ bare_clubs: true
 agency_words: ["agentur", "beraten von", "vertreten von"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# What was done on such a day is still news.
+recent: ["gestern", "heute", "montag", "dienstag", "mittwoch", "donnerstag", "freitag", "samstag", "sonntag"]

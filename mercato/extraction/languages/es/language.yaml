@@ -93,3 +93,5 @@ local_outlets: true
 agency_words: ["agencia", "representado por", "representada por"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# What was done on such a day is still news.
+recent: ["ayer", "hoy", "lunes", "martes", "miércoles", "jueves", "viernes", "sábado", "domingo"]

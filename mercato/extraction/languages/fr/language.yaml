@@ -93,3 +93,5 @@ bare_clubs: true
 agency_words: ["agence", "représenté par", "conseillé par"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# What was done on such a day is still news.
+recent: ["hier", "aujourd'hui", "lundi", "mardi", "mercredi", "jeudi", "vendredi", "samedi", "dimanche"]

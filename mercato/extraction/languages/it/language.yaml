@@ -89,3 +89,5 @@ opening_prepositions: ["per"]
 agency_words: ["agenzia", "assistito da", "assistito dalla", "rappresentato da", "rappresentato dalla"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# What was done on such a day is still news.
+recent: ["ieri", "oggi", "lunedì", "martedì", "mercoledì", "giovedì", "venerdì", "sabato", "domenica"]

@@ -93,3 +93,5 @@ before_outlets: ["segundo", "conforme", "noticia", "noticiou", "escreve", "avan�
 agency_words: ["agência", "representado por", "representado pela", "agenciado por", "agenciado pela"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# What was done on such a day is still news.
+recent: ["ontem", "hoje", "segunda-feira", "terça-feira", "quarta-feira", "quinta-feira", "sexta-feira", "sábado", "domingo"]

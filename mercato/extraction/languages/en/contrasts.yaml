@@ -1,0 +1,7 @@
+# Two clubs set against each other. In `not_but` and `outdone` the first loses, in `and_not` the last.
+contrasts:
+  not_but:
+    - "not to|for? <club> ,? but rather? to|for? <club>"
+  and_not:
+    - "<club> , and? not <club> ,|.|as"
+    - "<club> and not <club>"
