@@ -51,6 +51,8 @@ class Signing:
         at, signed = report.when.latest, self._word.when.latest
         if at < signed:
             return False
+        if report.published and report.published.at <= signed and at - report.published.at <= timedelta(days=1):
+            at = signed  # of that day, without an hour
         is_beside, is_step = report.document_id in self._documents, Newness.NEW_STAGE in report.new
         if at > signed and not (is_beside and at - signed <= _recalled_for(report)):
             return not self._is_unknown_to(report)

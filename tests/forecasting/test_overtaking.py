@@ -42,6 +42,7 @@ ENDED = {
     "named ten days on": [TALKS, ("07-05", "Bild", renewed()), ("07-15", "AS", renewed(), wanted("interest"))],
     "a change of heart": [("07-01", "AS", wanted("agreed")), ("07-05", "Bild", renewed(), wanted("agreed"))],
     "close on that morning": [TALKS, ("07-05", "AS", wanted("advanced")), ("07-05", "evertonfc.com", renewed())],
+    "of that day, without an hour": [("07-05", "AS", wanted("talks")), ("07-05T15:00Z", "evertonfc.com", renewed())],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -56,6 +57,8 @@ OPEN = {
         ("06-20", "evertonfc.com", renewed()), ("06-22", "AS", renewed(stage="denied")),
         TALKS, ("07-05", "Bild", renewed()),
     ],
+    "a bid on that evening": [("07-05T15:00Z", "evertonfc.com", renewed()), ("07-05T20:00Z", "AS", wanted("bid"))],
+    "a bid on the next day": [("07-05T23:00Z", "evertonfc.com", renewed()), ("07-06", "AS", wanted("bid"))],
 }  # fmt: skip
 
 
