@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import cached_property
+from itertools import pairwise
 
 from mercato.model import AT_HAND, Stage
 from mercato.model.reports import Newness, Report, ReportRole
@@ -31,7 +32,8 @@ class Signing:
 
         Talk for a later window that only begins with the signing knows of it.
         """
-        if self.is_sooner and all(report.when.latest >= self.reports[0].when.latest for report in talk):
+        began = (self._signed_anew or self.reports[0]).when.latest
+        if self.is_sooner and all(report.when.latest >= began for report in talk):
             return False
         return not any(map(self._is_outlived_by, talk))
 
@@ -40,7 +42,15 @@ class Signing:
         """The report from which on it counts. A move excludes the others of its window each time that it is told."""
         if self.is_departure and not self.is_sooner:
             return self.reports[-1]
-        return next((report for report in self.reports if report.announces), self.reports[0])
+        return self._signed_anew or next((report for report in self.reports if report.announces), self.reports[0])
+
+    @cached_property
+    def _signed_anew(self) -> Report | None:
+        """A club's word of a further contract: weeks after its last, on new terms. Without any it recalls the old."""
+        own = (report for report in self.reports if report.announces)
+        words = (report for place, report in enumerate(own) if not place or Newness.NEW_FACT in report.new)
+        anew = [word for last, word in pairwise(words) if word.when.latest - last.when.latest > _STILL_RECALLED]
+        return anew[-1] if anew and not self.is_departure else None
 
     @cached_property
     def _documents(self) -> set[str]:

@@ -28,6 +28,7 @@ SOLD = move("Anton Berglund", "Arsenal", "Everton", "done")
 AHEAD = ("01-05", "Marca", wanted("agreed", when=SUMMER))
 TALKS = ("07-01", "Marca", wanted("talks"))
 BORROWED = move("Anton Berglund", "Chelsea", None, "talks", deal=Deal.LOAN)
+FIRST, SECOND = (("evertonfc.com", renewed(until=year)) for year in ("2027", "2030"))
 ENDED = {
     "named in the news of a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("interest"))],
     "the old deal is recalled with a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("agreed", when=SUMMER))],
@@ -43,6 +44,8 @@ ENDED = {
     "a change of heart": [("07-01", "AS", wanted("agreed")), ("07-05", "Bild", renewed(), wanted("agreed"))],
     "close on that morning": [TALKS, ("07-05", "AS", wanted("advanced")), ("07-05", "evertonfc.com", renewed())],
     "of that day, without an hour": [("07-05", "AS", wanted("talks")), ("07-05T15:00Z", "evertonfc.com", renewed())],
+    "a second renewal": [("03-01", *FIRST), TALKS, ("07-05", *SECOND)],
+    "a second renewal in the winter": [("01-02", *FIRST), AHEAD, ("01-30", *SECOND)],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -59,6 +62,8 @@ OPEN = {
     ],
     "a bid on that evening": [("07-05T15:00Z", "evertonfc.com", renewed()), ("07-05T20:00Z", "AS", wanted("bid"))],
     "a bid on the next day": [("07-05T23:00Z", "evertonfc.com", renewed()), ("07-06", "AS", wanted("bid"))],
+    "the club recalls its renewal": [("03-01", *FIRST), TALKS, ("07-05", *FIRST)],
+    "the club adds the terms": [("06-25", "evertonfc.com", renewed()), TALKS, ("07-05", *FIRST)],
 }  # fmt: skip
 
 
