@@ -8,7 +8,7 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
 from itertools import filterfalse
 
-from mercato.forecasting.destinations import Destination, renewals, signed_for_good, with_signings
+from mercato.forecasting.destinations import Destination, signings_among, with_signings
 from mercato.forecasting.identity import registered
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, why_theirs
@@ -205,14 +205,15 @@ class CaseMaker:
             for name, found in pairs.items()
             if (club := found[-1].to) is not None
         )
-        signings = [*renewals(stories), *self._signed_sooner(older, reports[0])]
+        renewals = (story for (kind, _, _), story in stories.items() if kind is ClaimKind.STAY)
+        signings = [*renewals, *self._signed_sooner(older, reports[0])]
         return replace(case, reports=tuple(reports), destinations=with_signings(destinations, signings))
 
     def _signed_sooner(self, older: Sequence[Report], first: Report) -> list[Story]:
-        """The sales and new contracts of earlier windows that were told after the `first` talk for this one."""
+        """The moves and new contracts of earlier windows that were told after the `first` talk for this one."""
         if not any(report.stage is Stage.DONE and report.published_at > first.published_at for report in older):
             return []
-        firsts = ((story, story.signing[0]) for story in signed_for_good(self._listener.stories(older)))
+        firsts = ((story, story.signing[0]) for story in signings_among(self._listener.stories(older).values()))
         return [story for story, told in firsts if not self.looks_back(told, told.published - OLD_NEWS)]
 
     def _person(self, key: str, reports: Sequence[Report]) -> PersonRef:

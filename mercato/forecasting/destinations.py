@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property
@@ -10,7 +10,7 @@ from itertools import takewhile
 
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
-from mercato.forecasting.talk import Story, Subject
+from mercato.forecasting.talk import Story
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, Stage
 from mercato.register import WindowKind
 from mercato.register.seasons import SeasonWindow, order
@@ -107,46 +107,30 @@ class Destination:
         return began and report.published <= window.closes and report.filed_under == window.name
 
 
-def renewals(stories: Mapping[Subject, Story]) -> Iterator[Story]:
-    """The new contracts that stand as signed; a longer loan is none."""
-    stays = (story for (kind, _, _), story in stories.items() if kind is ClaimKind.STAY)
-    return (story for story in stays if story.signing and not _is_loan(story))
-
-
-def signed_for_good(stories: Mapping[Subject, Story]) -> Iterator[Story]:
-    """The sales and new contracts that stand. Who is lent, or lent for longer, may yet be sold."""
-    moves = [(club, story) for (kind, club, _), story in stories.items() if kind is ClaimKind.MOVE and story.signing]
-    borrowers = {club for club, story in moves if _is_loan(story)}
-    yield from (story for _, story in moves if not _is_loan(story))
-    yield from (story for story in renewals(stories) if story.reports[0].entry.club not in borrowers)
-
-
-def _is_loan(story: Story) -> bool:
-    return next((r.deal for r in reversed((*story.reports, *story.signing)) if r.deal), None) in LOANS
+def signings_among(stories: Iterable[Story]) -> list[Story]:
+    """The moves and new contracts that stand as signed. To stay with a club that has borrowed him is neither."""
+    signed = [story for story in stories if story.signing]
+    moves = [story for story in signed if story.business.kind is ClaimKind.MOVE]
+    borrowers = {story.business.club for story in moves if story.business.deal in LOANS}
+    return moves + [s for s in signed if s.business.kind is ClaimKind.STAY and s.business.club not in borrowers]
 
 
 def with_signings(destinations: Sequence[Destination], others: Sequence[Story]) -> tuple[Destination, ...]:
     """The destinations, each with the signing that has ended it: that of a rival among them, or one of `others`."""
     rivals = (Story(d.reports, d.stage) for d in destinations if d.is_settled)
-    signings = [story.signing for story in (*rivals, *others) if story.signing]
-    return tuple(replace(d, overtaken_by=next((s[0] for s in signings if _ends(s, d)), None)) for d in destinations)
+    done = [story for story in (*rivals, *others) if story.signing]
+    return tuple(replace(d, overtaken_by=next((s.signing[0] for s in done if _ends(s, d)), None)) for d in destinations)
 
 
-def _ends(told: Sequence[Report], destination: Destination) -> bool:
-    """Whether a signing ends the talk of a destination. Who renews, or is bought, may well be lent at once."""
-    first = told[0]
-    club, is_move = first.to or first.club, first.kind is ClaimKind.MOVE
-    if club is None or (destination.word.stage is Stage.DONE and destination.is_settled):
+def _ends(story: Story, destination: Destination) -> bool:
+    """Whether a signing ends the talk of a destination: it excludes that move, or is that move brought forward."""
+    if destination.word.stage is Stage.DONE and destination.is_settled:
         return False
-    is_sooner = order(first.filed_under) < order(destination.window.name)
-    signing = Signing([report.heard for report in told if report.heard], is_move, is_sooner)
-    if not signing.overtakes([report.heard for report in destination.reports if report.heard]):
-        return False
-    if club_key(club) == destination.key:
-        is_brought_forward = first.window is not None and destination.last.published_at < first.published_at
-        return is_sooner and is_move and is_brought_forward
-    if not is_move:
-        return not destination.is_loan
-    seller = destination.last.from_
-    is_lent_on = destination.is_loan and first.deal not in LOANS and destination.last.published_at > first.published_at
-    return club_key(seller) != club_key(club) if seller else not is_lent_on
+    first, done, talk = story.signing[0], story.business, Story(destination.reports, destination.stage).business
+    is_sooner, is_move = order(first.filed_under) < order(destination.window.name), done.kind is ClaimKind.MOVE
+    if done.club == talk.club:
+        is_brought_forward = first.window is not None and talk.last < first.published_at
+        return is_sooner and is_move and done.deal not in LOANS and is_brought_forward
+    signing = Signing([report.heard for report in story.signing if report.heard], is_move, is_sooner)
+    heard = [report.heard for report in destination.reports if report.heard]
+    return bool(done.club) and done.excludes(talk, is_sooner=is_sooner) and signing.overtakes(heard)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from itertools import dropwhile, takewhile
+from statistics import multimode
 
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import club_key
@@ -18,8 +19,10 @@ from mercato.register import WindowKind
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 from mercato.rumours.news import facts_of, news_of
+from mercato.rumours.overtaking import Business
 from mercato.rumours.paths import UNDOING, traced
 from mercato.rumours.roles import reports_of
+from mercato.rumours.terms import deals_of
 
 Subject = tuple[ClaimKind, str, str]
 """What a rumour is about, besides its person: kind, club and window."""
@@ -38,6 +41,15 @@ class Story:
         since = dropwhile(lambda report: report.stage is not Stage.DONE, reversed(self.reports))
         standing = takewhile(lambda report: not _takes_back(report), since) if self.stage is Stage.DONE else ()
         return tuple(report for report in standing if report.stage is Stage.DONE)[::-1]
+
+    @cached_property
+    def business(self) -> Business:
+        """What it is about. The reports of its signing have the last word on the form."""
+        last, is_done = self.reports[-1], bool(self.signing)
+        turned = (self.signing[0] if is_done else last).published_at
+        deal = next(iter(deals_of([report.entry for report in (*self.reports, *self.signing)])), None)
+        sellers = multimode(report.entry.home for report in reversed(self.reports) if report.from_)
+        return Business(last.kind, last.entry.club, sellers, deal, self.stage, is_done, turned, last.published_at)
 
 
 def _takes_back(report: Report) -> bool:

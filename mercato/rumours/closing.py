@@ -12,7 +12,7 @@ from mercato.model.reports import Newness
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
 from mercato.rumours.news import OLD_NEWS
-from mercato.rumours.overtaking import Signing
+from mercato.rumours.overtaking import Business, Signing
 
 UNBROKEN = timedelta(days=21)
 """The longest silence over which a story of a coach is followed across a deadline."""
@@ -81,8 +81,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     sooner.sort(key=lambda other: (other.turned_at, other.id))  # kept rumours come in any order
     loans = [one for one in (*done, *earlier) if one.is_loan and one.is_reported_done and not one.loan_return]
     closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
-    forestalling = [other for other in sooner if _forestalls(other, rumour)]
-    closing += (other for other in forestalling if settles(other, rumour))
+    closing += (other for other in sooner if settles(other, rumour))
     left = (other for other in earlier if other.is_reported_done and _is_warmed_up(rumour, other))
     closing += sorted((other for other in left if settles(other, rumour)), key=lambda other: other.id)
     closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_back(other, loans)]
@@ -90,8 +89,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
         elsewhere=closing[0].id if closing else None,
-        was_sooner=rumour.was_sooner
-        or any(one.id == rumour.continues and _is_all_before(rumour, one) for one in forestalling),
+        was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
     )
 
@@ -118,22 +116,16 @@ def _is_across_the_deadline(candidate: Rumour, appointment: Rumour) -> bool:
 
 def settles(done: Rumour, rumour: Rumour) -> bool:
     """Whether what is done ends a rumour. An arrival doesn't settle whether he stays there, or is lent from there."""
-    if done.kind is ClaimKind.EXIT and rumour.kind is ClaimKind.STAY:
+    is_sooner = order(done.window) < order(rumour.window)
+    if done.kind is ClaimKind.EXIT and rumour.kind is ClaimKind.STAY and not (is_sooner and done.is_loan):
         return done.club == rumour.club and rumour.last_news.when.latest <= done.turned_at
-    is_other = done.kind is ClaimKind.MOVE and done.club not in (rumour.club, *rumour.from_keys[:1])
-    return is_other and not _is_lent_on(rumour, done) and not _is_lent_on(done, rumour)
+    return done.kind is ClaimKind.MOVE and _business(done).excludes(_business(rumour), is_sooner=is_sooner)
 
 
-def _is_lent_on(signing: Rumour, loan: Rumour) -> bool:
-    """Whether a loan is from the club that has just bought him. Texts often name no lender, or still the seller."""
-    if not (signing.kind is loan.kind is ClaimKind.MOVE) or signing.is_loan or not loan.is_loan:
-        return False
-    if signing.stage not in SETTLED or (signing.is_reported_done and _is_all_before(loan, signing)):
-        return False
-    if signing.is_reported_done and loan.is_reported_done:
-        return True
-    is_told = loan.stage in SETTLED or loan.reports[-1].when.latest > signing.turned_at
-    return is_told and (not loan.from_keys or signing.club in loan.from_keys)
+def _business(one: Rumour) -> Business:
+    deal, last = next(iter(one.deals), None), one.reports[-1].when.latest
+    turned = one.turned_at if one.timeline else last
+    return Business(one.kind, one.club, one.from_keys, deal, one.stage, one.is_reported_done, turned, last)
 
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
@@ -159,15 +151,14 @@ def _passage(move: Rumour) -> Passage:
 
 
 def _forestalls(done: Rumour, rumour: Rumour) -> bool:
-    """Whether a step may settle what had been told for a later window. Who is only lent may still be sold then."""
-    return not done.is_loan or rumour.kind is ClaimKind.EXIT
+    """Whether a step is the very one that had been told for a later window. Who is only lent may still be sold then."""
+    is_same = done.id == rumour.continues and (not done.is_loan or rumour.kind is ClaimKind.EXIT)
+    return is_same and _is_all_before(rumour, done)
 
 
 def _binds(done: Rumour, rumour: Rumour) -> bool:
-    """Whether a new contract ends talk of leaving, until that is told again. Who renews may well be lent."""
-    leaves = rumour.kind is ClaimKind.EXIT or (rumour.kind is ClaimKind.MOVE and rumour.club != done.club)
-    is_for_good = not (rumour.is_loan or done.is_loan)
-    return done.kind is ClaimKind.STAY and leaves and is_for_good and _is_overtaken(rumour, done)
+    """Whether a new contract ends talk of leaving, until that is told again."""
+    return done.kind is ClaimKind.STAY and _business(done).excludes(_business(rumour)) and _is_overtaken(rumour, done)
 
 
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:

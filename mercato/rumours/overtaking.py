@@ -1,19 +1,52 @@
-"""Whether a signing has overtaken some talk, or that has been told again since. Rumours and forecasts both ask it."""
+"""Which deals a signing excludes, and whether their talk has been told again since. Rumours and forecasts ask both."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import cached_property
 from itertools import pairwise
 
-from mercato.model import AT_HAND, Stage
+from mercato.model import AT_HAND, LOANS, SETTLED, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.rumours.news import OLD_NEWS
 from mercato.rumours.paths import RETOLD_WITHIN
 
 _STILL_RECALLED = timedelta(days=21)  # so long the articles on a signing name who else was in the running
+
+
+@dataclass(frozen=True)
+class Business:
+    """A deal with a club, or talk of one: its likeliest seller first, when its stage `turned`, when `last` told."""
+
+    kind: ClaimKind
+    club: str
+    sellers: Sequence[str]
+    deal: Deal | None
+    stage: Stage | None
+    is_done: bool
+    turned: datetime
+    last: datetime
+
+    def excludes(self, other: Business, *, is_sooner: bool = False) -> bool:
+        """Whether it leaves no room for another. Who renews may be lent, and who is lent be sold in a later window."""
+        if self.kind is ClaimKind.STAY:
+            leaves = other.kind is ClaimKind.EXIT or (other.kind is ClaimKind.MOVE and other.club != self.club)
+            return leaves and self.deal not in LOANS and other.deal not in LOANS
+        if is_sooner and self.deal in LOANS and other.kind is not ClaimKind.EXIT:
+            return False
+        is_rival = self.kind is ClaimKind.MOVE and self.club not in (other.club, *other.sellers[:1])
+        return is_rival and not self._lends_on(other) and not other._lends_on(self)
+
+    def _lends_on(self, loan: Business) -> bool:
+        """Whether a loan is from this club, which has just bought him. Texts often name no lender, or the seller."""
+        if not (self.kind is loan.kind is ClaimKind.MOVE) or self.deal in LOANS or loan.deal not in LOANS:
+            return False
+        if self.stage not in SETTLED or (self.is_done and loan.last < self.turned):
+            return False
+        is_told = loan.stage in SETTLED or loan.last > self.turned
+        return (self.is_done and loan.is_done) or (is_told and (not loan.sellers or self.club in loan.sellers))
 
 
 @dataclass(frozen=True)

@@ -46,6 +46,9 @@ ENDED = {
     "of that day, without an hour": [("07-05", "AS", wanted("talks")), ("07-05T15:00Z", "evertonfc.com", renewed())],
     "a second renewal": [("03-01", *FIRST), TALKS, ("07-05", *SECOND)],
     "a second renewal in the winter": [("01-02", *FIRST), AHEAD, ("01-30", *SECOND)],
+    "a loan at first, then a sale": [
+        ("06-20", "AS", BORROWED), ("07-01", "AS", wanted("bid", deal=Deal.PERMANENT)), ("07-05", "Bild", renewed()),
+    ],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -64,6 +67,10 @@ OPEN = {
     "a bid on the next day": [("07-05T23:00Z", "evertonfc.com", renewed()), ("07-06", "AS", wanted("bid"))],
     "the club recalls its renewal": [("03-01", *FIRST), TALKS, ("07-05", *FIRST)],
     "the club adds the terms": [("06-25", "evertonfc.com", renewed()), TALKS, ("07-05", *FIRST)],
+    "lent on before the sale is told": [
+        ("07-01", "AS", wanted("agreed")),
+        ("07-05", "Bild", move("Anton Berglund", "Fulham", "Chelsea", "done", deal=Deal.LOAN)),
+    ],
 }  # fmt: skip
 
 
