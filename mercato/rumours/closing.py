@@ -168,7 +168,7 @@ def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     if is_sooner and done.turned_at.date() > done.closes + OLD_NEWS:
         return _is_all_before(rumour, done)
     told = [report for report in done.reports if report.stage is Stage.DONE and report.when.latest >= done.turned_at]
-    is_departure = is_own and done.kind is not ClaimKind.STAY and not done.is_loan
+    is_departure = is_own and done.kind is not ClaimKind.STAY and not _business(done).is_for_a_time
     return Signing(told, is_departure, is_sooner).overtakes(rumour.reports)
 
 

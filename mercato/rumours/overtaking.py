@@ -29,12 +29,17 @@ class Business:
     turned: datetime
     last: datetime
 
+    @property
+    def is_for_a_time(self) -> bool:
+        """Whether he may come back. A loan with an obligation to buy is a sale that is paid later."""
+        return self.deal in (Deal.LOAN, Deal.LOAN_OPTION)
+
     def excludes(self, other: Business, *, is_sooner: bool = False) -> bool:
         """Whether it leaves no room for another. Who renews may be lent, and who is lent be sold in a later window."""
         if self.kind is ClaimKind.STAY:
             leaves = other.kind is ClaimKind.EXIT or (other.kind is ClaimKind.MOVE and other.club != self.club)
             return leaves and self.deal not in LOANS and other.deal not in LOANS
-        if is_sooner and self.deal in LOANS and other.kind is not ClaimKind.EXIT:
+        if is_sooner and self.is_for_a_time and other.kind is not ClaimKind.EXIT:
             return False
         is_rival = self.kind is ClaimKind.MOVE and self.club not in (other.club, *other.sellers[:1])
         return is_rival and not self._lends_on(other) and not other._lends_on(self)

@@ -28,6 +28,7 @@ SOLD = move("Anton Berglund", "Arsenal", "Everton", "done")
 AHEAD = ("01-05", "Marca", wanted("agreed", when=SUMMER))
 TALKS = ("07-01", "Marca", wanted("talks"))
 BORROWED = move("Anton Berglund", "Chelsea", None, "talks", deal=Deal.LOAN)
+OBLIGED = SOLD | {"deal": Deal.LOAN_OBLIGATION}
 FIRST, SECOND = (("evertonfc.com", renewed(until=year)) for year in ("2027", "2030"))
 ENDED = {
     "named in the news of a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("interest"))],
@@ -49,6 +50,8 @@ ENDED = {
     "a loan at first, then a sale": [
         ("06-20", "AS", BORROWED), ("07-01", "AS", wanted("bid", deal=Deal.PERMANENT)), ("07-05", "Bild", renewed()),
     ],
+    "lent with an obligation": [AHEAD, ("01-15", "Bild", OBLIGED), ("01-16", "AS", SOLD | {"deal": Deal.LOAN})],
+    "the old deal is recalled with that loan": [AHEAD, ("01-15", "Bild", OBLIGED, wanted("agreed", when=SUMMER))],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -71,6 +74,7 @@ OPEN = {
         ("07-01", "AS", wanted("agreed")),
         ("07-05", "Bild", move("Anton Berglund", "Fulham", "Chelsea", "done", deal=Deal.LOAN)),
     ],
+    "lent with an option": [AHEAD, ("01-15", "Bild", SOLD | {"deal": Deal.LOAN_OPTION})],
 }  # fmt: skip
 
 
