@@ -84,9 +84,11 @@ class Signing:
 
     @cached_property
     def _signed_anew(self) -> Report | None:
-        """A club's word of a further contract: weeks after its last, on new terms. Without any it recalls the old."""
-        own = (report for report in self.reports if report.announces)
-        words = (report for place, report in enumerate(own) if not place or Newness.NEW_FACT in report.new)
+        """A club's word of a further contract: weeks after its last, to a later year. Else it recalls the old."""
+        words: list[Report] = []
+        for report in self.reports:
+            if report.announces and _last_year(report) > max(map(_last_year, words), default=""):
+                words.append(report)
         anew = [word for last, word in pairwise(words) if word.when.latest - last.when.latest > _STILL_RECALLED]
         return anew[-1] if anew and not self.is_departure else None
 
@@ -120,6 +122,10 @@ class Signing:
         if self._word.announces and since <= RETOLD_WITHIN and not goes_further:
             return True
         return report.role in (ReportRole.RELAY, ReportRole.ECHO) and since <= OLD_NEWS and not report.is_news
+
+
+def _last_year(report: Report) -> str:
+    return max((fact.partition("until ")[2][:4] for fact in report.facts), default="")
 
 
 def _recalled_for(report: Report) -> timedelta:

@@ -69,6 +69,8 @@ OPEN = {
     "a bid on that evening": [("07-05T15:00Z", "evertonfc.com", renewed()), ("07-05T20:00Z", "AS", wanted("bid"))],
     "a bid on the next day": [("07-05T23:00Z", "evertonfc.com", renewed()), ("07-06", "AS", wanted("bid"))],
     "the club recalls its renewal": [("03-01", *FIRST), TALKS, ("07-05", *FIRST)],
+    "the club recalls it with its end": [("03-01", "evertonfc.com", renewed()), TALKS, ("07-05", *FIRST)],
+    "or with the month": [("03-01", *FIRST), TALKS, ("07-05", "evertonfc.com", renewed(until="2027-06"))],
     "the club adds the terms": [("06-25", "evertonfc.com", renewed()), TALKS, ("07-05", *FIRST)],
     "lent on before the sale is told": [
         ("07-01", "AS", wanted("agreed")),
