@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from itertools import dropwhile, takewhile
-from statistics import multimode
 
 from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import club_key
@@ -48,7 +47,7 @@ class Story:
         last, is_done = self.reports[-1], bool(self.signing)
         turned = (self.signing[0] if is_done else last).published_at
         deal = next(iter(deals_of([report.entry for report in (*self.reports, *self.signing)])), None)
-        sellers = multimode(report.entry.home for report in reversed(self.reports) if report.from_)
+        sellers = [report.entry.home for report in reversed(self.reports) if report.from_][:1]
         return Business(last.kind, last.entry.club, sellers, deal, self.stage, is_done, turned, last.published_at)
 
 

@@ -76,6 +76,10 @@ OPEN = {
         ("07-01", "AS", wanted("agreed")),
         ("07-05", "Bild", move("Anton Berglund", "Fulham", "Chelsea", "done", deal=Deal.LOAN)),
     ],
+    "the loan is now asked of the buyer": [
+        *((day, "AS", wanted("interest", deal=Deal.LOAN)) for day in ("06-20", "06-25")), ("07-05", "Bild", SOLD),
+        ("07-06", "AS", move("Anton Berglund", "Chelsea", "Arsenal", "talks")), ("07-08", "arsenal.com", SOLD),
+    ],
     "lent with an option": [AHEAD, ("01-15", "Bild", SOLD | {"deal": Deal.LOAN_OPTION})],
 }  # fmt: skip
 
