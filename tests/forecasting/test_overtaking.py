@@ -84,11 +84,10 @@ OPEN = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize("name", [*ENDED, *OPEN])
-def test_rumour_and_forecast_agree(name, tmp_path):
+def open_as_rumour_and_forecast(news, tmp_path):
     register, day = load_shipped(), "2025-07-26"
     with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
-        for told, outlet, *claims in (ENDED | OPEN)[name]:
+        for told, outlet, *claims in news:
             say(ledger, f"2025-{told}", outlet, *claims)
         rumours = book(ledger, register, day)
         (rumour,) = (one for one in rumours.rumours() if (one.club_name, one.window) == ("Chelsea", "2025-summer"))
@@ -97,7 +96,18 @@ def test_rumour_and_forecast_agree(name, tmp_path):
     (person,) = world.reports.people(at(day))
     case = CaseMaker(world).case(person, "2025-summer", date.fromisoformat(day))
     (destination,) = (one for one in case.destinations if one.club.name == "Chelsea")
-    assert (is_open, destination.overtaken_by is None) == (name in OPEN, name in OPEN)
+    return is_open, destination.overtaken_by is None
+
+
+@pytest.mark.parametrize("name", [*ENDED, *OPEN])
+def test_rumour_and_forecast_agree(name, tmp_path):
+    assert open_as_rumour_and_forecast((ENDED | OPEN)[name], tmp_path) == (name in OPEN, name in OPEN)
+
+
+def test_a_loan_from_nobody_named_voids_the_forecast_of_an_agreed_sale(tmp_path):
+    lent = move("Anton Berglund", "Fulham", None, "done", deal=Deal.LOAN)
+    news = [("07-01", "AS", wanted("agreed")), ("07-05", "fulhamfc.com", lent)]
+    assert open_as_rumour_and_forecast(news, tmp_path) == (True, False)
 
 
 def test_a_beaten_coach_who_is_first_named_after_the_deadline_is_no_candidate_for_the_summer(tmp_path):
