@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -20,12 +20,6 @@ Ids that the register has made of names begin so too: `is_plain` tells the two a
 """
 
 _DATA = Path(__file__).parent / "data"
-
-# Parts of a surname that are no surname by themselves.
-_PARTICLES = frozenset({
-    "van", "de", "der", "den", "di", "da", "do", "dos", "das", "del", "della", "la", "le", "el", "al", "bin", "ibn",
-    "von", "zu", "ten", "ter", "st", "mac",
-})  # fmt: skip
 _WOMENS_SIDE = "{} Women"  # as the register names them
 _POSTS = re.compile(r"(?:https?://)?(?:\w+\.)?(?:twitter|x)\.com/(\w{2,15})(?:/status/|/?\Z)")
 _NOT_WORD = re.compile(r"[^\w]+")
@@ -248,7 +242,7 @@ def is_own_site(club: ClubRef, outlet: str, register: Register) -> bool:
 def name_words(name: str) -> tuple[str, ...]:
     """A person's name as folded words, without particles and what is put behind it: "Donny van de Beek" has two."""
     words = [word for word in _NOT_WORD.split(fold(name)) if word]
-    kept = [word for word in words if word not in _PARTICLES and word not in NAME_SUFFIXES]
+    kept = [word for word in words if word not in _words_in("particles.txt") and word not in NAME_SUFFIXES]
     return tuple(kept or words)
 
 
@@ -279,6 +273,11 @@ def word_rows(name: str) -> list[list[str]]:
     """The lines of a shipped table of words."""
     lines = (_DATA / name).read_text("utf-8").splitlines()
     return [line.split() for line in lines if line and not line.startswith("#")]
+
+
+@cache
+def _words_in(name: str) -> frozenset[str]:
+    return frozenset(word for row in word_rows(name) for word in row)
 
 
 def person_plain(person: PersonRef) -> str:
