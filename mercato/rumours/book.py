@@ -26,7 +26,7 @@ from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.dropped import why_gone
 from mercato.rumours.edits import Since
 from mercato.rumours.entries import EntryMaker
-from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, longest_word, words_pattern
+from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, by_news, longest_word, words_pattern
 from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
 from mercato.rumours.ids import former_person_keys, id_as_read
 from mercato.rumours.joining import join
@@ -363,7 +363,7 @@ class RumourBook:
             self._made_of = state
             rows = claims_in_force(self.ledger.database, self.moment)
             made = join(rows, self.entry_maker(), self._store.prints)
-            self._made = sorted(made, key=lambda r: (r.last_news.when.latest, r.id), reverse=True)
+            self._made = sorted(made, key=by_news, reverse=True)
         return self._made
 
     def fits(self, rumour: Rumour, asked: RumourFilter) -> bool:
@@ -376,7 +376,7 @@ class RumourBook:
 
     def club_key(self, name: str) -> str:
         """The key of a club by its id or one of its names."""
-        return self._sieve.club_key(name)
+        return self.names.clubs_asked(name)[0]
 
     def with_club_meant(self, asked: ClaimFilter) -> ClaimFilter:
         """A club of the register is found by whatever texts call it, another by the words of its name."""

@@ -5,18 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from functools import lru_cache
 
 from mercato.model import ClubRef, Role
-from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
-from mercato.register import Club, Register
 from mercato.rumours.entries import Entry
-from mercato.rumours.names import PLAIN, Names, is_plain, word_rows
+from mercato.rumours.names import PLAIN, Names, club_parts, is_plain, word_rows
 
-_FORMS = frozenset(word for row in word_rows("club_forms.txt") for word in row)
 _SECOND_TEAM = re.compile(rf"\b(?:{'|'.join(word for row in word_rows('second_teams.txt') for word in row)})(?!\w)")
-_NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the second team
 
 
 def with_womens_sides(person: str, entries: Sequence[Entry], earlier: Iterable[Rumour], names: Names) -> list[Entry]:
@@ -60,7 +55,7 @@ def is_short_for(key: str, other: str) -> bool:
     """Whether two keys are one, or of a name that the register lacks and of the same with "FC" or the like."""
     if key == other or not (key.startswith(PLAIN) and other.startswith(PLAIN)):
         return key == other
-    (name, forms), (other_name, other_forms) = _parts(key), _parts(other)
+    (name, forms), (other_name, other_forms) = club_parts(key), club_parts(other)
     return bool(name) and name == other_name and forms <= other_forms
 
 
@@ -72,35 +67,9 @@ def are_alike(key: str, other: str) -> bool:
     return is_short_for(key, other) or is_short_for(other, key)
 
 
-def clubs_called(name: str, register: Register) -> Sequence[str]:
-    """The ids of the clubs that a list may mean by a name, which it often writes in full: "Manchester United F.C.".
-
-    What is added must be of the club's official name, or its initials: Everton CD plays in Chile.
-    """
-    folded = fold(name)
-    if called := register.club_names.get(folded) or register.club_names.get(folded.replace(".", "")):
-        return called
-    words, forms = _parts(folded)
-    return [id_ for id_ in register.club_names.get(" ".join(words), ()) if _bears(register.clubs[id_], forms)]
-
-
 def first_team(name: str) -> str:
     """A club's name without what marks a youth or second team."""
     return " ".join(_SECOND_TEAM.sub(" ", name).split())
-
-
-def _bears(club: Club, forms: Iterable[str]) -> bool:
-    words = fold(club.official).replace(".", "").split()
-    initials = "".join(word[0] for word in words)
-    return all(form in words or form in initials for form in forms)
-
-
-@lru_cache(maxsize=16_384)
-def _parts(key: str) -> tuple[tuple[str, ...], frozenset[str]]:
-    """The words that name a club, and those that may be left out."""
-    words = key.removeprefix(PLAIN).replace(".", "").split()
-    forms = frozenset(word for word in words if word in _FORMS or _NUMBER.fullmatch(word))
-    return tuple(word for word in words if word not in forms), forms
 
 
 def _clubs(entry: Entry) -> list[ClubRef]:

@@ -6,13 +6,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache, partial
+from heapq import merge
+from itertools import groupby
 
 from mercato.model import ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import order
-from mercato.rumours.clubs import clubs_called
 from mercato.rumours.finding import club_key_of, country_key_of, origins_key_of, said_key_of, word_key_of, words_of
 from mercato.rumours.names import PLAIN, Names, is_plain
 from mercato.rumours.reading import marks
@@ -54,19 +55,7 @@ class Sieve:
     def __init__(self, register: Register, names: Names) -> None:
         self._register = register
         self._names = names
-        # Asked again for every rumour that a club's page looks at.
-        self.club_key = lru_cache(maxsize=200)(self._club_key)
-        self._filed_under = lru_cache(maxsize=200)(self._club_keys)
         self._also_called = lru_cache(maxsize=200)(partial(also_called, register))
-
-    def _club_key(self, name: str) -> str:
-        key = name if name in self._register.clubs else self._names.club_meant(name)
-        in_full = clubs_called(name, self._register) if is_plain(key, self._register) else ()
-        return in_full[0] if len(in_full) == 1 else key
-
-    def _club_keys(self, name: str) -> set[str]:
-        """Two for a name in full: a claim that has it, and no id, is filed under its words."""
-        return {name} if name in self._register.clubs else {self.club_key(name), self._names.club_meant(name)}
 
     def candidates(self, store: RumourStore, asked: RumourFilter) -> Iterator[Rumour]:
         """The stored rumours that may fit, the latest news first: found by an index wherever the filter has one."""
@@ -90,28 +79,28 @@ class Sieve:
             conditions.append(f"(r.person IN ({marks(people)}) OR {HAS_WORDS})")
             parameters += [*people, words_pattern(asked.person)]
         few = asked.changed_since is not None or asked.person is not None or bool(asked.people)
-        key = next(self._keys(asked), None)
-        return store.iterate(" AND ".join(conditions), parameters, key=key, not_before=earliest, few=few)
+        where, keys = " AND ".join(conditions), next(self._keys(asked), (None,))
+        found = (store.iterate(where, parameters, key=key, not_before=earliest, few=few) for key in keys)
+        return (next(same) for _, same in groupby(merge(*found, key=by_news, reverse=True), by_news))
 
-    def _keys(self, asked: RumourFilter) -> Iterator[str]:
-        """The keys under which all that a filter asks for is found, the one that narrows most first."""
+    def _keys(self, asked: RumourFilter) -> Iterator[list[str]]:
+        """Keys under which, together, all that a filter asks for is found; those that narrow most first."""
         person = asked.person or ""
         is_key = person in self._register.people or person.startswith(PLAIN)
         if not is_key and fold(person).strip() and not self._also_called(person):
-            yield word_key_of(longest_word(person))
-        for club in (asked.to, asked.from_, asked.club):
-            key = self.club_key(club) if club else PLAIN
-            if not is_plain(key, self._register):
-                if club and self._filed_under(club) == {key}:
-                    yield club_key_of(key)
-            elif club and fold(club).strip() and not self._is_part_of_known(club):
-                yield said_key_of(longest_word(club))
+            yield [word_key_of(longest_word(person))]
+        for club in filter(None, (asked.to, asked.from_, asked.club)):
+            keys = self._names.clubs_asked(club)
+            if not is_plain(keys[0], self._register):
+                yield [club_key_of(key) for key in keys]
+            elif fold(club).strip() and not self._is_part_of_known(club):
+                yield [said_key_of(longest_word(club))]
         if asked.changed_since is not None or asked.window:
             return  # an index of their own
         if asked.min_origins > 1:
-            yield origins_key_of(asked.min_origins)
+            yield [origins_key_of(asked.min_origins)]
         if asked.country:
-            yield country_key_of(asked.country)
+            yield [country_key_of(asked.country)]
 
     def _is_part_of_known(self, name: str) -> bool:
         """Whether the words stand in the name of a club of the register."""
@@ -146,10 +135,15 @@ class Sieve:
         """Whether a name or id means one of some clubs."""
         if not name:
             return False
-        key = self.club_key(name)
-        if not is_plain(key, self._register):
-            return any(club in self._filed_under(name) for club, _ in clubs)
+        keys = self._names.clubs_asked(name)
+        if not is_plain(keys[0], self._register):
+            return any(club in keys for club, _ in clubs)
         return has_words((fold(said) for _, said in clubs), name)
+
+
+def by_news(rumour: Rumour) -> tuple[datetime, str]:
+    """What lists of rumours are sorted by."""
+    return rumour.last_news.when.latest, rumour.id
 
 
 def also_called(register: Register, name: str) -> tuple[str, ...]:

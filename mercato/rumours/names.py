@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Sequence
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -22,6 +23,7 @@ Ids that the register has made of names begin so too: `is_plain` tells the two a
 _DATA = Path(__file__).parent / "data"
 _WOMENS_SIDE = "{} Women"  # as the register names them
 _POSTS = re.compile(r"(?:https?://)?(?:\w+\.)?(?:twitter|x)\.com/(\w{2,15})(?:/status/|/?\Z)")
+_NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the second team
 _NOT_WORD = re.compile(r"[^\w]+")
 
 
@@ -31,6 +33,7 @@ class Names:
     def __init__(self, register: Register) -> None:
         self.register = register
         self.club_key = lru_cache(maxsize=65_536)(self._club_key)
+        self.clubs_asked = lru_cache(maxsize=200)(self._clubs_asked)  # again for every rumour of a club's page
         self.outlet_key = lru_cache(maxsize=16_384)(self._outlet_key)
 
     def country(self, club_key: str) -> str:
@@ -176,6 +179,15 @@ class Names:
         ids = self.register.club_names.get(fold(club.name), ())
         return ids[0] if len(ids) == 1 else club.id or PLAIN + fold(club.name)
 
+    def _clubs_asked(self, name: str) -> tuple[str, ...]:
+        """The keys under which a club that is asked for by id or name is filed, its own first.
+
+        Two for a name in full ("Everton F.C."): a claim that has it, and no id, is filed under its words.
+        """
+        key = name if name in self.register.clubs else self.club_meant(name)
+        in_full = clubs_called(name, self.register) if is_plain(key, self.register) else ()
+        return (in_full[0], key) if len(in_full) == 1 else (key,)
+
     def _outlet_key(self, name: str | None, address: str | None) -> str:
         """Who wrote a post; an outlet by the domain of its address, else an outlet or journalist by name or domain."""
         if account := _account(address) or _account(name):
@@ -223,6 +235,32 @@ class Names:
 def is_plain(key: str, register: Register) -> bool:
     """Whether the key of a person or a club is a mere name, and no id."""
     return key.startswith(PLAIN) and key not in register.people and key not in register.clubs
+
+
+def clubs_called(name: str, register: Register) -> Sequence[str]:
+    """The ids of the clubs that a list may mean by a name, which it often writes in full: "Manchester United F.C.".
+
+    What is added must be of the club's official name, or its initials: Everton CD plays in Chile.
+    """
+    folded = fold(name)
+    if called := register.club_names.get(folded) or register.club_names.get(folded.replace(".", "")):
+        return called
+    words, forms = club_parts(folded)
+    return [id_ for id_ in register.club_names.get(" ".join(words), ()) if _bears(register.clubs[id_], forms)]
+
+
+def _bears(club: Club, forms: Iterable[str]) -> bool:
+    words = fold(club.official).replace(".", "").split()
+    initials = "".join(word[0] for word in words)
+    return all(form in words or form in initials for form in forms)
+
+
+@lru_cache(maxsize=16_384)
+def club_parts(key: str) -> tuple[tuple[str, ...], frozenset[str]]:
+    """The words that name a club, and those that may be left out."""
+    words = key.removeprefix(PLAIN).replace(".", "").split()
+    forms = frozenset(word for word in words if word in _words_in("club_forms.txt") or _NUMBER.fullmatch(word))
+    return tuple(word for word in words if word not in forms), forms
 
 
 def is_own_site(club: ClubRef, outlet: str, register: Register) -> bool:

@@ -16,8 +16,8 @@ from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
 from mercato.register import Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
-from mercato.rumours.clubs import are_alike, clubs_called, first_team
-from mercato.rumours.names import PLAIN, Names
+from mercato.rumours.clubs import are_alike, first_team
+from mercato.rumours.names import PLAIN, Names, clubs_called
 from mercato.rumours.people import other_forms
 
 _AGE_SLACK = 1
