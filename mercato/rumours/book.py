@@ -14,7 +14,7 @@ from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import ClaimFilter, Ledger, LedgerView
 from mercato.ledger.names import NameRole
 from mercato.ledger.search import ids_begun
-from mercato.model import ClaimKind, ClubRef, Deal, Stage
+from mercato.model import ClaimKind, ClubRef, Deal
 from mercato.model.folding import fold
 from mercato.model.reports import Report
 from mercato.model.rumours import Rival, Rumour, RumourStatus
@@ -26,8 +26,13 @@ from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.dropped import why_gone
 from mercato.rumours.edits import Since
 from mercato.rumours.entries import EntryMaker
-from mercato.rumours.filters import HAS_WORDS, RumourFilter, Sieve, by_news, longest_word, words_pattern
-from mercato.rumours.finding import CONDITIONAL, alias_key_of, appointed_key_of, club_key_of, word_key_of
+from mercato.rumours.filters import (
+    RumourFilter,
+    Sieve,
+    by_news,
+    chain_candidates,
+)
+from mercato.rumours.finding import alias_key_of, appointed_key_of
 from mercato.rumours.ids import former_person_keys, id_as_read
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
@@ -304,29 +309,11 @@ class RumourBook:
         return held[window, not_before]
 
     def _in_chains(self, stored: bool, window: str | None, not_before: str | None) -> Iterable[Rumour]:
-        """Of some windows the rumours with a condition, those on its person, and the signings of their clubs."""
+        """The rumours of some windows that chains may be made of."""
         earliest = order(not_before) if not_before else None
-        if not stored:
-            return [
-                r for r in self._all()
-                if window in (None, r.window) and (earliest is None or order(r.window) >= earliest)
-            ]  # fmt: skip
-
-        def found_by(*conditions: tuple[str, str | None], key: str | None = None) -> dict[str, Rumour]:
-            asked = [(sql, value) for sql, value in (*conditions, ("r.window_label = ?", window)) if value is not None]
-            where, given = " AND ".join(sql for sql, _ in asked), [value for _, value in asked]
-            rows = self._store.iterate(where, given, key=key, not_before=earliest, few=key is None)
-            return {rumour.id: rumour for rumour in rows}
-
-        found = found_by(key=CONDITIONAL)
-        people = {(said.person, said.person_name) for r in found.values() for said in r.conditions if said.person_name}
-        for club in sorted({club for r in found.values() for club in (r.club, *r.from_keys[:1])}):
-            found |= found_by(("r.stage = ?", Stage.DONE.value), key=club_key_of(club))
-        for key, name in sorted(people, key=str):
-            found |= found_by(("r.person = ?", key or ""))
-            if name and fold(name).strip():
-                found |= found_by((HAS_WORDS, words_pattern(name)), key=word_key_of(longest_word(name)))
-        return found.values()
+        if stored:
+            return chain_candidates(self._store, window, earliest)
+        return [r for r in self._all() if window in (None, r.window) and order(r.window) >= (earliest or 0)]
 
     def _is_stored(self) -> bool:
         """Whether the store can be used: a ledger that may only be read is joined in memory where it is behind."""

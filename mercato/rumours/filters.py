@@ -14,7 +14,15 @@ from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import order
-from mercato.rumours.finding import club_key_of, country_key_of, origins_key_of, said_key_of, word_key_of, words_of
+from mercato.rumours.finding import (
+    CONDITIONAL,
+    club_key_of,
+    country_key_of,
+    origins_key_of,
+    said_key_of,
+    word_key_of,
+    words_of,
+)
 from mercato.rumours.names import PLAIN, Names, is_plain
 from mercato.rumours.reading import marks
 from mercato.rumours.store import RumourStore
@@ -139,6 +147,26 @@ class Sieve:
         if not is_plain(keys[0], self._register):
             return any(club in keys for club, _ in clubs)
         return has_words((fold(said) for _, said in clubs), name)
+
+
+def chain_candidates(store: RumourStore, window: str | None, earliest: int | None) -> Iterable[Rumour]:
+    """Of some windows the stored rumours with a condition, those on its person, and the signings of their clubs."""
+
+    def found_by(*conditions: tuple[str, str | None], key: str | None = None) -> dict[str, Rumour]:
+        asked = [(sql, value) for sql, value in (*conditions, ("r.window_label = ?", window)) if value is not None]
+        where, given = " AND ".join(sql for sql, _ in asked), [value for _, value in asked]
+        rows = store.iterate(where, given, key=key, not_before=earliest, few=key is None)
+        return {rumour.id: rumour for rumour in rows}
+
+    found = found_by(key=CONDITIONAL)
+    people = {(said.person, said.person_name) for r in found.values() for said in r.conditions if said.person_name}
+    for club in sorted({club for r in found.values() for club in (r.club, *r.from_keys[:1])}):
+        found |= found_by(("r.stage = ?", Stage.DONE.value), key=club_key_of(club))
+    for key, name in sorted(people, key=str):
+        found |= found_by(("r.person = ?", key or ""))
+        if name and fold(name).strip():
+            found |= found_by((HAS_WORDS, words_pattern(name)), key=word_key_of(longest_word(name)))
+    return found.values()
 
 
 def by_news(rumour: Rumour) -> tuple[datetime, str]:
