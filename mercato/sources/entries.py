@@ -29,6 +29,7 @@ class Entry:
     """An article as a source lists it. `address` is canonical; `published` and `updated` are the source's word.
 
     `body` is the article's text or HTML where the source gives it whole, `outlet` where the source has it from.
+    `guid` is what the source knows it by, whatever its address.
     """
 
     address: str
@@ -40,6 +41,7 @@ class Entry:
     summary: str | None = None
     body: str | None = None
     outlet: str | None = None
+    guid: str | None = None
 
     @property
     def stamp(self) -> str:

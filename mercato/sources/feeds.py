@@ -75,6 +75,7 @@ def _entry(one: Any, base: str, language: str | None, whole: bool) -> Entry | No
         summary=plain(one.get("summary"), _MAX_SUMMARY),
         body=max(contents, key=len, default="") or (description if whole else None),
         outlet=outlet,
+        guid=plain(one.get("id")),
     )
 
 

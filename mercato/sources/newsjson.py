@@ -95,6 +95,7 @@ def _entry(item: Any, base: str, mapping: FieldMap) -> Entry | None:
         language=_words(item, mapping.language),
         summary=plain(_words(item, mapping.summary), 2_000),
         body=(body or "")[:_MAX_BODY] or None,
+        guid=plain(_words(item, "id")) if mapping is JSON_FEED else None,
     )
 
 

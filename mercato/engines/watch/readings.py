@@ -7,11 +7,12 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from mercato.engines.watch.looks import failure_reason
+from mercato.engines.watch.moves import is_version_of
 from mercato.engines.watch.policy import Event, EventKind, Policy
 from mercato.engines.watch.records import DueItem
 from mercato.engines.watch.state import WatchState
 from mercato.errors import DocumentSkipped, MercatoError
-from mercato.model import Document, Moment, Precision
+from mercato.model import Document, Moment, Precision, document_id
 from mercato.sources.canonical import canonical_address, is_search_service, leads_away
 from mercato.sources.dates import believed
 from mercato.sources.fetch import Answer, Known
@@ -103,18 +104,27 @@ class ItemReadings:
             self._leave(item, "skipped", skip.reason)
 
     def _hand_in(self, item: DueItem, document: Document, known: Known) -> None:
+        address, document = document.key, self._under_first_key(item, _dated(document, item, self._now()))
         earlier = self._tools.last_version(document.key) if ends_in_wall(document) else None
         if earlier is not None and is_walled_off(document, earlier):
             self._leave(item, "skipped", Reason.WALLED.value)
             return
-        document = _dated(document, item, self._now())
         try:
             new, claims = self._tools.ingest(document)
         except DocumentSkipped as skip:
             self._leave(item, "skipped", skip.reason)
             return
-        self._state.item_read(item, document.key, self._now(), known, claims)
+        self._state.item_read(item, address, self._now(), known, claims)
         self._say(EventKind.READ, item, claims, new=new)
+
+    def _under_first_key(self, item: DueItem, document: Document) -> Document:
+        """An article that has moved keeps its key, so that what it says now is a version of what it said."""
+        key, former = self._state.key_of(document.key), self._state.former_keys(item)
+        if former and key == document.key and self._tools.last_version(key) is None:
+            earlier = next(filter(None, map(self._tools.last_version, former)), None)
+            if earlier is not None and is_version_of(document, earlier):
+                self._state.item_moved(key := earlier.key, document.key)
+        return document if key == document.key else replace(document, key=key, id=document_id(key, document.text))
 
     def _declared(self, item: DueItem, address: str, fetched: datetime) -> Declared:
         """What the list of sources, and the source, say of an article beforehand."""

@@ -11,41 +11,16 @@ from typing import Any
 import apsw
 import msgspec
 
+from mercato.engines.watch import queries
 from mercato.engines.watch.policy import Policy
 from mercato.engines.watch.records import DueItem, DueSource, Health
-from mercato.engines.watch.tables import APPLICATION_ID, RESTS, SCHEMA, VERSION
+from mercato.engines.watch.tables import ADDED, APPLICATION_ID, SCHEMA, VERSION
 from mercato.errors import LedgerError
 from mercato.sources.canonical import host_of
 from mercato.sources.entries import Entry
 from mercato.sources.fetch import Known
 
 _BUSY_MS = 10_000
-_HEALTH = """
-SELECT s.address, s.asked, s.succeeded_at, s.tried_at, s.next_at, s.interval, s.polls,
-    (SELECT max(failures) FROM source WHERE owner = s.address), s.ended,
-    (SELECT count(*) FROM item WHERE source = s.address),
-    (SELECT count(*) FROM item WHERE source = s.address AND readings > 0),
-    (SELECT count(*) FROM item WHERE source = s.address AND state = 'due'),
-    (SELECT coalesce(sum(claims), 0) FROM item WHERE source = s.address)
-FROM source s WHERE s.owner = s.address AND s.active ORDER BY s.address"""
-_FAILURES = """
-SELECT s.owner, f.reason, sum(f.count) AS times FROM failure f JOIN source s ON s.address = f.source
-GROUP BY s.owner, f.reason ORDER BY times DESC"""
-_UNREAD = """
-SELECT source, reason, count(*) AS times FROM item WHERE (readings = 0 OR state = 'skipped') AND reason IS NOT NULL
-GROUP BY source, reason ORDER BY times DESC"""
-
-# What stands in the list that a source had last stays, however long ago that list was new.
-_FORGET = """
-DELETE FROM item WHERE listed_at < ? AND state != 'due' AND NOT EXISTS (
-    SELECT 1 FROM listed l JOIN source s ON s.address = l.source AND l.at >= s.listed_at
-    WHERE l.address = item.address OR l.address IN (SELECT a.address FROM alias a WHERE a.item = item.address))"""
-
-# An article waits to be read only while a source that listed it is watched.
-_WAITS = """state = 'due' AND (
-    EXISTS (SELECT 1 FROM source s WHERE s.address = item.source AND s.active) OR
-    EXISTS (SELECT 1 FROM listed l JOIN source s ON s.address = l.source AND s.active WHERE l.address = item.address)
-)"""
 
 
 class WatchState:
@@ -83,7 +58,7 @@ class WatchState:
             self._db.execute("UPDATE source SET active = 0")
             self._know([(address, address) for address in addresses], now)
             self._db.execute("UPDATE source SET active = 1 WHERE owner IN (SELECT address FROM source WHERE active)")
-            self._db.execute(RESTS)
+            self._db.execute(ADDED)
             self._db.execute("DELETE FROM rest WHERE until <= ?", (now,))
 
     def shorten_back_off(self, wait: float) -> None:
@@ -207,6 +182,8 @@ class WatchState:
         before = self._value(known, (entry.address, source.address))
         said = (entry.address, source.address, entry.stamp, now)
         self._db.execute("INSERT OR REPLACE INTO listed VALUES (?, ?, ?, ?)", said)
+        if entry.guid:
+            self._db.execute("INSERT OR REPLACE INTO guid VALUES (?, ?, ?)", (*said[:2], entry.guid))
         self._db.execute("UPDATE item SET listed_at = ? WHERE address = ?", (now, address))
         if not self._db.changes():
             return self._add_item(source.owner, address, entry, now, policy, bodies)
@@ -246,7 +223,7 @@ class WatchState:
         """Articles whose time has come: one for each host, leaving out some hosts."""
         rows = self._rows(
             "SELECT address, source, etag, last_modified, tries, entry, revision, min(due_at) FROM item "
-            f"WHERE {_WAITS} AND due_at <= ? AND host NOT IN (SELECT value FROM json_each(?)) "
+            f"WHERE {queries.WAITS} AND due_at <= ? AND host NOT IN (SELECT value FROM json_each(?)) "
             "GROUP BY host ORDER BY min(due_at) LIMIT ?",
             (now, json.dumps(list(without_hosts)), limit),
         )
@@ -277,6 +254,20 @@ class WatchState:
             (now, key),
         )
 
+    def former_keys(self, item: DueItem) -> list[str]:
+        """The keys of what had an article's guid before, the last first; none where several have it at once."""
+        rows = self._rows(queries.SAME_GUID, (item.address,))
+        return [] if any(is_listed for _, is_listed in rows) else [self.key_of(address) for address, _ in rows]
+
+    def key_of(self, address: str) -> str:
+        """What the ledger knows the article at an address by: its first address, where it has moved."""
+        return self._value("SELECT key FROM moved WHERE address = ?", (address,)) or address
+
+    def item_moved(self, key: str, address: str) -> None:
+        """Note the new address of an article."""
+        with self._transaction():
+            self._db.execute("INSERT OR REPLACE INTO moved VALUES (?, ?)", (address, key))
+
     def item_put_off(self, item: DueItem, due_at: float, reason: str, count: bool = True) -> None:
         """Try an article again later; without `count` this was no fault of its own."""
         with self._transaction():
@@ -296,20 +287,21 @@ class WatchState:
         """The moment at which the next source or article is due; None where nothing is."""
         due: float | None = self._value(
             "SELECT min(at) FROM (SELECT min(next_at) AS at FROM source WHERE ended IS NULL AND active "
-            f"UNION ALL SELECT min(due_at) FROM item WHERE {_WAITS})"
+            f"UNION ALL SELECT min(due_at) FROM item WHERE {queries.WAITS})"
         )
         return due
 
     def forget_before(self, moment: float) -> int:
         """Drop articles that no source has listed since then, but for those that wait; how many."""
         with self._transaction():
-            self._db.execute(_FORGET, (moment,))
+            self._db.execute(queries.FORGET, (moment,))
             count = self._db.changes()
             self._db.execute("DELETE FROM alias WHERE item NOT IN (SELECT address FROM item)")
             self._db.execute(
                 "DELETE FROM listed WHERE address NOT IN (SELECT address FROM item) "
                 "AND address NOT IN (SELECT address FROM alias)"
             )
+            self._db.execute("DELETE FROM guid WHERE address NOT IN (SELECT address FROM listed)")
         return count
 
     def counts(self) -> dict[str, int]:
@@ -318,8 +310,8 @@ class WatchState:
 
     def health(self) -> list[Health]:
         """How each source does, by address."""
-        failed, unread = self._reasons(_FAILURES), self._reasons(_UNREAD)
-        return [Health(*[*row, failed.get(row[0], {}), unread.get(row[0], {})]) for row in self._rows(_HEALTH)]
+        failed, unread = self._reasons(queries.FAILURES), self._reasons(queries.UNREAD)
+        return [Health(*[*row, failed.get(row[0], {}), unread.get(row[0], {})]) for row in self._rows(queries.HEALTH)]
 
     def _reasons(self, sql: str) -> dict[str, dict[str, int]]:
         reasons: dict[str, dict[str, int]] = {}

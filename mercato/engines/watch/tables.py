@@ -60,7 +60,15 @@ CREATE INDEX alias_item ON alias(item);
 """
 
 # Made when a run begins, so that the file of an earlier version gets it too.
-RESTS = """
+ADDED = """
 -- Hosts that have asked to be left alone, and until when.
 CREATE TABLE IF NOT EXISTS rest(host TEXT PRIMARY KEY, until REAL NOT NULL) WITHOUT ROWID;
+
+-- What a source knows an article by, whatever its address.
+CREATE TABLE IF NOT EXISTS guid(
+    address TEXT NOT NULL, source TEXT NOT NULL, guid TEXT NOT NULL, PRIMARY KEY(address, source)) WITHOUT ROWID;
+CREATE INDEX IF NOT EXISTS guid_same ON guid(source, guid);
+
+-- New addresses of articles, with the key that the ledger has them under.
+CREATE TABLE IF NOT EXISTS moved(address TEXT PRIMARY KEY, key TEXT NOT NULL) WITHOUT ROWID;
 """
