@@ -1,10 +1,11 @@
 """Speed of joining: the gossip column into a fresh ledger, then one more document as the ledger grows.
 
-    python benchmarks/bench_rumours.py [--growth 100000] [--plot rumours.svg]
+    python benchmarks/bench_rumours.py [--growth 100000] [--saga 2000] [--plot rumours.svg]
 
 The first part reads, stores and joins the whole column (of the shared data). The second fills a ledger with made-up
 documents whose people come as they do in the news, a few of them often and most of them once, and measures at each
-size what one more document costs: stored, joined, and safely on disk.
+size what one more document costs: stored, joined, and safely on disk. `--saga` measures instead how long
+it takes to join so many texts on one person, of three weeks and in three languages.
 """
 
 from __future__ import annotations
@@ -21,6 +22,7 @@ import sys
 import tempfile
 import time
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 from pathlib import Path
@@ -195,6 +197,29 @@ def _seen(document: Document) -> datetime:
     return document.published.latest
 
 
+def saga(register: Register, size: int) -> None:
+    """Join many texts on one person, of which each tenth is made from an earlier one."""
+    rng = random.Random(7)
+    words = [_surname(number) if number % 9 == 8 else _surname(number).lower() for number in range(3_000)]
+    weights = [1 / rank for rank in range(1, len(words) + 1)]
+    texts: list[list[str]] = []
+    with tempfile.TemporaryDirectory() as folder, Ledger.open(Path(folder) / "saga.sqlite") as ledger:
+        with ledger.writing():
+            for number in range(size):
+                own = rng.choices(words, weights, k=rng.randrange(30, 600))
+                texts.append(own[:20] + rng.choice(texts)[20:] if number % 10 == 9 else own)
+                day = datetime(2025, 7, 1, tzinfo=UTC) + timedelta(weeks=3) * number / size
+                document = document_from_text(
+                    " ".join(texts[-1]), key=f"d{number}", date=day.isoformat(), outlet=f"Paper {number % 90}",
+                    language=rng.choice(("en", "en", "it", "es")),
+                )  # fmt: skip
+                claim = replace(_made_up(rng, number)[1][0], document_id=document.id, person=PersonRef("Ivo Brankov"))
+                ledger.append(document, [replace(claim, from_=ClubRef("Benfica"))], seen_at=_seen(document))
+        start = time.process_time()
+        RumourStore(ledger, register).update()
+        print(f"{size:,} texts on one person: joined in {time.process_time() - start:.1f} s of the processor")
+
+
 def _svg(measured: list[tuple[int, float, float]]) -> str:
     """Cost against size, both axes from zero, size by its logarithm."""
     highest = max(50.0, *(worst for _, _, worst in measured))
@@ -225,8 +250,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--growth", type=int, default=100_000, help="largest ledger; 0 leaves the part out")
     parser.add_argument("--plot", type=Path, help="write the costs as an SVG")
+    parser.add_argument("--saga", type=int, help="join so many texts on one person, and nothing else")
     options = parser.parse_args()
     register = load_register()
+    if options.saga:
+        saga(register, options.saga)
+        return
     for workers in (1, 2):
         column(register, workers)
     if options.growth:

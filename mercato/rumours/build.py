@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -43,6 +43,7 @@ from mercato.rumours.terms import (
 
 COPY_WITHIN = timedelta(days=21)
 """Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
+_MANY_FRESH, _MANY_PAIRS = 5, 2_500  # for fewer, making an index takes longer than comparing all
 _SIGNING = timedelta(days=7)
 
 
@@ -87,19 +88,30 @@ def copies_among(
     found = {
         pair: score for pair, score in known.items() if pair[0] in claims and pair[1] in claims and not fresh & {*pair}
     }
-    for new in sorted(fresh & marks.keys()):
-        for other in documents:
-            if other == new or other not in marks or (other in fresh and other < new):
-                continue
-            gap = abs(claims[new][0].when.latest - claims[other][0].when.latest)
-            same_article = claims[new][0].source.key == claims[other][0].source.key
-            if gap > COPY_WITHIN or same_article:
-                continue
-            likeness = echoes.compare(prints[new], prints[other], (marks[new], marks[other]))
-            if likeness.copied:
-                a, b = sorted((new, other))
-                found[a, b] = round(likeness.score, 4)
+    for new, other in _to_compare(prints, marks, fresh):
+        one, another = claims[new][0], claims[other][0]
+        if abs(one.when.latest - another.when.latest) > COPY_WITHIN or one.source.key == another.source.key:
+            continue
+        likeness = echoes.compare(prints[new], prints[other], (marks[new], marks[other]))
+        if likeness.copied:
+            a, b = sorted((new, other))
+            found[a, b] = round(likeness.score, 4)
     return dict(sorted(found.items()))
+
+
+def _to_compare(
+    prints: Mapping[str, Print], marks: Mapping[str, frozenset[str]], fresh: frozenset[str]
+) -> Iterator[tuple[str, str]]:
+    """The pairs with a document in `fresh`, each once; of many, only those that may be copies."""
+    ids, suspects = list(marks), None
+    if len(fresh) >= _MANY_FRESH and len(fresh) * len(ids) >= _MANY_PAIRS:
+        from mercato.rumours.suspects import Suspects  # most commands do without numpy
+
+        suspects = Suspects([prints[id_] for id_ in ids], list(marks.values()))
+    for place, new in enumerate(ids):
+        if new in fresh:
+            others = [ids[other] for other in suspects.of(place)] if suspects else ids
+            yield from ((new, other) for other in others if other not in fresh or other > new)
 
 
 def build_file(
@@ -213,8 +225,8 @@ def _rumour(
     names: Names,
 ) -> Rumour:
     kind, club = pair
-    reports = with_stand_in(_traced(entries, copies, names))
-    facts = {r.document_id: facts_of(r, _asides(r, everything), names) for r in reports}
+    reports, asides = with_stand_in(_traced(entries, copies, names)), _asides(everything)
+    facts = {r.document_id: facts_of(r, asides.get(r.document_id, []), names) for r in reports}
     season = names.register.calendar.window(window, country := names.country(club))
     heard = news_of(reports, facts, earlier.reports if earlier else (), season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
@@ -296,13 +308,13 @@ def _is_retold(earlier: Rumour, entries: Sequence[Entry]) -> bool:
     return looks_back and earlier.is_reported_done and not earlier.is_loan and earlier.kind is ClaimKind.MOVE
 
 
-def _asides(report: Sourced, everything: Sequence[Entry]) -> list[Claim]:
-    """What the report's document says of the person besides: contract and price."""
-    return [
-        e.claim
-        for e in everything
-        if e.source.id == report.document_id and e.claim.kind in (ClaimKind.CONTRACT, ClaimKind.PRICE)
-    ]
+def _asides(entries: Iterable[Entry]) -> dict[str, list[Claim]]:
+    """What each document says of the person besides: contract and price."""
+    found: dict[str, list[Claim]] = {}
+    for entry in entries:
+        if entry.claim.kind in (ClaimKind.CONTRACT, ClaimKind.PRICE):
+            found.setdefault(entry.source.id, []).append(entry.claim)
+    return found
 
 
 def _person_name(person: str, entries: Sequence[Entry], names: Names) -> str:

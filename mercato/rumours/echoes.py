@@ -8,6 +8,8 @@ Thresholds come from `benchmarks/bench_echoes.py`, on pairs other than those it 
 
 from __future__ import annotations
 
+import math
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
@@ -47,43 +49,39 @@ class Likeness:
 def compare(one: Print, other: Print, claims: tuple[frozenset[str], frozenset[str]] | None = None) -> Likeness:
     """Whether one of two texts is made from the other; `claims` are what each says, as `claim_marks` gives it."""
     if one.language == other.language:
-        score, runs = _shared_runs(one, other), min(_runs(one), _runs(other))
-        return Likeness(score, runs >= FEWEST_RUNS and score >= _needed(runs))
+        score = _shared_runs(one, other)
+        return Likeness(score, score >= max(share_needed(one), share_needed(other)))
     score, weight = _shared_marks(one, other, claims)
     enough = weight >= FEWEST_MARKS and min(one.words, other.words) >= FEWEST_WORDS
     return Likeness(score, score >= OTHER_LANGUAGE and enough)
 
 
-def _runs(print_: Print) -> int:
-    """How many word runs the text has, those left out for length included."""
-    return max(0, print_.words - SHINGLE + 1)
-
-
-def _needed(runs: int) -> float:
-    """The share of word runs that makes a text of this length a copy."""
+def share_needed(print_: Print) -> float:
+    """The share of word runs that makes a text of this length a copy; none does for a headline."""
+    runs = print_.words - SHINGLE + 1  # those left out for length included
+    if runs < FEWEST_RUNS:
+        return math.inf
     short = max(0.0, (ARTICLE_RUNS - runs) / (ARTICLE_RUNS - FEWEST_RUNS))
     return SAME_LANGUAGE + (SHORT_TEXT - SAME_LANGUAGE) * min(1.0, short)
 
 
 def _shared_runs(one: Print, other: Print) -> float:
-    bound = min(one.bound, other.bound)
-    a = {value for value in one.shingles if value < bound}
-    b = {value for value in other.shingles if value < bound}
-    return len(a & b) / min(len(a), len(b)) if a and b else 0.0
+    fewer = min(bisect_left(one.shingles, other.bound), bisect_left(other.shingles, one.bound))
+    return len(set(one.shingles).intersection(other.shingles)) / fewer if fewer else 0.0
 
 
 def _shared_marks(
     one: Print, other: Print, claims: tuple[frozenset[str], frozenset[str]] | None
 ) -> tuple[float, float]:
-    """The likeness, and how much the shorter text gave to judge by."""
+    """The likeness, and how much the shorter text gave to judge by. `Suspects` reckons the most that it can be."""
     a, b = set(one.marks), set(other.marks)
-    side_a, side_b = a - (core := _core(one, other)), b - core
-    weight = min(_weight(side_a), _weight(side_b))
+    side_a, side_b = a - (core := repeated(one) & repeated(other)), b - core
+    weight = min(weight_of(side_a), weight_of(side_b))
     if not weight:
         return 0.0, 0.0
-    side = _weight(side_a & side_b) / weight
+    side = weight_of(side_a & side_b) / weight
     parts = [side, side, _order(one.marks, other.marks)]
-    figures = [{mark for mark in marks if mark[0] == _FIGURE} for marks in (a, b)]
+    figures = figures_of(one), figures_of(other)
     if all(figures):
         parts.append(_shared_part(*figures))
     if claims is not None and all(claims):
@@ -91,17 +89,22 @@ def _shared_marks(
     return sum(parts) / len(parts), weight
 
 
-def _core(one: Print, other: Print) -> set[str]:
-    """The names that both texts repeat: those whom the story is about, which every report on it has."""
-    a, b = Counter(one.marks), Counter(other.marks)
-    return {mark for mark in a.keys() & b.keys() if a[mark] > 1 and b[mark] > 1}
+def repeated(print_: Print) -> set[str]:
+    """The names that a text repeats. Those that two do are whom the story is about, which every report on it has."""
+    return {mark for mark, count in Counter(print_.marks).items() if count > 1}
+
+
+def figures_of(print_: Print) -> set[str]:
+    """The marks that are figures."""
+    return {mark for mark in print_.marks if mark[0] == _FIGURE}
 
 
 def _shared_part(one: AbstractSet[str], other: AbstractSet[str]) -> float:
     return len(one & other) / min(len(one), len(other))
 
 
-def _weight(marks: Iterable[str]) -> float:
+def weight_of(marks: Iterable[str]) -> float:
+    """How much some marks give to judge by."""
     return sum(_WEIGHTS.get(mark[0], 1.0) for mark in marks)
 
 
@@ -120,15 +123,15 @@ def _run(marks: list[str]) -> list[str]:
 
 
 def _common_length(a: list[str], b: list[str]) -> int:
-    """Length of the longest common subsequence."""
-    row = [0] * (len(b) + 1)
-    for x in a:
-        diagonal = 0
-        for place, y in enumerate(b, 1):
-            above = row[place]
-            row[place] = diagonal + 1 if x == y else max(above, row[place - 1])
-            diagonal = above
-    return row[-1]
+    """Length of the longest common subsequence; a row of its table is the bits of a number (Hyyrö, 2004)."""
+    places: dict[str, int] = {}
+    for place, mark in enumerate(b):
+        places[mark] = places.get(mark, 0) | 1 << place
+    row = full = (1 << len(b)) - 1
+    for mark in a:
+        matched = row & places.get(mark, 0)
+        row = ((row + matched) | (row - matched)) & full
+    return len(b) - row.bit_count()
 
 
 def claim_marks(claims: Iterable[Claim]) -> frozenset[str]:

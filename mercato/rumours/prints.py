@@ -40,8 +40,8 @@ _KEPT_KINDS = {
 class Print:
     """What a text is compared by.
 
-    `shingles`: hashes of word runs below `bound`. `marks`: names and figures in the order of the text, each as its
-    kind and key ("cQ1543", "f2027", "wmaignan"). `words`: how long the text is.
+    `shingles`: hashes of word runs below `bound`, rising. `marks`: names and figures in the order of the text, each
+    as its kind and key ("cQ1543", "f2027", "wmaignan"). `words`: how long the text is.
     """
 
     language: str | None
