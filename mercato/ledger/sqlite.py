@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import time
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -19,7 +20,9 @@ OLDEST_SQLITE = (3, 51, 3)
 # "merc" in ASCII, in the header of the file: tells a ledger from any other SQLite file.
 APPLICATION_ID = 0x6D657263
 # Readers can meet a short exclusive lock while the write-ahead log is folded back or recovered.
-_READER_PATIENCE_MS = 10_000
+_READER_PATIENCE_MS, _PAUSE_MS = 10_000, 5
+# Steps of a statement between two looks for a signal: so many that no usual question waits for other threads.
+_STEPS = 1_000_000
 # Of pages in memory. With SQLite's own 2 MB a batch of rumours does not fit, and its pages are written several times.
 _CACHE_KB = 32_768
 _EFFECTIVE = os.access in os.supports_effective_ids
@@ -81,7 +84,9 @@ class Sqlite(Database):
         return self._connection
 
     def _prepare(self) -> None:
-        self._connection.set_busy_timeout(_READER_PATIENCE_MS)
+        # Python handles Ctrl-C and SIGTERM only while code of its runs: so some does, while a statement works or waits.
+        self._connection.set_progress_handler(lambda: False, _STEPS)
+        self._connection.set_busy_handler(_waits_on)
         # In this order: a new ledger gets its mark before its tables, so one that is being made is never refused.
         if self.value("SELECT count(*) FROM sqlite_master") and self.value("PRAGMA application_id") != APPLICATION_ID:
             raise LedgerError(
@@ -214,6 +219,11 @@ class Sqlite(Database):
             self._connection.close()
         except apsw.Error as error:
             raise explained(error, self.place) from error
+
+
+def _waits_on(tries: int) -> bool:
+    time.sleep(_PAUSE_MS / 1000)
+    return tries * _PAUSE_MS < _READER_PATIENCE_MS
 
 
 def may_write(path: Path) -> bool:

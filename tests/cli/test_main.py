@@ -236,3 +236,20 @@ def test_tidying_up_does_not_hold_up_the_end() -> None:
     finally: signal.raise_signal(signal.SIGTERM); print("tidying", flush=True); time.sleep(60)"""
     run = subprocess.run([sys.executable, "-c", _PROBE.format(body=body)], capture_output=True, check=False, timeout=30)
     assert (run.returncode, run.stdout) == (-signal.SIGTERM, b"tidying\n")
+
+
+@pytest.mark.parametrize(
+    "statement",
+    [
+        'one.execute("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n")',
+        "other.begin(); one.begin()",
+    ],
+)
+def test_a_statement_that_works_or_waits_does_not_hold_up_the_end(statement: str, tmp_path: Path) -> None:
+    body = f"""import os, pathlib, signal, threading; from mercato.ledger import sqlite
+    sqlite._READER_PATIENCE_MS = 600_000
+    one, other = (sqlite.Sqlite(pathlib.Path({str(tmp_path / "ledger")!r})) for _ in range(2))
+    try: threading.Timer(0.2, os.kill, (os.getpid(), signal.SIGTERM)).start(); {statement}
+    except KeyboardInterrupt: print("tidying", flush=True)"""
+    run = subprocess.run([sys.executable, "-c", _PROBE.format(body=body)], capture_output=True, check=False, timeout=30)
+    assert (run.returncode, run.stdout, run.stderr) == (-signal.SIGTERM, b"tidying\n", b"")
