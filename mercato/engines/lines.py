@@ -21,7 +21,7 @@ from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable, descri
 from mercato.model import Claim, Document, claims_to_row
 from mercato.model.languages import is_foreign
 from mercato.sources import Declared
-from mercato.sources.jsonl import CutLine, document_from_row, with_whole_id
+from mercato.sources.jsonl import CutLine, body_of, document_from_row, field, with_whole_id
 from mercato.sources.skips import Reason
 from mercato.sources.worker import Parse, here
 
@@ -109,9 +109,11 @@ def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
         return Reading(number, None, Trouble.NOT_JSON, str(fault))
     if not isinstance(row, dict):
         return Reading(number, None, Trouble.NOT_JSON, f"it is a {type(row).__name__}")
-    if not isinstance(row.get("id"), str | int):
-        return Reading(number, None, Trouble.NO_ID, 'give each line an "id"')
-    if not isinstance(row.get("text"), str) or not row["text"].strip():
+    if row.get("id") is None:
+        row["id"] = field(row, "url")
+    if not isinstance(row["id"], str | int):
+        return Reading(number, None, Trouble.NO_ID, 'give each line an "id" or a "url"')
+    if not body_of(row)[0]:
         return _answered(number, row["id"], [], Trouble.NO_TEXT)
     try:
         return _Text(number, row["id"], row_document(row, options))

@@ -235,10 +235,19 @@ def _read_record(line: bytes, where: str, declared: Declared, parse: Parse) -> D
     try:
         # Python's own parser, as it takes what Python's writes: NaN for an empty cell, half of a pictogram.
         row = with_whole_id(json.loads(line.decode("utf-8")))
-        key = normalise(str(msgspec.convert(row, _Required).id))
+        key = normalise(str(msgspec.convert(_with_required(row), _Required).id))
     except (ValueError, msgspec.ValidationError, RecursionError) as error:
         return skipped(where, Reason.BROKEN_LINE, _what_is_wrong(line, error))
     return read_row(row, key, where, declared, parse)
+
+
+def _with_required(row: Any) -> Any:
+    """A parsed line with its body as `text`, and for a missing id its address in the form that a page is known by."""
+    if not isinstance(row, dict):
+        return row
+    address = field(row, "url") if row.get("id") is None else None
+    found = {"id": address and (canonical_address(address) or address), "text": body_of(row)[0]}
+    return row | {name: value for name, value in found.items() if value}
 
 
 def read_row(row: dict[str, Any], key: str, where: str, declared: Declared, parse: Parse) -> Document | DocumentSkipped:

@@ -305,3 +305,9 @@ def test_a_file_of_any_name_as_lines(tmp_path: Path) -> None:
 
 def test_a_language_that_is_not_read_is_not_told_as_no_news() -> None:
     assert "its language is not read" in run("-", "--language", "ru", stdin="Nothing here").stdout
+
+
+def test_a_row_of_news_please_is_answered_under_its_address(tmp_path: Path) -> None:
+    """It has no id, and its text under another name."""
+    row = {"url": "https://news.example/a?utm_source=x", "text": None, "maintext": "A to B."}
+    assert [(r["id"], len(r["claims"])) for r in rows(run(lines_file(tmp_path, row)))] == [(row["url"], 1)]

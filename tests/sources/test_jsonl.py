@@ -290,3 +290,9 @@ def test_a_copy_is_of_its_site_unless_the_row_names_another_source(text: str, co
     for source in ("", url, copy.partition("/")[0].removeprefix("www.")):
         assert row_document(row | {"source": source}).outlet == "desk.example"
     assert row_document(row | {"source": "The Desk"}).outlet == "The Desk"
+
+
+def test_a_row_of_news_please_is_known_by_its_canonical_address() -> None:
+    (document,) = read(lines({"url": "https://news.example/a?utm_source=x", "text": None, "maintext": "Perin stays."}))
+    assert isinstance(document, Document)
+    assert (document.key, document.text) == ("https://news.example/a", "Perin stays.")
