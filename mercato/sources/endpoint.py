@@ -164,15 +164,18 @@ class Endpoint:
             None,
         )
         room: int | None = self.max_tokens
+        trial = 0  # a form that is kept only if it helps, as the refusal may have had another reason
         while True:
-            form, limit = self._form, self._limit  # another thread may change them meanwhile
+            form, limit = max(self._form, trial), self._limit  # another thread may change them meanwhile
             wishes = {"temperature": 0, limit: room, "response_format": forms[form]}
             wishes = {name: wish for name, wish in wishes.items() if wish is not None and name not in self._left_out}
             response = self._send({"model": self.model, "messages": list(messages), **wishes})
+            if response.status_code == 200:
+                self._form = max(self._form, form)
             if response.status_code not in _NOT_TAKEN or _WRITTEN in _error(response.content):
                 return response
             said = response.text
-            if "response_format" in wishes and _FORM.search(said):
+            if "response_format" in wishes and not trial and _FORM.search(said):
                 self._form = max(self._form, form + 1)
             elif "temperature" in wishes and "temperature" in said:
                 self._left_out.add("temperature")
@@ -182,23 +185,10 @@ class Endpoint:
                 self._limit = _NEWER_LIMIT
             elif limit in wishes and limit in said:
                 self._left_out.add(limit)
-            elif form == 0 and _PERHAPS_FORM.search(said) and not _unanswered(response):
-                return self._without_schema(messages, wishes, forms[1:]) or response
+            elif forms[form] and (trial or (form == 0 and _PERHAPS_FORM.search(said))) and not _unanswered(response):
+                trial = form + 1
             else:
                 return response
-
-    def _without_schema(
-        self, messages: Sequence[Mapping[str, str]], wishes: Mapping[str, Any], forms: Sequence[object]
-    ) -> httpx2.Response | None:
-        """Try the plainer forms, and keep to one only if it helps; None where the schema was not at fault."""
-        for number, form in enumerate(forms, 1):
-            body = {"model": self.model, "messages": list(messages), **wishes, "response_format": form}
-            response = self._send({name: value for name, value in body.items() if value is not None})
-            if response.status_code == 200:
-                self._form = max(self._form, number)
-            if response.status_code not in _NOT_TAKEN:
-                return response
-        return None
 
     def _send(self, body: Mapping[str, Any]) -> httpx2.Response:
         # Not compressed, so that the limit on its bytes is one on what is held.

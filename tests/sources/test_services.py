@@ -137,3 +137,10 @@ def test_a_refusal_for_another_reason_does_not_cost_later_texts_the_schema(refus
         asked.complete(QUESTION, SCHEMA)
         assert asked.complete(QUESTION, SCHEMA).text == "yes"
     assert server.bodies[-1]["response_format"]["type"] == "json_schema"
+
+
+def test_a_parameter_is_given_up_also_while_a_plainer_form_is_tried() -> None:
+    refusals = (says(400, {"error": {"message": said}}) for said in ("The grammar is too large", "No temperature"))
+    with serving(*refusals, YES) as server:
+        assert endpoint(server)[0].complete(QUESTION, SCHEMA).text == "yes"
+    assert ("temperature" in server.bodies[-1], server.bodies[-1]["response_format"]["type"]) == (False, "json_object")
