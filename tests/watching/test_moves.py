@@ -49,3 +49,11 @@ def test_an_article_stays_one_through_edits_further_moves_and_the_way_back(own: 
     for number, address in enumerate((A, B, B, C, A)):
         publish(world, address, TIMED, f"He costs {number} million.", own=address + own)
     assert [one.key for one in world.documents] == [A + own] * 5
+
+
+@pytest.mark.parametrize("dates", [(TIMED, LATER), ("", "")])
+def test_announcements_after_one_pattern_are_two(dates: tuple[str, str]) -> None:
+    world = World()
+    for address, date, name in zip((A, B), dates, ("Tom Ashby", "Leo Marsh"), strict=True):
+        publish(world, address, date, f"{name} has left on loan. Everyone at the club wishes him well.")
+    assert [one.key for one in world.documents] == [A, B]

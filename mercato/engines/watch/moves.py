@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from itertools import pairwise
 
 from mercato.model import Document
@@ -17,5 +18,8 @@ def is_version_of(document: Document, earlier: Document) -> bool:
         return False
     if new and new == old and (new.at.minute % 30 or new.at.second):  # a round time may stand for the day or an edition
         return True
+    names = {word.casefold() for word in re.findall(r"\w+", document.text) if word[0].isupper()}
+    if names - {word.casefold() for word in re.findall(r"\w+", earlier.text)}:  # the same pattern, on somebody else
+        return False
     one, other = (set(pairwise(text.split())) for text in (document.text, earlier.text))
     return len(one & other) >= _KEPT * max(len(one), len(other), 1)
