@@ -137,6 +137,7 @@ def test_a_row_of_news_please_has_its_text_under_maintext(tmp_path: Path) -> Non
         ("date=2025-06-09 10%3A00%3A00/part=3", None, "2025-06-09"),
         ("date=2025-06-09", "2025-06-01", "2025-06-01"),
         ("date=__HIVE_DEFAULT_PARTITION__/outlet=__HIVE_DEFAULT_PARTITION__", None, "None"),
+        ("year=2025/month=6/day=9", None, "None"),  # mostly the day of the crawl
         ("date=run7", None, "None"),
     ],
 )
