@@ -59,3 +59,8 @@ def test_a_bid_that_was_anothers_is_denied() -> None:
 
 def test_the_winner_may_yet_fail() -> None:
     assert stages("fr", "Rennes a été doublé par Lens pour Tom Ashby. Mais le transfert a capoté.")["Lens"] in ENDS
+
+
+def test_a_club_that_once_wanted_him_is_not_the_seller() -> None:
+    (move,) = steps("Coritiba contrata Tom Ashby, ex-alvo do Santos", "2025-01-15", "pt")
+    assert move.from_ is None

@@ -53,14 +53,10 @@ def _is_plain(node: Node, step: Event) -> bool:
 def _may_be_undone(trace: Trace) -> bool:
     """Whether more follows than a relative clause and quotations: "X arrives, fails his medical and goes home"."""
     first, *others = trace.sentences
-    quoted = list(quotations(trace.text, 0, len(trace.text)))
-
-    def is_quoted(at: int) -> bool:
-        return any(one.start <= at < one.end for one in quoted)
-
-    if first.row.is_question or not all(is_quoted(one.row.start) for one in others):
+    quoted = {at for one in quotations(trace.text, 0, len(trace.text)) for at in range(*one)}
+    if first.row.is_question or not all(one.row.start in quoted for one in others):
         return True
-    own = [node for node in first.nodes if not is_quoted(node.start)]
+    own = [node for node in first.nodes if node.start not in quoted]
     if any(node.has("contrasts") or node.has("conjunctions") for node in own):
         return True
     rest = takewhile(lambda node: not node.has("relatives"), dropwhile(lambda node: not parts_clauses(node), own))

@@ -221,6 +221,7 @@ parts:
     - "formado|formada [em]|pelo|pela <club> .|que"
     - "formado|formada|revelado|revelada [base] do|da <club>"
   former_clubs:
+    - "ex-alvo do|da|de <club>"
     - "cria [base]? do|da <club> ,? que|e .. está|estava|joga|jogava|atua|atuava [em]"
     - "com|teve passagem|passagens pelo|pela|por <club>"
     - "já passou pelo|pela|por <club>"
