@@ -24,6 +24,8 @@ ON = [
     ("en", "Tom Ashby has signed for Stoke, who rejected him as a boy.", Stage.DONE),
     ("fr", "Lens a recruté hier Tom Ashby, qui a renoncé à la sélection.", Stage.DONE),
     ("it", 'Tom Ashby ha firmato con il Genoa: "Ho rifiutato tutto il resto"', Stage.DONE),
+    ("en", 'Tom Ashby joined Stoke on Monday. "I never gave up on this dream," he said.', Stage.DONE),
+    ("es", "Tom Ashby ficha por el Betis, el club que lo descartó de niño", Stage.DONE),
 ]
 OFF = [
     ("fr", "Tom Ashby n'a pas hésité à recaler le PSG."),
