@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import NamedTuple
 
 from mercato.ledger.dialect import Database
-from mercato.ledger.rows import reader_of
-from mercato.model import ReaderVersion
+from mercato.ledger.moments import stamp
+from mercato.ledger.rows import CLAIM_COLUMNS, claim_row, evidence_rows, insert, link_rows, reader_of
+from mercato.model import Claim, ReaderVersion
+from mercato.model.amendments import HAND
 
 UNCHOSEN = (
     "FROM reading r WHERE NOT EXISTS (SELECT 1 FROM choice h WHERE h.document_id = r.document_id "
     "AND h.reading >= r.number)"
 )
 """The readings `r` that never counted, as an older mercato leaves them which goes on writing after an upgrade."""
+READERS_CHOICES = (
+    "SELECT h.reading, h.seen_at FROM choice h JOIN reading r ON r.number = h.reading "
+    f"WHERE h.document_id = ? AND r.reader_name <> '{HAND}' ORDER BY h.number DESC"
+)
+"""Those of a text, the last first, without the readings that amendments have made of them."""
 
 
 class Reading(NamedTuple):
@@ -27,6 +35,20 @@ def readings_of(database: Database, document_id: str) -> dict[ReaderVersion, Rea
     """The readings of a text by their readers, the first one first."""
     sql = "SELECT reader_name, reader_version, number, seen_at FROM reading WHERE document_id = ? ORDER BY number"
     return {reader_of(row): Reading(int(str(row[2])), str(row[3])) for row in database.execute(sql, (document_id,))}
+
+
+def append_reading(
+    database: Database, document_id: str, reader: ReaderVersion, claims: list[Claim], seen_at: datetime, now: datetime
+) -> None:
+    """Add one reader's claims, and go by them, in the open transaction."""
+    columns = ("document_id", "reader_name", "reader_version", "claims", "seen_at", "recorded_at")
+    row = (document_id, reader.name, reader.version, len(claims), stamp(seen_at), stamp(now))
+    reading = insert(database, "reading", columns, row)
+    choose(database, document_id, reading, stamp(seen_at), stamp(now))
+    for place, claim in enumerate(claims):
+        number = insert(database, "claim", CLAIM_COLUMNS, claim_row(claim, reading, place, seen_at, now))
+        database.execute_many("INSERT INTO evidence VALUES (?, ?, ?, ?, ?, ?)", evidence_rows(claim, number))
+        database.execute_many("INSERT INTO attribution_link VALUES (?, ?, ?, ?, ?, ?)", link_rows(claim, number))
 
 
 def choose(database: Database, document_id: str, reading: int, seen: str, now: str) -> None:
@@ -52,8 +74,7 @@ def _counts_since(database: Database, document_id: str, readings: set[int], sinc
 
     The last choice alone does not tell: who went back for today may then want it for the past too.
     """
-    sql = "SELECT reading, seen_at FROM choice WHERE document_id = ? ORDER BY number DESC"
-    for reading, seen_at in database.execute(sql, (document_id,)):
+    for reading, seen_at in database.execute(READERS_CHOICES, (document_id,)):
         if reading not in readings:
             return False
         if str(seen_at) <= since:

@@ -10,24 +10,19 @@ from itertools import groupby
 from pathlib import Path
 
 from mercato.errors import DocumentSkipped, LedgerError
+from mercato.ledger.amending import Amending
 from mercato.ledger.checks import check_reading, problems_with_rows
-from mercato.ledger.choices import UNCHOSEN, choose, choose_again, readings_of
+from mercato.ledger.choices import UNCHOSEN, append_reading, choose, choose_again, readings_of
 from mercato.ledger.dialect import Database
 from mercato.ledger.lock import DEFAULT_WAIT
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import names_of, note_names
 from mercato.ledger.opening import open_database
 from mercato.ledger.records import Appended
-from mercato.ledger.rows import (
-    CLAIM_COLUMNS,
-    DOCUMENT_COLUMNS,
-    claim_row,
-    document_row,
-    evidence_rows,
-    link_rows,
-)
+from mercato.ledger.rows import DOCUMENT_COLUMNS, document_row, insert
 from mercato.ledger.view import LedgerView
 from mercato.model import Claim, Document, ReaderVersion
+from mercato.model.amendments import Amendment
 
 
 class Ledger(LedgerView):
@@ -139,6 +134,21 @@ class Ledger(LedgerView):
         with self._transaction():
             return [self._append_one(*one, reader, (seen_at or now, now), go_back) for one in batch]
 
+    def amend(self, document: Document, before: Claim | None, after: Claim | None, author: str) -> Amendment:
+        """From now on let `after` stand for the claim `before` of a stored text; None strikes a claim, or adds one.
+
+        It holds whichever reader reads the text again, and for the article's other texts that tell it in the same
+        sentences. Raises Misused where `before` does not count or another claim has the story of `after`,
+        DocumentSkipped where the words of `after` are not the text's, LedgerError.
+        """
+        with self._transaction():
+            return Amending(self._database, datetime.now(UTC)).give(document, before, after, author)
+
+    def withdraw_amendment(self, number: int, author: str) -> None:
+        """Take one back from now on. Raises NotFound, and Misused where a later one is on the same story."""
+        with self._transaction():
+            Amending(self._database, datetime.now(UTC)).withdraw(number, author)
+
     def adopt_readings(self) -> int:
         """Let the readings count that an older mercato has written since the upgrade; how many there were."""
         sql = f"SELECT r.document_id, r.number, r.seen_at {UNCHOSEN} ORDER BY r.number"
@@ -153,7 +163,8 @@ class Ledger(LedgerView):
     def record_skip(self, skipped: DocumentSkipped) -> None:
         """Note an input that could not be read, and why."""
         with self._transaction():
-            self._insert(
+            insert(
+                self._database,
                 "skip",
                 ("input_name", "reason", "advice", "recorded_at"),
                 (
@@ -208,19 +219,20 @@ class Ledger(LedgerView):
         moved = known is None or self._went_back(document, stamp(seen))
         if moved:
             row = (document.key, document.id, stamp(seen), stamp(now))
-            self._insert("sighting", ("key", "document_id", "seen_at", "recorded_at"), row)
+            insert(self._database, "sighting", ("key", "document_id", "seen_at", "recorded_at"), row)
         before = readings_of(self._database, document.id) if known else {}
         given = {by: list(found) for by, found in _by_reader(claims, reader)}
         new = {by: found for by, found in given.items() if by not in before}
         for by, found in new.items():
-            self._append_reading(document, by, found, seen, now)
+            append_reading(self._database, document.id, by, found, seen, now)
         added = sum(map(len, new.values()))
         if known is None or added:
             note_names(self._database, number, names_of(document, claims))
         changed = bool(before and new)
         if go_back and given and not new:
             changed = choose_again(self._database, document.id, [before[by] for by in given], stamp(seen), stamp(now))
-        return Appended(known is None, added, version, moved and known is not None, changed)
+        amended = Amending(self._database, now).keep(document)
+        return Appended(known is None, added, version, moved and known is not None, changed, amended)
 
     def _known(self, document: Document) -> tuple[int, int] | None:
         """Number and version of a document that is there."""
@@ -231,7 +243,7 @@ class Ledger(LedgerView):
         """Add a text under its key, with the next version; its number and version."""
         sql = "SELECT COALESCE(max(version), 0) + 1 FROM document WHERE key = ?"
         version = int(str(self._database.value(sql, (document.key,))))
-        return self._insert("document", DOCUMENT_COLUMNS, document_row(document, version, seen, now)), version
+        return insert(self._database, "document", DOCUMENT_COLUMNS, document_row(document, version, seen, now)), version
 
     def _went_back(self, document: Document, seen: str) -> bool:
         """Whether the article, as it stood at the moment of seeing, had another text than this one that is known."""
@@ -240,27 +252,6 @@ class Ledger(LedgerView):
         )
         last = self._database.value(sql, (document.key, seen))
         return last is not None and last != document.id
-
-    def _append_reading(
-        self, document: Document, reader: ReaderVersion, claims: list[Claim], seen_at: datetime, now: datetime
-    ) -> None:
-        """Add one reader's claims, and go by them."""
-        columns = ("document_id", "reader_name", "reader_version", "claims", "seen_at", "recorded_at")
-        row = (document.id, reader.name, reader.version, len(claims), stamp(seen_at), stamp(now))
-        reading = self._insert("reading", columns, row)
-        choose(self._database, document.id, reading, stamp(seen_at), stamp(now))
-        for place, claim in enumerate(claims):
-            number = self._insert("claim", CLAIM_COLUMNS, claim_row(claim, reading, place, seen_at, now))
-            self._database.execute_many("INSERT INTO evidence VALUES (?, ?, ?, ?, ?, ?)", evidence_rows(claim, number))
-            self._database.execute_many(
-                "INSERT INTO attribution_link VALUES (?, ?, ?, ?, ?, ?)", link_rows(claim, number)
-            )
-
-    def _insert(self, table: str, columns: Sequence[str], row: Sequence[object]) -> int:
-        """Add a row and return its number."""
-        marks = ", ".join("?" * len(columns))
-        sql = f"INSERT INTO {table} ({', '.join(columns)}) VALUES ({marks}) RETURNING number"
-        return int(str(self._database.value(sql, row)))
 
 
 def _by_reader(

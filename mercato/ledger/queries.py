@@ -143,6 +143,11 @@ def _add_visible_claims(where: Where, moment: datetime | None) -> None:
 
 
 def _add_reader(where: Where, reader: str | ReaderVersion, moment: datetime | None) -> None:
+    if reader != "latest":  # an amended reading repeats the claims that it leaves as they are
+        where.add(
+            "NOT EXISTS (SELECT 1 FROM claim o WHERE o.id = c.id AND o.number < c.number AND o.body = c.body "
+            "AND o.seen_at <= c.seen_at)"
+        )
     if isinstance(reader, ReaderVersion):
         where.add("c.reader_name = ? AND c.reader_version = ?", reader.name, reader.version)
     elif reader == "latest":

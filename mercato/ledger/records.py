@@ -14,6 +14,7 @@ class Appended:
 
     `went_back` is set where the article had another text meanwhile, and has this one, which is not new, again.
     `reading_changed` is set where the text went by another reader's reading, and now goes by this one's.
+    `amended` is set where the article has amendments, so that other claims may count than those given.
     """
 
     document_new: bool
@@ -21,6 +22,7 @@ class Appended:
     version: int
     went_back: bool = False
     reading_changed: bool = False
+    amended: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, cast
 
 import msgspec
 
-from mercato.ledger.dialect import Row
+from mercato.ledger.dialect import Database, Row
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.records import DocumentHead, Skip, StoredClaim, StoredDocument
 from mercato.model import Block, Claim, ClubRef, Document, Moment, Precision, ReaderVersion
@@ -28,6 +29,13 @@ HEAD_COLUMNS = (
     "id", "key", "version", "address", "outlet", "title", "author", "published_at", "published_precision",
     "language", "seen_at",
 )  # fmt: skip
+
+
+def insert(database: Database, table: str, columns: Sequence[str], row: Sequence[object]) -> int:
+    """Add a row in the open transaction, and return its number."""
+    marks = ", ".join("?" * len(columns))
+    sql = f"INSERT INTO {table} ({', '.join(columns)}) VALUES ({marks}) RETURNING number"
+    return int(str(database.value(sql, row)))
 
 
 def fold_outlet(name: str) -> str:
