@@ -212,12 +212,12 @@ def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) ->
         appended = shelf.append(document, claims, version if isinstance(version, ReaderVersion) else None)
     except DocumentSkipped as skip:
         return skip
-    if appended.document_new:
-        return Ingested(document, claims, appended, seen_later=appended.version > 1 and shelf.seen_later(document))
-    kept = shelf.ledger.document(document.id).document
-    if not_kept := _not_kept(document, kept):  # by another date or language it may read otherwise than it is stored
+    kept = document if appended.document_new else shelf.ledger.document(document.id).document
+    not_kept = _not_kept(document, kept)
+    if not_kept or appended.amended:  # by another date or language it may read otherwise than it is stored
         claims = [stored.claim for stored in shelf.ledger.claims_of(document.id)]
-    return Ingested(kept, claims, appended, not_kept, shelf.seen_later(document))
+    is_first = appended.document_new and appended.version == 1
+    return Ingested(kept, claims, appended, not_kept, not is_first and shelf.seen_later(document))
 
 
 def _not_kept(given: Document, kept: Document) -> dict[str, str]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from mercato.ledger.amending import amendments
 from mercato.ledger.dialect import Database
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.ids import rumour_id
@@ -27,6 +28,8 @@ def why_gone(database: Database, prefix: str) -> str:
     if number is None:
         return ""
     ((_, claim, source, _),) = claims_numbered(database, [int(str(number))])
+    if any(one.ends(claim) for one in amendments(database, source.key)):
+        return ""
     return (
         f"there was one on {claim.person.name}, but {source.outlet or 'its source'} has changed the article, which no "
         f"longer says it (`mercato explain {claim.id}` shows what it said)"

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import pairwise
 
+from mercato.ledger.amending import amendments
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.queries import Where, chosen_reading, visible_documents
 from mercato.model.documents import ELLIPSIS_MARKS
@@ -46,12 +47,14 @@ def retractions(book: RumourBook, since: datetime) -> Iterator[Change]:
 def _lost_by(book: RumourBook, maker: EntryMaker, article: str, since: datetime) -> Iterator[Change]:
     """What an article has lost since a moment and not told again, each report as its last text alone gives it."""
     later: _Stories = {}
+    held = amendments(book.ledger.database, article)
     for (at, new, now), (_, old, before) in pairwise(_sightings(book, article)):
         if at < since:
             return
         later |= now
         if ids := {id_ for story in before.keys() - later.keys() for id_ in before[story]}:
-            rows = [ClaimRow(e.number, e.claim, e.source) for e in _taken_back(book, maker, ids, old, new)]
+            lost = _taken_back(book, maker, ids, old, new)
+            rows = [ClaimRow(e.number, e.claim, e.source) for e in lost if not any(a.ends(e.claim) for a in held)]
             for rumour in join(rows, maker, lambda _: {}):
                 yield Change(rumour, replace(rumour.reports[0], new=()), at)
 

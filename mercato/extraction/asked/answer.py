@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 from mercato.extraction.asked.conditions import condition_in
 from mercato.extraction.asked.figures import QuotedFigures
 from mercato.extraction.asked.names import Names
-from mercato.extraction.asked.schema import ASKED_CERTAINTIES, ASKED_KINDS, UNNAMED, Term
+from mercato.extraction.asked.schema import ASKED_CERTAINTIES, ASKED_KINDS, CLUBS_OF, UNNAMED, Term
 from mercato.extraction.citations.speakers import NAMELESS, with_speaker
 from mercato.extraction.conditions.binding import with_condition
 from mercato.extraction.drafts.draft import claim_id, held
@@ -43,14 +43,6 @@ from mercato.model import (
 from mercato.register.seasons import is_name, order
 
 _STAGELESS = (ClaimKind.CONTRACT, ClaimKind.PRICE)
-_PARTS = {
-    ClaimKind.MOVE: ("to", "from"),
-    ClaimKind.EXIT: ("from",),
-    ClaimKind.STAY: ("club",),
-    ClaimKind.CONTRACT: ("club",),
-    ClaimKind.PRICE: ("club",),
-}
-"""The clubs of each kind of claim, the one it can't be without first."""
 _WINDOWS_APART = 8  # from that of a text's day; a model may mistake the year of a contract's end for the window
 _VAST = 1e15
 _ROLES = {
@@ -146,14 +138,14 @@ class AnswerReader:
         if person is None:
             raise _Unfounded("person")
         found = {}
-        for part in _PARTS[kind]:
+        for part in CLUBS_OF[kind]:
             with self._or_dropped():
                 found[part] = self._named(row.get(part), part, near, self.names.club)
         if (left := found.get("from")) and (joined := found.get("to")) and left[0] == joined[0]:
             self.dropped["from"] += 1
             del found["from"]
         clubs = {part: club[0] for part, club in found.items() if club}
-        goal = clubs.get(_PARTS[kind][0])
+        goal = clubs.get(CLUBS_OF[kind][0])
         if goal is None and kind is not ClaimKind.PRICE:
             raise _Unfounded("club")
         words = {"person": person, "trigger": stage, "stage": stage, **found}

@@ -29,11 +29,16 @@ def condition_in(words: Span, event: str, person: PersonRef | None, trace: Trace
     if event not in EVENTS or person is None:
         return Condition(text, words)
     kind, negated = EVENTS[event]
-    events, people = found_in(trace, words, Event), found_in(trace, words, Being)
-    named: list[Being | str] = [*people, *(club.key for club in found_in(trace, words, ClubName))]
-    ruled = trace.conditions.happenings.told(Clause((words.start, words.end), events, people=people, named=named))
+    ruled = ruled_condition(words, trace)
     is_same = (ruled.person, ruled.kind, ruled.negated) == (person, kind, negated)
     return ruled if is_same else Condition(text, words, kind, person, negated=negated)
+
+
+def ruled_condition(words: Span, trace: Trace) -> Condition:
+    """With the event that the rules read in these words, if any."""
+    events, people = found_in(trace, words, Event), found_in(trace, words, Being)
+    named: list[Being | str] = [*people, *(club.key for club in found_in(trace, words, ClubName))]
+    return trace.conditions.happenings.told(Clause((words.start, words.end), events, people=people, named=named))
 
 
 def with_clubs(claims: Sequence[Claim]) -> list[Claim]:

@@ -16,7 +16,7 @@ from mercato.extraction.mentions.names import ClubName, PersonName, club_ref
 from mercato.model import Claim, ClubRef, Link, LinkKind, PersonRef, Span
 from mercato.model.folding import fold
 from mercato.register import NameKind, Register
-from mercato.register.index import fold_name
+from mercato.register.index import NameEntry, fold_name
 
 _CLUB_KINDS = (NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.GROUND)
 _SOURCE_KINDS = {NameKind.OUTLET: LinkKind.OUTLET, NameKind.JOURNALIST: LinkKind.JOURNALIST}
@@ -72,7 +72,7 @@ class Names:
         The club that publishes a text need not be named in it.
         A name that the register does not have is what the rules take it for, and must else stand in the text.
         """
-        meant = self._clubs_called(name)
+        meant = self.clubs_called(name)
         if not meant:
             written = self.placer.place(name, span.start)
             read = {club.key: club for club in found_in(self.trace, written or span, ClubName)}
@@ -99,7 +99,7 @@ class Names:
         written = self.placer.place(name, span.start)
         if written is not None and span.start <= written.start < span.end:
             span = written  # "Romano of Sky" may be quoted for each of the two
-        known = [entry for entry in self.register.index.lookup(name) if entry.kind in _SOURCE_KINDS]
+        known = self._sources_called(name)
         cited = found_in(self.trace, span, Link)
         link = next((link for link in cited if any(entry.id == link.id for entry in known)), None)
         if link is not None or (len(cited) == 1 and not known and (cited[0].id or written is None)):
@@ -107,15 +107,18 @@ class Names:
         if written is None or _is_plain(written, known[0].text if known else name):
             return None
         name = _spelt(written, name)
-        if known:
-            return Link(_SOURCE_KINDS[known[0].kind], name, known[0].id, written)
-        if self.register.is_club(name) and self._is_club(written):
-            return None
-        return Link(LinkKind.JOURNALIST if is_persons_name(name) else LinkKind.OUTLET, name, None, written)
+        is_club = not known and self.register.is_club(name) and self._is_club(written)
+        return None if is_club else self.link(name, written)
+
+    def link(self, name: str, words: Span) -> Link:
+        """The outlet or the journalist of a name, whatever the text has."""
+        if known := self._sources_called(name):
+            return Link(_SOURCE_KINDS[known[0].kind], name, known[0].id, words)
+        return Link(LinkKind.JOURNALIST if is_persons_name(name) else LinkKind.OUTLET, name, None, words)
 
     def voice(self, claim: Claim, name: str, span: Span) -> Link | None:
         """A club of the claim, a person, or somebody as the words call him: "his agent"."""
-        meant = self._clubs_called(name)
+        meant = self.clubs_called(name)
         clubs = (one for one in (claim.to, claim.from_, claim.club) if one and (one.id in meant or one.name == name))
         speaker = next(clubs, None) or self.person(name, span)
         if speaker is not None:
@@ -139,10 +142,13 @@ class Names:
         clubs = (m for m in self.trace.among(words.start, words.end) if isinstance(m.value, ClubName) and m.value.club)
         return any((club.start, club.end) == (words.start, words.end) for club in clubs)
 
-    def _clubs_called(self, name: str) -> list[str]:
+    def clubs_called(self, name: str) -> list[str]:
         """ "Austria" is a club, and a country with its team."""
         teams = (f"national:{code}" for code in self.register.index.ids(name, NameKind.COUNTRY))
         return [*self.register.index.ids(name, *_CLUB_KINDS), *(id_ for id_ in teams if id_ in self.register.clubs)]
+
+    def _sources_called(self, name: str) -> list[NameEntry]:
+        return [entry for entry in self.register.index.lookup(name) if entry.kind in _SOURCE_KINDS]
 
     @cached_property
     def _clubs_named(self) -> set[str]:

@@ -18,6 +18,14 @@ from mercato.extraction.grammar.tokens import Offsets
 from mercato.model import Certainty, ClaimKind, Deal, Document, Role, Stage
 
 ASKED_KINDS = tuple(kind for kind in ClaimKind if kind is not ClaimKind.SPELL)
+CLUBS_OF = {
+    ClaimKind.MOVE: ("to", "from"),
+    ClaimKind.EXIT: ("from",),
+    ClaimKind.STAY: ("club",),
+    ClaimKind.CONTRACT: ("club",),
+    ClaimKind.PRICE: ("club",),
+}
+"""The clubs of each kind of claim, the one it can't be without first, the person's own last."""
 ASKED_CERTAINTIES = (Certainty.REPORTED, Certainty.SPECULATED, Certainty.ASKED)
 """How a text may put a claim; that it is a fact or denied follows from its stage and sources."""
 UNNAMED = {"press": Act.PRESS, "insiders": Act.INSIDERS}

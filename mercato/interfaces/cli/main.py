@@ -40,6 +40,7 @@ COMMANDS: dict[str, LazyCommand] = {
     "claims": LazyCommand(f"{_HERE}.claims", "claims", "List claims of the ledger by person, club, outlet, date."),
     "show": LazyCommand(f"{_HERE}.show", "show", "Show what a text or a claim says, in English beside its own words."),
     "explain": LazyCommand(f"{_HERE}.explain", "explain", "Show the words that a claim of the ledger rests on."),
+    "amend": LazyCommand(f"{_HERE}.amend", "amend", "Put right, strike or add a claim where a text was misread."),
     "rumours": LazyCommand(f"{_HERE}.rumours", "rumours", "List stories by person, club, window; latest news first."),
     "rumour": LazyCommand(f"{_HERE}.rumour", "rumour", "Tell one story: who said it first, who copied, what clashes."),
     "person": LazyCommand(f"{_HERE}.person", "person", "Show all that is said of a person."),

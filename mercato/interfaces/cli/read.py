@@ -168,6 +168,8 @@ def _show(event: Ingested) -> None:
     if event.not_kept:
         given = ", ".join(f"{name} {value}" for name, value in event.not_kept.items())
         print_lines([f"  not stored: {one_line(given)}; the ledger keeps what it was first read with"])
+    if event.appended.amended:
+        print_lines(["  the article has amendments: mercato amend --list"])
     if not event.claims:
         print_lines(["  its language is not read" if event.is_left else "  no claim found"])
     found = marks(event.claims, document)

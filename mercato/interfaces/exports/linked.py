@@ -14,6 +14,7 @@ from urllib.parse import quote
 
 from mercato.interfaces.exports.rows import ids_of, quoted_words
 from mercato.model import LinkKind
+from mercato.model.amendments import HAND
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -84,8 +85,8 @@ def _nodes(maker: EntryMaker, stored: StoredClaim) -> Iterator[dict[str, Any]]:
         "@id": reading,
         "@type": "prov:Activity",
         "prov:wasAssociatedWith": {
-            "@id": f"{reading}:agent", "@type": "prov:SoftwareAgent", "name": claim.reader.name,
-            "version": claim.reader.version,
+            "@id": f"{reading}:agent", "@type": "prov:Person" if claim.reader.name == HAND else "prov:SoftwareAgent",
+            "name": claim.reader.name, "version": claim.reader.version,
         },
     }  # fmt: skip
     yield {

@@ -23,6 +23,7 @@ from mercato.model import (
     Wage,
     claim_to_schema,
 )
+from mercato.model.amendments import HAND
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -198,6 +199,7 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     yield "when", _when(claim.when) if claim.when else "", (role.WHEN,)
     yield "spell", _spell(claim.spell) if claim.spell else "", (role.START, role.END, role.LENGTH)
     yield "confidence", f"{claim.confidence:.2f}" if claim.confidence is not None else "", ()
+    yield "read", f"by hand (amendment {claim.reader.version})" if claim.reader.name == HAND else "", ()
 
 
 def event(condition: Condition) -> str:

@@ -1,0 +1,259 @@
+"""A claim as a person states it. The person decides what the text means; each value must still rest on its words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import Any
+
+import msgspec
+
+from mercato.errors import Misused
+from mercato.extraction.asked.conditions import ruled_condition
+from mercato.extraction.asked.names import Names
+from mercato.extraction.asked.placing import Placer
+from mercato.extraction.asked.schema import CLUBS_OF
+from mercato.extraction.drafts.draft import held
+from mercato.extraction.finishing import NO_CURRENCY
+from mercato.extraction.reader import RuleReader
+from mercato.extraction.terms.money_kinds import or_usual, topped_up
+from mercato.model import (
+    STEP_KINDS,
+    Attribution,
+    Claim,
+    ClaimKind,
+    ClubRef,
+    Deal,
+    Document,
+    Evidence,
+    EvidenceRole,
+    LinkKind,
+    Money,
+    PersonRef,
+    Role,
+    Span,
+    Stage,
+    Terms,
+    Timing,
+)
+from mercato.model.storable import why_unstorable
+from mercato.register import Register
+from mercato.register.seasons import check_name
+
+_R = EvidenceRole
+_DATE = re.compile(r"(?:19|20)\d\d(?:-(?:0[1-9]|1[0-2]))?")
+_CLUBS = {"to": "to", "from": "from_", "club": "club"}
+_EMPTY: dict[str, tuple[dict[str, Any], tuple[EvidenceRole, ...]]] = {
+    "to": ({"to": None}, (_R.TO,)),
+    "from": ({"from_": None}, (_R.FROM,)),
+    "club": ({"club": None}, (_R.CLUB,)),
+    "deal": ({"deal": None, "loan_return": False}, (_R.DEAL, _R.LOAN_RETURN)),
+    "fee": ({"fee": None}, (_R.FEE,)),
+    "until": ({"until": None}, (_R.UNTIL,)),
+    "window": ({"when": None}, (_R.WHEN,)),
+    "sources": ({"attribution": Attribution()}, (_R.SOURCE, _R.VOICE)),
+    "condition": ({"condition": None}, (_R.CONDITION,)),
+    "terms": ({"terms": Terms()}, (_R.COST, _R.WAGE, _R.LENGTH, _R.SELL_ON, _R.END)),
+}
+"""By what can be cleared: the claim's fields without it, and the roles of its words."""
+
+
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """What is to be different in a claim; what is not given stays. The fields are the options of `mercato amend`."""
+
+    kind: ClaimKind | None = None
+    person: str | None = None
+    role: Role | None = None
+    to: str | None = None
+    from_: str | None = None
+    club: str | None = None
+    stage: Stage | None = None
+    deal: Deal | None = None
+    fee: str | None = None
+    until: str | None = None
+    window: str | None = None
+    sources: tuple[str, ...] = ()
+    condition: str | None = None
+    clear: tuple[str, ...] = ()
+    words: str | None = None
+
+    @classmethod
+    def of(cls, values: Mapping[str, str | tuple[str, ...]]) -> Statement:
+        """From plain strings. Raises Misused for one that is blank or can't be kept."""
+        for name, value in values.items():
+            for text in (value,) if isinstance(value, str) else value:
+                if flaw := why_unstorable(text) or (not any(map(str.isalnum, text)) and "it has no word"):
+                    raise Misused(f"The value of {name.rstrip('_')!r} won't do: {flaw}. --clear empties a field.")
+        if values.keys() == {"words"}:
+            raise Misused("--words alone changes nothing. Say what they tell, as with --stage.")
+        return msgspec.convert(values, cls)
+
+
+def stated(said: Statement, claim: Claim | None, document: Document, register: Register) -> Claim:
+    """A claim of a text with what is `said` of it, or a new one; without a confidence. Raises Misused."""
+    if ClaimKind.SPELL in (said.kind, claim and claim.kind):
+        raise Misused("A career fact (spell) can only be struck.")
+    if claim is None:
+        if not (said.person and said.words):
+            raise Misused("A new claim needs --person, and in --words where the text says it.")
+        said = replace(said, kind=said.kind or ClaimKind.MOVE)
+        claim = Claim("", document.id, ClaimKind.MOVE, PersonRef(""))
+    rules = RuleReader(register, judge=False)
+    _, trace = rules.proposed(document if rules.reads(document.language) else replace(document, language=None))
+    if trace is None:
+        raise Misused(f"{document.key} has no sentence that a claim could rest on.")
+    pen = _Pen(Names(register, trace, Placer(document, 0, len(document.text))), said, claim.wording)
+    for name in said.clear:
+        claim = _without(claim, name)
+    for step in (pen.step, pen.person, pen.clubs, pen.terms, pen.times, pen.sources):
+        claim = step(claim)
+    _check_whole(claim)
+    certainty = held(claim.certainty, claim.kind, claim.stage, cited=bool(claim.attribution.sources))
+    return replace(claim, certainty=certainty if said.stage or said.kind else claim.certainty, confidence=None)
+
+
+class _Pen:
+    """Each public method sets some fields of a claim, as far as they are `said`."""
+
+    def __init__(self, names: Names, said: Statement, near: Span | None) -> None:
+        self._names, self._said, self._near = names, said, near.start if near else None
+        self._words = self._quoted(said.words) if said.words is not None else None
+        if self._words:
+            self._near = self._words.start
+
+    def step(self, claim: Claim) -> Claim:
+        kind, stage = self._said.kind, self._said.stage
+        if kind:
+            claim = _set(_as_kind(claim, kind), _R.TRIGGER, self._given(kind))
+        if stage:
+            claim = _set(claim, _R.STAGE, self._given(stage), stage=stage)
+        return claim
+
+    def person(self, claim: Claim) -> Claim:
+        claim = replace(claim, role=self._said.role or claim.role)
+        if not (name := self._said.person):
+            return claim
+        known = self._names.register.people.get(name)
+        words = self._placed(known.name if known else name)
+        person = PersonRef(known.name, known.id) if known else self._person_called(name, words)
+        return _set(claim, _R.PERSON, words, person=person, person_facts=None)
+
+    def clubs(self, claim: Claim) -> Claim:
+        for part, field in _CLUBS.items():
+            if name := getattr(self._said, field):
+                if part not in CLUBS_OF[claim.kind]:
+                    takes = " and ".join(f"--{one}" for one in CLUBS_OF[claim.kind])
+                    raise Misused(f"A claim of the kind {claim.kind} takes {takes}, not --{part}. See --kind.")
+                club, words = self._club(name)
+                claim = _set(claim, _R(part), words, **{field: club})
+        return claim
+
+    def terms(self, claim: Claim) -> Claim:
+        said = self._said
+        if said.deal:
+            claim = _set(_without(claim, "deal"), _R.DEAL, self._given(said.deal), deal=said.deal)
+        if said.fee:
+            fee = or_usual(self._money(said.fee), claim.kind, claim.deal)
+            claim = _set(_without(claim, "fee"), _R.FEE, self._placed(said.fee), fee=fee)
+        if said.condition:
+            words = self._quoted(said.condition)
+            claim = _set(claim, _R.CONDITION, words, condition=ruled_condition(words, self._names.trace))
+        return claim
+
+    def times(self, claim: Claim) -> Claim:
+        if until := self._said.until:
+            if not _DATE.fullmatch(until):
+                raise Misused(f"{until!r} is no end of a contract or a loan. Write it as 2027 or 2027-06.")
+            claim = _set(claim, _R.UNTIL, self._placed(until[:4]), until=until)
+        if window := self._said.window:
+            words = self._given(check_name(window))
+            claim = _set(claim, _R.WHEN, words, when=Timing(words.text, window, span=words))
+        return claim
+
+    def sources(self, claim: Claim) -> Claim:
+        if not self._said.sources:
+            return claim
+        placed = {name: self._placed(name) for name in self._said.sources}
+        links = [self._names.link(name, words) for name, words in placed.items()]
+        voices = (link for link in claim.attribution.chain if link.kind is LinkKind.VOICE)
+        return _set(claim, _R.SOURCE, *placed.values(), attribution=Attribution((*voices, *links)))
+
+    def _person_called(self, name: str, words: Span) -> PersonRef:
+        """The text may complete a surname. A whole name is taken as it is: the rules' own may be what is wrong."""
+        people = self._names.register.people_called(name)
+        if " " not in name and (person := self._names.person(name, words)):
+            return person
+        return PersonRef(people[0].name, people[0].id) if len(people) == 1 else PersonRef(name)
+
+    def _club(self, name: str) -> tuple[ClubRef, Span]:
+        clubs = self._names.register.clubs
+        ids = [name] if name in clubs else list(dict.fromkeys(self._names.clubs_called(name)))
+        ids = [id_ for id_ in ids if clubs[id_].name == name] or ids
+        words = self._placed(clubs[name].name if name in clubs else name)
+        if len(ids) <= 1:
+            return ClubRef(clubs[ids[0]].name, ids[0]) if ids else ClubRef(name), words
+        if (club := self._names.club(name, words)) is None:
+            raise Misused(f"{name!r} may be any of {', '.join(clubs[id_].name for id_ in ids)}. Give the whole name.")
+        return club, words
+
+    def _money(self, written: str) -> Money:
+        sums = [figure.money for figure in self._names.trace.language.figures.read(written) if figure.money]
+        if not sums or sums[0].currency == NO_CURRENCY:
+            raise Misused(f'{written!r} is no sum. Write it in the text\'s language, with its currency: "£8.5m".')
+        return topped_up(sums[0], sums[1], []) if sums[1:] else sums[0]
+
+    def _placed(self, value: str) -> Span:
+        """Where a name or a figure stands, in any form that the rules know; else the words that were given."""
+        return self._names.placer.place(value, self._near) or self._names.place(value) or self._given(value)
+
+    def _given(self, value: str) -> Span:
+        if self._words is None:
+            raise Misused(f'Which words of the text stand for "{value}"? Quote them with --words.')
+        return self._words
+
+    def _quoted(self, words: str) -> Span:
+        if (span := self._names.placer.place(words, self._near)) is None:
+            raise Misused(f"The text does not have {words[:80]!r}. Quote its own words, a sentence at most.")
+        return span
+
+
+def _set(claim: Claim, role: EvidenceRole, *words: Span, **fields: Any) -> Claim:
+    """With some fields, and with these words in the place of all that had the role."""
+    kept = (item for item in claim.evidence if item.role is not role)
+    return replace(claim, evidence=(*kept, *(Evidence(role, span) for span in words)), **fields)
+
+
+def _without(claim: Claim, name: str) -> Claim:
+    if name not in _EMPTY:
+        raise Misused(f"{name!r} can't be cleared. These can: {', '.join(_EMPTY)}.")
+    fields, roles = _EMPTY[name]
+    if name == "fee":  # add-ons and the price of a purchase rest on words of the same role
+        claim = replace(claim, terms=replace(claim.terms, amounts=()))
+    return replace(claim, evidence=tuple(item for item in claim.evidence if item.role not in roles), **fields)
+
+
+def _as_kind(claim: Claim, kind: ClaimKind) -> Claim:
+    """His own club stays his own. Terms go, but between a move and an exit: a renewal's end is not that of a loan."""
+    if kind is claim.kind:
+        return claim
+    was, own = CLUBS_OF[claim.kind][-1], CLUBS_OF[kind][-1]
+    home, words = claim.from_ or claim.club, [item.span for item in claim.evidence if item.role == was]
+    for name in (*_CLUBS, *(() if was == own == "from" else ("deal", "fee", "until", "window", "terms"))):
+        claim = _without(claim, name)
+    claim = _set(claim, _R(own), *words, kind=kind, loan_return=False, **{_CLUBS[own]: home})
+    return claim if kind in STEP_KINDS else _set(claim, _R.STAGE, stage=None)
+
+
+def _check_whole(claim: Claim) -> None:
+    kind = claim.kind
+    told = {ClaimKind.CONTRACT: "until", ClaimKind.PRICE: "fee"}.get(kind, "stage")
+    if getattr(claim, told) is None:
+        raise Misused(f"A claim of the kind {kind} needs --{told}.")
+    if claim.goal is None and kind not in (ClaimKind.EXIT, ClaimKind.PRICE):
+        raise Misused(f"A claim of the kind {kind} needs --{CLUBS_OF[kind][0]}.")
+    if claim.stage and kind not in STEP_KINDS:
+        raise Misused(f"A claim of the kind {kind} has no stage. See --kind.")
+    if claim.to and claim.to == claim.from_:
+        raise Misused(f"Nobody moves from {claim.to.name} to {claim.to.name}. Give both clubs, or --clear from.")

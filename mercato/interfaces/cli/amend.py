@@ -1,0 +1,123 @@
+"""`mercato amend`: a person puts right what the reader has made of a text."""
+
+from __future__ import annotations
+
+import getpass
+from collections.abc import Iterable
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from mercato.errors import Misused
+from mercato.interfaces.cli.options import json_option, ledger_option
+from mercato.interfaces.cli.output import print_json, print_lines, say
+from mercato.interfaces.cli.show import find
+from mercato.interfaces.opening import open_ledger
+from mercato.interfaces.wording.claims import document_head, headline
+from mercato.interfaces.wording.harmless import one_line
+from mercato.model import ClaimKind, Deal, Role, Stage, claim_to_schema
+
+if TYPE_CHECKING:
+    from mercato.ledger import Ledger
+    from mercato.model.amendments import Amendment
+
+
+def _one_of(values: Iterable[str]) -> click.Choice[str]:
+    return click.Choice(list(map(str, values)))
+
+
+@click.command()
+@click.argument("what", metavar="[CLAIM|TEXT]", required=False)
+@click.option("--strike", is_flag=True, help="The text does not say that.")
+@click.option("--confirm", is_flag=True, help="The text says just that: it is not misread.")
+@click.option("--add", is_flag=True, help="A claim that was missed, in TEXT or in the text of CLAIM.")
+@click.option("--kind", type=_one_of(kind for kind in ClaimKind if kind is not ClaimKind.SPELL), help="With --words.")
+@click.option("--person", metavar="NAME", help="A name, or an id of the register.")
+@click.option("--role", type=_one_of(Role), help="What the person is for the club.")
+@click.option("--to", metavar="CLUB", help="Of a move.")
+@click.option("--from", "from_", metavar="CLUB", help="Of a move or an exit.")
+@click.option("--club", metavar="CLUB", help="Of a stay, a contract or a price.")
+@click.option("--stage", type=_one_of(Stage), help="With --words.")
+@click.option("--deal", type=_one_of(Deal), help="With --words.")
+@click.option("--fee", metavar="SUM", help="As the text writes it; a second sum is the add-ons or the total.")
+@click.option("--until", metavar="YYYY[-MM]", help="The end of a contract or a loan.")
+@click.option("--window", metavar="WINDOW", help="Such as 2026-summer; with --words.")
+@click.option("--source", "sources", metavar="NAME", multiple=True, help="Whom the text cites; repeated, origin first.")
+@click.option("--condition", metavar="WORDS", help="The words of the text that the claim hangs on.")
+@click.option(
+    "--clear", metavar="FIELD", multiple=True, help="Empty from, deal, fee, until, window, sources, condition or terms."
+)
+@click.option("--words", metavar="WORDS", help="Those of the text that a new value rests on.")
+@click.option("--author", metavar="NAME", help="Who says so; else your user name.")
+@click.option("--list", "list_", is_flag=True, help="Show the amendments in force.")
+@click.option("--undo", metavar="NUMBER", type=int, help="Take an amendment back.")
+@ledger_option
+@json_option
+def amend(what: str | None, ledger_file: Path | str | None, as_json: bool, author: str | None, **options: Any) -> None:
+    """Put right a claim that is misread, strike it, or add one. Rumours and forecasts follow; nothing is deleted.
+
+    It is about what the text says, not about whether that is true. CLAIM is the id of a claim or its beginning; TEXT
+    the id of a text of the ledger, its address or its path.
+    """
+    strike, confirm, add, list_, undo = (options.pop(name) for name in ("strike", "confirm", "add", "list_", "undo"))
+    values = {name: value for name, value in options.items() if value not in (None, ())}
+    is_on_claim = not list_ and undo is None
+    if sum((strike, confirm, add or bool(values), list_, undo is not None)) != 1 or is_on_claim != bool(what):
+        raise Misused("Give a claim with new values, --strike, --confirm or --add; or only --list, or --undo NUMBER.")
+    with open_ledger(ledger_file) as ledger:
+        if list_:
+            _list(ledger, as_json)
+        elif what:
+            made = _give(ledger, what.strip(), None if strike else values, author or getpass.getuser(), add=add)
+            _print(ledger, made, as_json)
+            say(f"Undo: mercato amend --undo {made.number}")
+        else:
+            ledger.withdraw_amendment(undo, author or getpass.getuser())
+            if as_json:
+                print_json({"withdrawn": undo})
+            say(f"Amendment {undo} is taken back.")
+
+
+def _give(ledger: Ledger, what: str, values: dict[str, Any] | None, author: str, *, add: bool) -> Amendment:
+    """Without `values` the claim is struck."""
+    found, source = find(ledger, what)
+    before = None if add else next((one.claim for one in found if one.claim.id.startswith(what)), None)
+    if before is None and not add:
+        raise Misused(f"{what!r} is a text. Give one of its claims (`mercato show` lists them), or --add.")
+    if values is None:
+        return ledger.amend(source.document, before, None, author)
+    from mercato.extraction.by_hand import Statement, stated
+    from mercato.register import load_register
+
+    after = stated(Statement.of(values), before, source.document, load_register())
+    return ledger.amend(source.document, before, after, author)
+
+
+def _list(ledger: Ledger, as_json: bool) -> None:
+    from mercato.ledger.amending import amendments
+
+    held = amendments(ledger.database)
+    for amendment in held:
+        _print(ledger, amendment, as_json)
+    if not held:
+        say("No amendment is in force.")
+
+
+def _print(ledger: Ledger, amendment: Amendment, as_json: bool) -> None:
+    from mercato.ledger.amending import has_lapsed
+
+    document, lapsed = ledger.document(amendment.document_id).document, has_lapsed(ledger.database, amendment)
+    sides = {"before": amendment.before, "after": amendment.after and amendment.signed(amendment.after)}
+    if as_json:
+        print_json({
+            "number": amendment.number, "author": amendment.author, "decided_at": amendment.decided_at.isoformat(),
+            "document": {"id": document.id, "key": document.key}, "lapsed": lapsed,
+            **{side: claim and {"id": claim.id, **claim_to_schema(claim)} for side, claim in sides.items()},
+        })  # fmt: skip
+        return
+    head = f"Amendment {amendment.number} by {amendment.author}, {amendment.decided_at.date()}"
+    print_lines([one_line(f"{head}: {document_head(document)}")])
+    print_lines(f"  {side:<6}  {one_line(headline(claim)) if claim else 'no claim'}" for side, claim in sides.items())
+    if lapsed:
+        print_lines([f"  lapsed  the article now tells it in other words: mercato show {one_line(document.key)}"])

@@ -1,0 +1,82 @@
+"""What a person states of a claim, and the words that it comes to rest on."""
+
+import pytest
+
+from mercato.errors import Misused
+from mercato.extraction.by_hand import Statement, stated
+from mercato.interfaces.wording.claims import fields
+from mercato.sources import document_from_text
+from tests.extraction.reading import reader
+
+PAGE = document_from_text(
+    "Genoa winger Marco Bellandi may swap the sea for the Rossoneri after the season if Rafael Leao leaves. "
+    "They offer €8m plus €2m, or would borrow him until 2027, Kicker writes. The Ruhr side also like Tom Marsh.",
+    key="page",
+    date="2026-01-10",
+    language="en",
+)
+
+
+def state(claim, **values):
+    return stated(Statement.of(values), claim, PAGE, reader().register)
+
+
+@pytest.fixture(scope="module")
+def bid():
+    return state(None, person="Bellandi", to="AC Milan", from_="Genoa", stage="bid", fee="€8m", words="They offer")
+
+
+@pytest.mark.parametrize(
+    ("values", "field", "value", "words"),
+    [
+        ({}, "person", "Marco Bellandi", "Bellandi"),
+        ({}, "to", "AC Milan (Q1543)", "Rossoneri"),
+        ({"person": "Tom Marsh"}, "person", "Tom Marsh", "Tom Marsh"),
+        ({"to": "Schalke", "words": "Ruhr side"}, "to", "Schalke", "Ruhr side"),
+        ({"to": "Genoa", "from_": "Q1543"}, "from", "AC Milan", "Rossoneri"),
+        ({"stage": "denied", "words": "may swap"}, "certainty", "denied", ""),
+        ({"role": "coach"}, "role", "coach", ""),
+        ({"deal": "loan", "words": "borrow"}, "deal", "loan", "borrow"),
+        ({"fee": "€8m plus €2m"}, "fee", "EUR 8,000,000 to 10,000,000", "€8m plus €2m"),
+        ({"until": "2027-06"}, "until", "2027-06", "2027"),
+        ({"window": "2026-summer", "words": "after the season"}, "when", "2026-summer", "after the season"),
+        ({"sources": ("Kicker",)}, "source", "Kicker", "Kicker"),
+        ({"condition": "if Rafael Leao leaves"}, "condition", "Rafael Le", "if Rafael Leao leaves"),
+        ({"kind": "stay", "words": "the sea"}, "club", "Genoa", "Genoa"),
+        ({"kind": "exit", "words": "the sea"}, "fee", "EUR 8,000,000", "€8m"),
+    ],
+)
+def test_a_value_is_set_with_its_words(bid, values, field, value, words):
+    (found,) = (one for one in fields(state(bid, **values)) if one.name == field)
+    assert found.value.startswith(value)
+    assert "".join(found.words) == words
+
+
+@pytest.mark.parametrize("values", [{"clear": ("fee", "from")}, {"kind": "stay", "words": "the sea"}])
+def test_a_field_goes_with_its_words(bid, values):
+    claim = state(bid, **values)
+    assert (claim.fee, claim.from_) == (None, None)
+    assert {"fee", "from"}.isdisjoint(item.role for item in claim.evidence)
+
+
+@pytest.mark.parametrize(
+    ("values", "why"),
+    [
+        ({"stage": "done"}, "--words"),
+        ({"stage": "done", "words": "has signed"}, "does not have"),
+        ({"to": "Arsenal"}, "--words"),
+        ({"to": "Genoa"}, "from Genoa to Genoa"),
+        ({"club": "Genoa"}, "takes --to and --from"),
+        ({"clear": ("to",)}, "needs --to"),
+        ({"clear": ("person",)}, "can't be cleared"),
+        ({"kind": "contract", "words": "until"}, "needs --until"),
+        ({"fee": "much"}, "no sum"),
+        ({"until": "June"}, "2027-06"),
+        ({"window": "summer", "words": "season"}, "no window"),
+        ({"person": " "}, "no word"),
+        ({"words": "the sea"}, "alone"),
+    ],
+)
+def test_what_makes_no_claim_is_refused(bid, values, why):
+    with pytest.raises(Misused, match=why):
+        state(bid, **values)

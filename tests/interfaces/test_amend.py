@@ -1,0 +1,55 @@
+"""`mercato amend`, and that the answers follow."""
+
+import pytest
+
+TEXT = "Leeds want Genoa winger Marco Bellandi. Hull have signed Tom Marsh. Joe Reed was seen in Lens."
+
+
+@pytest.fixture
+def read(at_home, tmp_path):
+    def text(words=TEXT):
+        (tmp_path / "a.txt").write_text(words)
+        (row,) = at_home.rows("read", str(tmp_path / "a.txt"), "--outlet", "Daily Ball")
+        return {one["person"]: one["more"]["id"] for one in row["claims"]}
+
+    return text
+
+
+def rumours(home):
+    return {row["person_name"]: row["stage"] for row in home.rows("rumours")}
+
+
+def test_rumours_and_pages_follow(at_home, read, tmp_path):
+    ids = read()
+    assert rumours(at_home) == {"Marco Bellandi": "interest", "Tom Marsh": "done"}
+    at_home.run("amend", ids["Tom Marsh"], "--strike")
+    at_home.run("amend", ids["Marco Bellandi"][:8], "--stage", "bid", "--words", "want", "--author", "Adalberta")
+    new = ("--person", "Joe Reed", "--to", "Lens", "--stage", "talks", "--words", "was seen in")
+    (added,) = at_home.rows("amend", str(tmp_path / "a.txt"), "--add", *new)
+    assert read()["Joe Reed"] == added["after"]["id"]
+    assert rumours(at_home) == {"Marco Bellandi": "bid", "Joe Reed": "talks"}
+    page = at_home.page("/claims")
+    assert "by hand (amendment 2)" in page
+    assert "Adalberta" not in page
+    at_home.run("amend", "--undo", "1")
+    assert rumours(at_home)["Tom Marsh"] == "done"
+    assert [row["number"] for row in at_home.rows("amend", "--list")] == [2, 3]
+    assert at_home.rows("merge", "--list") == []
+
+
+def test_what_is_confirmed_is_not_in_doubt(at_home, read):
+    at_home.run("amend", read()["Tom Marsh"], "--confirm")
+    assert [row["person_name"] for row in at_home.rows("rumours") if row["confidence"] is None] == ["Tom Marsh"]
+
+
+def test_what_is_struck_was_not_taken_back_by_the_outlet(at_home, read):
+    read()
+    (rumour,) = at_home.rows("rumours", "--person", "Marsh")
+    at_home.run("amend", read(TEXT.replace("have signed", "have now signed"))["Tom Marsh"], "--strike")
+    assert "edited away" not in at_home.run("changes", "--since", "2020-01-01").out
+    assert "changed the article" not in at_home.run("rumour", rumour["id"], code=1).err
+
+
+@pytest.mark.parametrize("given", ["", "ab", "--strike", "ab --list", "ab --strike --to Lens", "--undo 1 --list"])
+def test_one_thing_at_a_time(at_home, given):
+    assert "Give a claim" in at_home.run("amend", *given.split(), code=2).err
