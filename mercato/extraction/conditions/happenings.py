@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.coreference.register_facts import RegisterFacts
+from mercato.extraction.grammar.frames import FAILING
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.word_lists import any_of
@@ -23,7 +24,6 @@ _KINDS = {
     **dict.fromkeys(("stay", "keep", "renew", "offer_contract"), ClaimKind.STAY),
     **dict.fromkeys(("sign", "arrive", "collapse", "lose_race"), ClaimKind.MOVE),
 }
-_REFUSALS = frozenset({"reject", "withdraw", "collapse"})
 _TELLING = (EvidenceRole.TRIGGER, EvidenceRole.STAGE)
 _LOOKS_BACK = 600  # characters from the deal that "if that falls through" speaks of
 
@@ -99,7 +99,7 @@ class Happenings:
         """Whether a claim hangs on the step's failing; of a step that is looked back on only "otherwise" says so."""
         turns = self._turns(self._text[slice(*(clause.recalled_by or clause.span))])
         if not turns and not clause.recalled_by:
-            return event is not None and event.entry.get("frame") in _REFUSALS
+            return event is not None and event.entry.get("frame") in FAILING
         return turns % 2 == 1
 
     def _turns(self, words: str) -> int:

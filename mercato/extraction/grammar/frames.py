@@ -57,7 +57,9 @@ FRAMES: dict[str, Frame] = {
     "settled": Frame(),
     "collapse": Frame(),
 }
-ENDING = frozenset({"reject", "withdraw", "collapse", "deny"})
+FAILING = frozenset({"reject", "withdraw", "collapse"})
+"""The frames of a move that was tried in vain."""
+ENDING = FAILING | {"deny"}
 """The frames by which a move is off."""
 STAYING = frozenset({"renew", "stay", "keep"})
 """The frames of somebody's staying with his club."""

@@ -64,7 +64,7 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
-_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks", "denials", "contrasts")
+_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks", "denials", "oppositions")
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -136,9 +136,9 @@ MEANINGS = {
     "stand_ins": Meaning("landmarks"),
     "opponents": Meaning("landmarks"),
     "contests": Meaning("landmarks"),
-    "not_but": Meaning("contrasts", Trait.HAPPENS),
-    "and_not": Meaning("contrasts", Trait.HAPPENS),
-    "outdone": Meaning("contrasts", Trait.HAPPENS | Trait.AFFIRMS),
+    "not_but": Meaning("oppositions", Trait.HAPPENS),
+    "and_not": Meaning("oppositions", Trait.HAPPENS),
+    "outdone": Meaning("oppositions", Trait.HAPPENS | Trait.AFFIRMS),
     "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
     "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),

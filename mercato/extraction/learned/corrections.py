@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from mercato.extraction.learned.conjuncts import align_conjuncts
-from mercato.extraction.learned.contrasts import settle_contrasts
 from mercato.extraction.learned.ellipses import fill_ellipses
 from mercato.extraction.learned.landmarks import settle_landmarks
 from mercato.extraction.learned.odds import Odds
 from mercato.extraction.learned.offices import settle_offices
+from mercato.extraction.learned.oppositions import settle_oppositions
 from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.respective import align_parallels
 from mercato.extraction.learned.signings import settle_signing
@@ -18,7 +18,7 @@ from mercato.extraction.learned.wordings import Wording
 
 def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party come last: they need the step put right."""
-    for settle in (settle_owners, settle_offices, settle_landmarks, settle_contrasts):
+    for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions):
         settle(odds, wordings)
     settle_signing(odds)
     align_conjuncts(odds)

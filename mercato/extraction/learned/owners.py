@@ -65,7 +65,7 @@ def _rubric(odds: Odds) -> None:
 def _race(odds: Odds, wording: Wording) -> None:
     """Of the clubs that vie for a player none has him. An article tells of old races too."""
     being, resolver = _object(odds, wording), odds.trace.resolver
-    clubs = [one.value for one in wording.named if isinstance(one.value, ClubName)]
+    clubs = wording.every(ClubName)
     if being is None or not (odds.is_brief and resolver.is_player(being)):
         return
     if not (odds.has_step(being) or odds.trace.closes_sentence(odds.candidates.mentions[being][0])):

@@ -197,7 +197,7 @@ class Parts:
     def _turned_down(self, wording: Wording) -> None:
         """In "A get a no from B" it is B who has him, unless the register has him at A."""
         being = self._odds.subject(wording)
-        clubs = [one.value for one in wording.named if isinstance(one.value, ClubName)]
+        clubs = wording.every(ClubName)
         if being is None or len(clubs) != 2 or self._trace.resolver.was_at(being, clubs[0]):
             return
         buying, selling = (self._odds.find(being, _MOVE, club) for club in clubs)

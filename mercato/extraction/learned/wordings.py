@@ -37,13 +37,17 @@ class Wording(NamedTuple):
         """Whether the words of its entry behave so."""
         return trait in MEANINGS[self.name].traits
 
+    def every(self, sort: type[_Value]) -> list[_Value]:
+        """The clubs, people or sources that it names."""
+        return [one.value for one in self.named if isinstance(one.value, sort)]
+
     def first(self, sort: type[_Value]) -> _Value | None:
         """The first club, person or source that it names."""
-        return next((one.value for one in self.named if isinstance(one.value, sort)), None)
+        return next(iter(self.every(sort)), None)
 
     def last(self, sort: type[_Value]) -> _Value | None:
         """The last club, person or source that it names: the one that it is about."""
-        return next((one.value for one in reversed(self.named) if isinstance(one.value, sort)), None)
+        return next(reversed(self.every(sort)), None)
 
     def factuality(self, trace: Trace) -> Factuality:
         """What the words around it make of it."""

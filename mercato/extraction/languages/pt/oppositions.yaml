@@ -1,5 +1,5 @@
 # Two clubs set against each other. In `not_but` and `outdone` the first loses, in `and_not` the last.
-contrasts:
+oppositions:
   not_but:
     - "não é|será|foi <club> ,? mas|mas_sim|e_sim <club>"
     - "não vai|irá para <club> ,? mas|mas_sim|e_sim para <club>"

@@ -1,7 +1,7 @@
 """Two clubs set against each other: "not Leeds but Hull", "Lens doublé par Nice".
 
 The networks often give both the same stage, or take one for the seller. The words are in a language's
-`contrasts.yaml`.
+`oppositions.yaml`.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import ENDS, ClaimKind, Stage
 
-_CONTRASTS = ("not_but", "and_not", "outdone")
+_OPPOSITIONS = ("not_but", "and_not", "outdone")
 
 
-def settle_contrasts(odds: Odds, wordings: Sequence[Wording]) -> None:
+def settle_oppositions(odds: Odds, wordings: Sequence[Wording]) -> None:
     """The move to one of the clubs is on, that to the other off. In place."""
-    for wording in (one for one in wordings if one.name in _CONTRASTS):
+    for wording in (one for one in wordings if one.name in _OPPOSITIONS):
         sentence, being = odds.trace.sentences[wording.sentence], wording.sole_player(odds.candidates, odds.has_step)
-        clubs = [one.value for one in wording.named if isinstance(one.value, ClubName)]
+        clubs = wording.every(ClubName)
         if being is None or len(clubs) != 2 or not _are_suitors(odds, being, clubs, wording):
             continue
         if not (_is_last_word(odds.trace, wording) and _is_of_a_step(sentence, wording)):

@@ -1,5 +1,5 @@
 # Two clubs set against each other. In `not_but` and `outdone` the first loses, in `and_not` the last.
-contrasts:
+oppositions:
   not_but:
     - "not to|for? <club> ,? but rather? to|for? <club>"
   and_not:

@@ -1,5 +1,5 @@
 # Two clubs set against each other. In `not_but` and `outdone` the first loses, in `and_not` the last.
-contrasts:
+oppositions:
   not_but:
     - "non è|sarà? <club> ,? ma|bensì <club>"
     - "non va|andrà|giocherà? a|al|alla|all' <club> ,? ma|bensì a|al|alla|all' <club>"
