@@ -21,6 +21,7 @@ from mercato.extraction.terms.money_kinds import or_usual, topped_up
 from mercato.model import (
     STEP_KINDS,
     Attribution,
+    Certainty,
     Claim,
     ClaimKind,
     ClubRef,
@@ -70,6 +71,7 @@ class Statement:
     from_: str | None = None
     club: str | None = None
     stage: Stage | None = None
+    certainty: Certainty | None = None
     deal: Deal | None = None
     fee: str | None = None
     until: str | None = None
@@ -84,7 +86,7 @@ class Statement:
         """From plain strings. Raises Misused for one that is blank or can't be kept."""
         for name, value in values.items():
             for text in (value,) if isinstance(value, str) else value:
-                if flaw := why_unstorable(text) or (not any(map(str.isalnum, text)) and "it has no word"):
+                if flaw := why_unstorable(text) or _why_no_value(text, is_quoted=name in ("words", "condition")):
                     raise Misused(f"The value of {name.rstrip('_')!r} won't do: {flaw}. --clear empties a field.")
         if values.keys() == {"words"}:
             raise Misused("--words alone changes nothing. Say what they tell, as with --stage.")
@@ -105,11 +107,14 @@ def stated(said: Statement, claim: Claim | None, document: Document, register: R
     if trace is None:
         raise Misused(f"{document.key} has no sentence that a claim could rest on.")
     pen = _Pen(Names(register, trace, Placer(document, 0, len(document.text))), said, claim.wording)
+    claim = pen.step(claim)
     for name in said.clear:
         claim = _without(claim, name)
-    for step in (pen.step, pen.person, pen.clubs, pen.terms, pen.times, pen.sources):
+    for step in (pen.person, pen.clubs, pen.terms, pen.times, pen.sources):
         claim = step(claim)
     _check_whole(claim)
+    if said.certainty:
+        return _set(claim, _R.HEDGE, certainty=said.certainty, confidence=None)
     certainty = held(claim.certainty, claim.kind, claim.stage, cited=bool(claim.attribution.sources))
     return replace(claim, certainty=certainty if said.stage or said.kind else claim.certainty, confidence=None)
 
@@ -257,3 +262,9 @@ def _check_whole(claim: Claim) -> None:
         raise Misused(f"A claim of the kind {kind} has no stage. See --kind.")
     if claim.to and claim.to == claim.from_:
         raise Misused(f"Nobody moves from {claim.to.name} to {claim.to.name}. Give both clubs, or --clear from.")
+
+
+def _why_no_value(text: str, *, is_quoted: bool) -> str:
+    if not any(map(str.isalnum, text)):
+        return "it has no word"
+    return "" if is_quoted or not re.search(r"[\x00-\x1f\x7f-\x9f]", text) else "it has a control character"

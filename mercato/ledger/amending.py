@@ -17,14 +17,13 @@ from mercato.ledger.choices import READERS_CHOICES, append_reading, choose, read
 from mercato.ledger.dialect import Database
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.names import names_of, note_names
-from mercato.ledger.rows import insert
+from mercato.ledger.rows import VERDICT_COLUMNS, insert
 from mercato.ledger.view import LedgerView
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.amendments import HAND, Amendment, is_one_story
 from mercato.model.storable import why_unstorable
 
 _KIND = "amendment"
-_COLUMNS = ("author", "decided_at", "kind", "subject", "object", "withdraws", "recorded_at")
 
 
 class _Body(msgspec.Struct):
@@ -110,7 +109,7 @@ class Amending:
         if flaw := why_unstorable(author):
             raise Misused(f"The amendment can't be kept: {flaw}. Give a plain name.")
         now = stamp(self._now)
-        insert(self._database, "verdict", _COLUMNS, (author, now, _KIND, article, body, withdraws, now))
+        insert(self._database, "verdict", VERDICT_COLUMNS, (author, now, _KIND, article, body, withdraws, now))
         held = amendments(self._database, article)
         # The earlier texts too, or the amendment would pass for the outlet's own edit.
         for stored in self._view.documents(article):
@@ -142,10 +141,11 @@ def _amended(
     view: LedgerView, held: Sequence[Amendment], document: Document, claims: list[Claim]
 ) -> tuple[list[Claim], list[Amendment]]:
     """A text's claims after each amendment in turn, and the amendments that don't hold for it."""
-    lapsed = []
+    lapsed: list[Amendment] = []
     for amendment in held:
         changed = amendment.applied(view.document(amendment.document_id).document.text, document, claims)
-        if changed is None:
+        builds_on_lapsed = amendment.before and amendment.before.reader in (one.reader for one in lapsed)
+        if changed is None or (builds_on_lapsed and amendment.document_id != document.id):
             lapsed.append(amendment)
         else:
             claims = changed

@@ -25,6 +25,7 @@ CLAIM_COLUMNS = (
     "stage", "deal", "contract_until", "fee_low", "fee_high", "fee_currency", "certainty", "confidence",
     "reader_name", "reader_version", "seen_at", "recorded_at", "body",
 )  # fmt: skip
+VERDICT_COLUMNS = ("author", "decided_at", "kind", "subject", "object", "withdraws", "recorded_at")
 HEAD_COLUMNS = (
     "id", "key", "version", "address", "outlet", "title", "author", "published_at", "published_precision",
     "language", "seen_at",

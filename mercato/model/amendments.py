@@ -13,7 +13,7 @@ import msgspec
 from mercato.model.claims import Claim, ClubRef, EvidenceRole, PersonRef, ReaderVersion
 from mercato.model.documents import Document, Span
 from mercato.model.folding import fold
-from mercato.model.sentences import sentence_around
+from mercato.model.sentences import Sentences, sentences_of
 
 HAND = "hand"
 """In the place of a reader's name on a claim that a person has set; its version is the amendment's number."""
@@ -40,15 +40,20 @@ class Amendment:
         """`before` and `after`, as far as they are there."""
         return [claim for claim in (self.before, self.after) if claim]
 
-    def ends(self, claim: Claim) -> bool:
-        """Whether by this the article does not tell a claim's story at all."""
+    @property
+    def reader(self) -> ReaderVersion:
+        """That of the claim which it sets."""
+        return ReaderVersion(HAND, str(self.number))
+
+    def ends(self, claim: Claim, seen_at: datetime) -> bool:
+        """Whether this, and not the outlet, has taken away the story of a claim whose text was seen at a moment."""
         was, stays = (one is not None and is_one_story(one, claim) for one in (self.before, self.after))
-        return was and not (stays or self.one_of_several)
+        return was and seen_at <= self.decided_at and not (stays or self.one_of_several)
 
     def signed(self, claim: Claim) -> Claim:
         """`after`, as some text has it, with the id and the reader that it is stored under."""
         id_ = hashlib.sha256(f"{claim.document_id}|{HAND}-{self.number}".encode()).hexdigest()[:24]
-        return replace(claim, id=id_, reader=ReaderVersion(HAND, str(self.number)))
+        return replace(claim, id=id_, reader=self.reader)
 
     def applied(self, seen: str, document: Document, claims: Sequence[Claim]) -> list[Claim] | None:
         """The claims of any text of the article, by any reader, as amended. `seen` is the text that the author saw.
@@ -56,17 +61,18 @@ class Amendment:
         None where it does not hold for this text, which tells the story in a sentence that the author has not seen,
         or lacks one that `after` rests on.
         """
-        meant = [claim for claim in claims if self._means(claim, seen, document.text)]
-        if not all(sentence in seen for claim in meant for sentence in _telling(claim, document.text)):
+        known, text = sentences_of(seen), sentences_of(document.text)
+        meant = [claim for claim in claims if self._means(claim, known, text)]
+        if not all(known.has(words, of=text) for claim in meant for words in _telling(claim)):
             return None
         kept = [claim for claim in claims if claim not in meant]
         if self.after is not None:
-            if (moved := _moved(self.after, seen, document)) is None:
+            if (moved := _moved(self.after, known, document)) is None:
                 return None
             kept.insert(claims.index(meant[0]) if meant else len(kept), self.signed(moved))
         return kept
 
-    def _means(self, claim: Claim, seen: str, text: str) -> bool:
+    def _means(self, claim: Claim, seen: Sentences, text: Sentences) -> bool:
         """A reader that has learned to find `after` must not double it."""
         alike = (one for one in self.claims if is_one_story(one, claim))
         return any(not self.one_of_several or _as_told(one, seen) == _as_told(claim, text) for one in alike)
@@ -85,32 +91,26 @@ def _are_one(one: PersonRef | ClubRef | None, other: PersonRef | ClubRef | None)
     return (one.id == other.id or a == b) if one.id and other.id else (a <= b or b <= a)
 
 
-def _as_told(claim: Claim, text: str) -> object:
+def _as_told(claim: Claim, text: Sentences) -> object:
     """What tells it from the other claims of its story."""
-    sentence = claim.wording and sentence_around(text, claim.wording).text
+    sentence = claim.wording and text.around(claim.wording)
     return claim.person.name, claim.goal and claim.goal.name, claim.spell, sentence
 
 
-def _telling(claim: Claim, text: str) -> Iterator[str]:
-    """The sentences that it rests on for more than a name."""
-    spans = (claim.wording, *(item.span for item in claim.evidence if item.role not in _NAMING))
-    return (sentence_around(text, span).text for span in spans if span)
+def _telling(claim: Claim) -> Iterator[Span]:
+    """The words that it rests on for more than a name."""
+    return filter(None, (claim.wording, *(item.span for item in claim.evidence if item.role not in _NAMING)))
 
 
-def _moved(claim: Claim, seen: str, document: Document) -> Claim | None:
+def _moved(claim: Claim, seen: Sentences, document: Document) -> Claim | None:
     """A claim of the text `seen` with its words where another text has them; None where that lacks any."""
     if claim.document_id == document.id:
         return claim
-    if not all(sentence in document.text for sentence in _telling(claim, seen)):
-        return None
     plain = msgspec.to_builtins(replace(claim, document_id=document.id, person_facts=None))
     for span in _spans(plain):
-        sentence = sentence_around(seen, Span(**span))
-        at = document.text.find(sentence.text)
-        start = at + span["start"] - sentence.start if at >= 0 else document.text.find(span["text"])
-        if start < 0:
+        if (words := sentences_of(document.text).find(Span(**span), of=seen)) is None:
             return None
-        span.update(start=start, end=start + len(span["text"]))
+        span.update(msgspec.to_builtins(words))
     return msgspec.convert(plain, Claim)
 
 

@@ -1,17 +1,51 @@
-"""The sentence around some words, by its marks alone: enough to find it again in another text of an article."""
+"""Sentences by their marks alone: enough to find one again in another text of an article."""
 
 from __future__ import annotations
 
 import re
+from bisect import bisect_left, bisect_right
+from functools import lru_cache
+from itertools import pairwise
 
 from mercato.model.documents import Span
 
 SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
-_REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
+_MEANT = re.compile(r"\w+|[?£€$%]")
 
 
-def sentence_around(text: str, words: Span) -> Span:
-    """It holds the words whole, also where they run over a full stop."""
-    start = words.start - len(SENTENCE_END.split(text[max(0, words.start - _REACH) : words.start])[-1])
-    end = words.end + len(SENTENCE_END.split(text[words.end : words.end + _REACH])[0])
-    return Span(start, end, text[start:end])
+class Sentences:
+    """Those of one text. Two are the same where they differ only in commas, blanks, capitals and the like."""
+
+    def __init__(self, text: str) -> None:
+        self._text = text
+        self._bounds = [0, *(end.end() for end in SENTENCE_END.finditer(text)), len(text)]
+        self._all = [" ".join(_MEANT.findall(text[start:end].casefold())) for start, end in pairwise(self._bounds)]
+
+    def around(self, words: Span) -> list[str]:
+        """The bare words of the sentence of some words; of several, where they run over a full stop."""
+        return self._all[self._number(words) : bisect_left(self._bounds, words.end)]
+
+    def has(self, words: Span, of: Sentences) -> bool:
+        """Whether it has the sentence in which some words `of` another text stand."""
+        return all(sentence in self._all for sentence in of.around(words))
+
+    def find(self, words: Span, of: Sentences) -> Span | None:
+        """Some words `of` another text, in the same sentence of this one."""
+        if not self.has(words, of):
+            return None
+        told = of.around(words)
+        at = self._all.index(told[0])
+        start, *_, end = self._bounds[at : at + len(told) + 1]
+        aim = start + words.start - of._bounds[of._number(words)]
+        places = re.compile(re.escape(words.text), re.IGNORECASE).finditer(self._text, start, end)
+        found = min(places, key=lambda place: abs(place.start() - aim), default=None)
+        return Span(*found.span(), found[0]) if found else None
+
+    def _number(self, words: Span) -> int:
+        return bisect_right(self._bounds, words.start) - 1
+
+
+@lru_cache(maxsize=16)
+def sentences_of(text: str) -> Sentences:
+    """Kept, as one text is held against many others."""
+    return Sentences(text)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from mercato.ledger.amending import amendments
 from mercato.ledger.dialect import Database
+from mercato.model.amendments import HAND
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.ids import rumour_id
 from mercato.rumours.names import Names
@@ -28,8 +29,10 @@ def why_gone(database: Database, prefix: str) -> str:
     if number is None:
         return ""
     ((_, claim, source, _),) = claims_numbered(database, [int(str(number))])
-    if any(one.ends(claim) for one in amendments(database, source.key)):
+    if any(one.ends(claim, source.seen_at) for one in amendments(database, source.key)):
         return ""
+    if claim.reader.name == HAND:
+        return f"it rested on amendment {claim.reader.version}, which an edit has ended (`mercato amend --list`)"
     return (
         f"there was one on {claim.person.name}, but {source.outlet or 'its source'} has changed the article, which no "
         f"longer says it (`mercato explain {claim.id}` shows what it said)"

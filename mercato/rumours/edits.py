@@ -11,8 +11,9 @@ from itertools import pairwise, takewhile
 from mercato.ledger import DocumentHead
 from mercato.model import Claim, ClaimKind, Span
 from mercato.model.reports import TimeRange
-from mercato.model.sentences import SENTENCE_END, sentence_around
+from mercato.model.sentences import SENTENCE_END
 
+_REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
 _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
 _TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
 _MENDED = 0.85  # so much of a sentence is left when a name in it is put right
@@ -158,4 +159,9 @@ def _gist(claim: Claim) -> object:
 
 
 def _sentences(text: str, spans: Iterable[Span]) -> set[str]:
-    return {sentence_around(text, span).text for span in spans}
+    return {
+        SENTENCE_END.split(text[max(0, span.start - _REACH) : span.start])[-1]
+        + span.text
+        + SENTENCE_END.split(text[span.end : span.end + _REACH])[0]
+        for span in spans
+    }

@@ -11,7 +11,9 @@ from itertools import pairwise
 from mercato.ledger.amending import amendments
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.queries import Where, chosen_reading, visible_documents
+from mercato.model.amendments import HAND
 from mercato.model.documents import ELLIPSIS_MARKS
+from mercato.model.folding import fold
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.edits import Version
 from mercato.rumours.entries import Entry, EntryMaker
@@ -54,7 +56,8 @@ def _lost_by(book: RumourBook, maker: EntryMaker, article: str, since: datetime)
         later |= now
         if ids := {id_ for story in before.keys() - later.keys() for id_ in before[story]}:
             lost = _taken_back(book, maker, ids, old, new)
-            rows = [ClaimRow(e.number, e.claim, e.source) for e in lost if not any(a.ends(e.claim) for a in held)]
+            edited = (e for e in lost if not any(one.ends(e.claim, e.source.seen_at) for one in held))
+            rows = [ClaimRow(e.number, e.claim, e.source) for e in edited]
             for rumour in join(rows, maker, lambda _: {}):
                 yield Change(rumour, replace(rumour.reports[0], new=()), at)
 
@@ -85,11 +88,17 @@ def _taken_back(book: RumourBook, maker: EntryMaker, ids: set[str], old: str, ne
     if _is_cut_short(was, text):
         return
     for entry in (entry for entry in before if entry.claim.id in ids):
+        if entry.claim.reader.name == HAND and _is_still_named(entry, text):
+            continue  # the reader may well miss in new words what it has missed in the old
         his = {(one.claim.kind, one.club) for one in after if _is_one_person(entry, one)}
         is_told = (entry.claim.kind, entry.club) in his or any(is_meant(entry, one, book.register) for one in after)
         sentences = Version(entry.source, was, [entry.claim]).sentences(entry.claim)
         if not is_told and not all(one in text for one in sentences):
             yield entry
+
+
+def _is_still_named(entry: Entry, text: str) -> bool:
+    return fold(entry.claim.person.name).rpartition(" ")[2] in fold(text)
 
 
 def _is_cut_short(was: str, text: str) -> bool:

@@ -12,6 +12,7 @@ from mercato.errors import Misused, NotFound
 from mercato.ledger import Ledger
 from mercato.ledger.dialect import Database
 from mercato.ledger.moments import stamp, unstamp
+from mercato.ledger.rows import VERDICT_COLUMNS, insert
 from mercato.model.storable import why_unstorable
 from mercato.rumours.names import PLAIN, Names
 
@@ -179,12 +180,8 @@ def _append(ledger: Ledger, row: tuple[str, str, str, str, int | None]) -> int:
     # One that was given before names were checked can still be taken back.
     if flaw := why_unstorable(author, *(() if withdraws else (one, other))):
         raise Misused(f"The verdict can't be kept: {flaw}. Give plain names.")
-    sql = (
-        "INSERT INTO verdict (author, decided_at, kind, subject, object, withdraws, recorded_at) "
-        "VALUES (?, ?, ?, ?, ?, ?, ?) RETURNING number"
-    )
     with ledger.deriving() as database:
-        return int(str(database.value(sql, (author, now, kind, one, other, withdraws, now))))
+        return insert(database, "verdict", VERDICT_COLUMNS, (author, now, kind, one, other, withdraws, now))
 
 
 def verdicts(database: Database, moment: datetime | None = None, last: int | None = None) -> Sequence[Verdict]:

@@ -35,6 +35,7 @@ def bid():
         ({"to": "Schalke", "words": "Ruhr side"}, "to", "Schalke", "Ruhr side"),
         ({"to": "Genoa", "from_": "Q1543"}, "from", "AC Milan", "Rossoneri"),
         ({"stage": "denied", "words": "may swap"}, "certainty", "denied", ""),
+        ({"certainty": "asked"}, "certainty", "asked", ""),
         ({"role": "coach"}, "role", "coach", ""),
         ({"deal": "loan", "words": "borrow"}, "deal", "loan", "borrow"),
         ({"fee": "€8m plus €2m"}, "fee", "EUR 8,000,000 to 10,000,000", "€8m plus €2m"),
@@ -74,9 +75,15 @@ def test_a_field_goes_with_its_words(bid, values):
         ({"until": "June"}, "2027-06"),
         ({"window": "summer", "words": "season"}, "no window"),
         ({"person": " "}, "no word"),
+        ({"person": "Tom\nMarsh"}, "control"),
         ({"words": "the sea"}, "alone"),
     ],
 )
 def test_what_makes_no_claim_is_refused(bid, values, why):
     with pytest.raises(Misused, match=why):
         state(bid, **values)
+
+
+def test_a_signing_that_was_read_as_a_renewal(bid):
+    move = state(state(bid, kind="stay", words="offer"), kind="move", to="Genoa", clear=("from",), words="offer")
+    assert (move.to, move.from_, move.club) == (bid.from_, None, None)

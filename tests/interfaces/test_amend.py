@@ -23,6 +23,8 @@ def test_rumours_and_pages_follow(at_home, read, tmp_path):
     ids = read()
     assert rumours(at_home) == {"Marco Bellandi": "interest", "Tom Marsh": "done"}
     at_home.run("amend", ids["Tom Marsh"], "--strike")
+    assert "no longer counts" in at_home.run("explain", ids["Tom Marsh"]).err
+    assert not at_home.run("explain", ids["Marco Bellandi"]).err
     at_home.run("amend", ids["Marco Bellandi"][:8], "--stage", "bid", "--words", "want", "--author", "Adalberta")
     new = ("--person", "Joe Reed", "--to", "Lens", "--stage", "talks", "--words", "was seen in")
     (added,) = at_home.rows("amend", str(tmp_path / "a.txt"), "--add", *new)
@@ -53,3 +55,14 @@ def test_what_is_struck_was_not_taken_back_by_the_outlet(at_home, read):
 @pytest.mark.parametrize("given", ["", "ab", "--strike", "ab --list", "ab --strike --to Lens", "--undo 1 --list"])
 def test_one_thing_at_a_time(at_home, given):
     assert "Give a claim" in at_home.run("amend", *given.split(), code=2).err
+
+
+def test_a_lapse_is_no_retraction_but_a_deletion_is(at_home, read):
+    assert (
+        "no club 'Tigerland'" in at_home.run("amend", read()["Tom Marsh"], "--to", "Tigerland", "--words", "Hull").err
+    )
+    read(TEXT.replace("have signed", "have now signed"))
+    assert "lapsed" in at_home.run("amend", "--list").out
+    assert "edited away" not in at_home.run("changes", "--since", "2020-01-01").out
+    read(TEXT.replace("Hull have signed Tom Marsh. ", ""))
+    assert "edited away" in at_home.run("changes", "--since", "2020-01-01").out

@@ -126,3 +126,34 @@ def test_what_is_refused_leaves_nothing(amended, before, after, author, why):
     with pytest.raises((Misused, DocumentSkipped), match=why):
         amended.amend(PAGE, before, after, author)
     assert len(amendments(amended.database)) == 1
+
+
+def test_a_mended_comma_is_no_other_sentence(amended):
+    edited = document(TEXT.replace(",", ""))
+    amended.append(edited, [marsh(edited)])
+    assert told(amended) == ["Tom Marsh talks"]
+
+
+def test_a_part_of_a_sentence_is_another(ledger):
+    dream = document(TEXT.replace("Leeds", "Fans dreamt that Leeds"))
+    ledger.append(dream, [marsh(dream)])
+    ledger.amend(dream, marsh(dream), None, "Ada")
+    ledger.append(PAGE, [marsh()])
+    assert told(ledger) == ["Tom Marsh interest"]
+
+
+def test_the_outlet_may_put_a_name_right(ledger):
+    page = document("Marsh is in form. Leeds asked about him, says Kicker.")
+    ledger.append(page, [])
+    ledger.amend(page, None, marsh(page), "Ada")
+    ledger.append(document(page.text.replace("Marsh", "Reed") + " We had Marsh by mistake."), [])
+    assert told(ledger) == []
+
+
+def test_what_builds_on_one_lapses_with_it(amended):
+    for fields in ({"to": ClubRef("Hull")}, {"stage": Stage.BID}):
+        last = amended.claims()[0].claim
+        amended.amend(PAGE, last, replace(last, **fields), "Ada")
+    edited = document(f"{TEXT} Now Leeds signed Marsh.")
+    amended.append(edited, [marsh(edited, "signed", stage=Stage.DONE)])
+    assert told(amended) == ["Tom Marsh done"]

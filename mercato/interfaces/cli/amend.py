@@ -16,7 +16,7 @@ from mercato.interfaces.cli.show import find
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.claims import document_head, headline
 from mercato.interfaces.wording.harmless import one_line
-from mercato.model import ClaimKind, Deal, Role, Stage, claim_to_schema
+from mercato.model import Certainty, ClaimKind, Deal, Role, Stage, claim_to_schema
 
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
@@ -39,6 +39,7 @@ def _one_of(values: Iterable[str]) -> click.Choice[str]:
 @click.option("--from", "from_", metavar="CLUB", help="Of a move or an exit.")
 @click.option("--club", metavar="CLUB", help="Of a stay, a contract or a price.")
 @click.option("--stage", type=_one_of(Stage), help="With --words.")
+@click.option("--certainty", type=_one_of(Certainty), help="How the text holds it.")
 @click.option("--deal", type=_one_of(Deal), help="With --words.")
 @click.option("--fee", metavar="SUM", help="As the text writes it; a second sum is the add-ons or the total.")
 @click.option("--until", metavar="YYYY[-MM]", help="The end of a contract or a loan.")
@@ -71,6 +72,7 @@ def amend(what: str | None, ledger_file: Path | str | None, as_json: bool, autho
         elif what:
             made = _give(ledger, what.strip(), None if strike else values, author or getpass.getuser(), add=add)
             _print(ledger, made, as_json)
+            _say_doubts(ledger, made)
             say(f"Undo: mercato amend --undo {made.number}")
         else:
             ledger.withdraw_amendment(undo, author or getpass.getuser())
@@ -92,6 +94,18 @@ def _give(ledger: Ledger, what: str, values: dict[str, Any] | None, author: str,
 
     after = stated(Statement.of(values), before, source.document, load_register())
     return ledger.amend(source.document, before, after, author)
+
+
+def _say_doubts(ledger: Ledger, made: Amendment) -> None:
+    """Where it may not do what was meant: a slip in a club's name, a second claim of the story."""
+    from mercato.model.amendments import is_one_story
+
+    was, now = ({one.to, one.from_, one.club} if one else set() for one in (made.before, made.after))
+    for name in sorted(club.name for club in now - was if club and not club.id):
+        say(f"The register has no club {name!r}. `mercato register show NAME` finds names that are near.")
+    for claim in (stored.claim for stored in ledger.claims_of(made.document_id)):
+        if made.before and claim.reader != made.reader and is_one_story(claim, made.before):
+            say(f"The text has a further claim on this, which stays: {one_line(headline(claim))}")
 
 
 def _list(ledger: Ledger, as_json: bool) -> None:

@@ -9,6 +9,7 @@ import click
 
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_marked, print_table
+from mercato.interfaces.cli.show import say_if_superseded
 from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
 
@@ -29,9 +30,12 @@ def explain(claim_id: str, ledger_file: Path | str | None, as_json: bool) -> Non
         with book_of(ledger_file) as book:
             stored, source = book.ledger.claim(claim_id.strip())
             print_json(as_record(as_meant(book, [stored])[0]) | {"text": source.document.text})
+            say_if_superseded(book.ledger, [stored])
     else:
         with open_ledger(ledger_file) as ledger:
-            _show(*ledger.claim(claim_id.strip()))
+            stored, source = ledger.claim(claim_id.strip())
+            _show(stored, source)
+            say_if_superseded(ledger, [stored])
 
 
 def _show(stored: StoredClaim, source: StoredDocument) -> None:

@@ -43,11 +43,13 @@ def show(what: str, language: str, ledger_file: Path | str | None, as_json: bool
 
         with book_of(ledger_file) as book:
             claims, _ = find(book.ledger, what.strip())
+            say_if_superseded(book.ledger, claims)
             for stored in as_meant(book, claims):
                 print_json(as_record(stored))
         return
     with open_ledger(ledger_file) as ledger:
         claims, source = find(ledger, what.strip())
+        say_if_superseded(ledger, claims)
     _show(claims, source, _language(language, source))
 
 
@@ -59,6 +61,12 @@ def find(ledger: Ledger, what: str) -> tuple[list[StoredClaim], StoredDocument]:
     except NotFound:
         source = _text(ledger, what)
     return ledger.claims_of(source.document.id), source
+
+
+def say_if_superseded(ledger: Ledger, claims: list[StoredClaim]) -> None:
+    """An id finds its claim for ever, also one that was struck. `claims` are of one reading."""
+    if claims and claims[0].claim not in (one.claim for one in ledger.claims_of(claims[0].source.id)):
+        say(f"This claim no longer counts: its text was amended or read again. See mercato show {claims[0].source.id}")
 
 
 def _text(ledger: Ledger, what: str) -> StoredDocument:
