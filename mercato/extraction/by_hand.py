@@ -11,11 +11,12 @@ import msgspec
 
 from mercato.errors import Misused
 from mercato.extraction.asked.conditions import ruled_condition
-from mercato.extraction.asked.names import Names
+from mercato.extraction.asked.names import Names, found_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import CLUBS_OF
 from mercato.extraction.drafts.draft import held
 from mercato.extraction.finishing import NO_CURRENCY
+from mercato.extraction.mentions.beings import Being
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.terms.money_kinds import or_usual, topped_up
 from mercato.model import (
@@ -38,6 +39,7 @@ from mercato.model import (
     Terms,
     Timing,
 )
+from mercato.model.folding import fold
 from mercato.model.storable import why_unstorable
 from mercato.register import Register
 from mercato.register.seasons import check_name
@@ -182,14 +184,16 @@ class _Pen:
             return claim
         placed = {name: self._placed(name) for name in self._said.sources}
         links = [self._names.link(name, words) for name, words in placed.items()]
+        chain = self._names.trace.attribution.chains.of(links)  # a journalist and his outlet are one
         voices = (link for link in claim.attribution.chain if link.kind is LinkKind.VOICE)
-        return _set(claim, _R.SOURCE, *placed.values(), attribution=Attribution((*voices, *links)))
+        return _set(claim, _R.SOURCE, *placed.values(), attribution=Attribution((*voices, *chain)))
 
     def _person_called(self, name: str, words: Span) -> PersonRef:
-        """The text may complete a surname. A whole name is taken as it is: the rules' own may be what is wrong."""
+        """As in the text's other claims, which know a namesake and complete a surname; else as it is given."""
+        for being in found_in(self._names.trace, words, Being):
+            if fold(name) in (fold(being.ref.name), *fold(being.ref.name).split()):
+                return being.ref
         people = self._names.register.people_called(name)
-        if " " not in name and (person := self._names.person(name, words)):
-            return person
         return PersonRef(people[0].name, people[0].id) if len(people) == 1 else PersonRef(name)
 
     def _club(self, name: str) -> tuple[ClubRef, Span]:

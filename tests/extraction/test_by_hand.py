@@ -87,3 +87,11 @@ def test_what_makes_no_claim_is_refused(bid, values, why):
 def test_a_signing_that_was_read_as_a_renewal(bid):
     move = state(state(bid, kind="stay", words="offer"), kind="move", to="Genoa", clear=("from",), words="offer")
     assert (move.to, move.from_, move.club) == (bid.from_, None, None)
+
+
+def test_people_and_sources_are_written_as_the_reader_would():
+    text = "Cruzeiro striker Fred, 36, may join Santos, says David Ornstein of The Athletic."
+    page = document_from_text(text, key="page", date="2020-01-10", language="en")
+    (read,) = reader().read(page)
+    claim = stated(Statement(person="Fred", sources=("David Ornstein", "The Athletic")), read, page, reader().register)
+    assert (claim.person, claim.attribution.sources) == (read.person, read.attribution.sources)

@@ -58,9 +58,7 @@ def test_one_thing_at_a_time(at_home, given):
 
 
 def test_a_lapse_is_no_retraction_but_a_deletion_is(at_home, read):
-    assert (
-        "no club 'Tigerland'" in at_home.run("amend", read()["Tom Marsh"], "--to", "Tigerland", "--words", "Hull").err
-    )
+    assert "no club 'Tigria'" in at_home.run("amend", read()["Tom Marsh"], "--to", "Tigria", "--words", "Hull").err
     read(TEXT.replace("have signed", "have now signed"))
     assert "lapsed" in at_home.run("amend", "--list").out
     assert "edited away" not in at_home.run("changes", "--since", "2020-01-01").out
