@@ -101,8 +101,8 @@ class Signing:
         at, signed = report.when.latest, self._word.when.latest
         if at < signed:
             return False
-        if report.published and report.published.at <= signed and at - report.published.at <= timedelta(days=1):
-            at = signed  # of that day, without an hour
+        if self._is_of_the_days_papers(report):
+            at = signed
         is_beside, is_step = report.document_id in self._documents, Newness.NEW_STAGE in report.new
         if at > signed and not (is_beside and at - signed <= _recalled_for(report)):
             return not self._is_unknown_to(report)
@@ -111,6 +111,17 @@ class Signing:
             return looks_ahead and is_step
         goes_ahead = report.stage in AT_HAND and (at > signed or (is_beside and is_step))
         return looks_ahead or (goes_ahead and not self._is_unknown_to(report))
+
+    def _is_of_the_days_papers(self, report: Report) -> bool:
+        """Whether a report of the signing's day, without an hour, is taken to be no later than that.
+
+        Not so a new bid, where most of the day was still to come: a club may bid for one who has just renewed.
+        """
+        at, signed = report.when.latest, self._word.when.latest
+        if not (report.published and at - timedelta(days=1) <= report.published.at <= signed):
+            return False
+        is_new_bid = report.stage is Stage.BID and Newness.NEW_STAGE in report.new
+        return self.is_departure or not (is_new_bid and at - signed > signed - report.published.at)
 
     def _is_unknown_to(self, report: Report) -> bool:
         """Whether a report passes on nothing new, by somebody who may not have heard of the signing yet.

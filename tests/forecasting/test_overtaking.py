@@ -30,6 +30,7 @@ TALKS = ("07-01", "Marca", wanted("talks"))
 BORROWED = move("Anton Berglund", "Chelsea", None, "talks", deal=Deal.LOAN)
 OBLIGED = SOLD | {"deal": Deal.LOAN_OBLIGATION}
 FIRST, SECOND = (("evertonfc.com", renewed(until=year)) for year in ("2027", "2030"))
+AT_NINE = ("07-05T09:00Z", "evertonfc.com", renewed())
 ENDED = {
     "named in the news of a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("interest"))],
     "the old deal is recalled with a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("agreed", when=SUMMER))],
@@ -52,6 +53,9 @@ ENDED = {
     ],
     "lent with an obligation": [AHEAD, ("01-15", "Bild", OBLIGED), ("01-16", "AS", SOLD | {"deal": Deal.LOAN})],
     "the old deal is recalled with that loan": [AHEAD, ("01-15", "Bild", OBLIGED, wanted("agreed", when=SUMMER))],
+    "a bid of the day, renewed at night": [("07-05", "AS", wanted("bid")), ("07-05T21:00Z", "Bild", renewed())],
+    "an old bid, told on that day": [("07-01", "AS", wanted("bid")), AT_NINE, ("07-05", "Bild", wanted("bid"))],
+    "talks of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("talks"))],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -81,6 +85,7 @@ OPEN = {
         ("07-06", "AS", move("Anton Berglund", "Chelsea", "Arsenal", "talks")), ("07-08", "arsenal.com", SOLD),
     ],
     "lent with an option": [AHEAD, ("01-15", "Bild", SOLD | {"deal": Deal.LOAN_OPTION})],
+    "a bid of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("bid"))],
 }  # fmt: skip
 
 
