@@ -38,15 +38,22 @@ def of_this_attempt(entries: Sequence[Entry], timeline: Sequence[TimelinePoint])
 
 
 def deals_of(entries: Sequence[Entry]) -> tuple[Deal, ...]:
-    """The forms of the deal, the latest said first. A bare loan after one with a purchase is that one, told briefly."""
+    """The forms of the deal, the latest said first. A bare loan after one with a purchase is that one, told briefly.
+
+    But an obligation makes a sale of a loan: one that was only bargained over gives way to the form that is signed.
+    """
+    claims = [entry.claim for entry in entries]
     forms: list[Deal] = []
     loan_stands = False
-    for claim in (entry.claim for entry in entries):
+    for claim in claims:
         if claim.deal and not (claim.deal is Deal.LOAN and loan_stands):
             forms.append(claim.deal)
             loan_stands = claim.deal in LOANS
         if claim.stage in (Stage.REJECTED, Stage.WITHDRAWN):
             loan_stands = False
+    at_hand = [claim for claim in claims if claim.stage in AT_HAND]
+    if forms[-1:] == [Deal.LOAN_OBLIGATION] and all(claim.deal is not Deal.LOAN_OBLIGATION for claim in at_hand):
+        forms += reversed(deals_of([entry for entry in entries if entry.claim.stage is Stage.DONE]))
     return tuple(dict.fromkeys(reversed(forms)))
 
 

@@ -8,7 +8,7 @@ from mercato.forecasting.cases import CaseMaker
 from mercato.forecasting.reports import KnownBy
 from mercato.forecasting.worlds import build_world
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, Deal, Role, Timing
+from mercato.model import ClaimKind, Deal, Role, Stage, Timing
 from mercato.register import load_shipped
 from mercato.rumours.verdicts import Judged
 from tests.rumours.made import at, book, move, say
@@ -29,6 +29,7 @@ AHEAD = ("01-05", "Marca", wanted("agreed", when=SUMMER))
 TALKS = ("07-01", "Marca", wanted("talks"))
 BORROWED = move("Anton Berglund", "Chelsea", None, "talks", deal=Deal.LOAN)
 OBLIGED = SOLD | {"deal": Deal.LOAN_OBLIGATION}
+LENT = ("01-15", "Bild", SOLD | {"deal": Deal.LOAN})
 FIRST, SECOND = (("evertonfc.com", renewed(until=year)) for year in ("2027", "2030"))
 AT_NINE = ("07-05T09:00Z", "evertonfc.com", renewed())
 ENDED = {
@@ -56,6 +57,7 @@ ENDED = {
     "a bid of the day, renewed at night": [("07-05", "AS", wanted("bid")), ("07-05T21:00Z", "Bild", renewed())],
     "an old bid, told on that day": [("07-01", "AS", wanted("bid")), AT_NINE, ("07-05", "Bild", wanted("bid"))],
     "talks of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("talks"))],
+    "an obligation was agreed": [AHEAD, ("01-14", "AS", OBLIGED | {"stage": Stage.AGREED}), LENT],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -86,6 +88,8 @@ OPEN = {
     ],
     "lent with an option": [AHEAD, ("01-15", "Bild", SOLD | {"deal": Deal.LOAN_OPTION})],
     "a bid of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("bid"))],
+    "an obligation was only talked of": [AHEAD, ("01-10", "AS", OBLIGED | {"stage": Stage.TALKS}), LENT],
+    "or is, by a paper that lags": [AHEAD, LENT, ("01-16", "AS", OBLIGED | {"stage": Stage.TALKS})],
 }  # fmt: skip
 
 
