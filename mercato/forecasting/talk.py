@@ -90,7 +90,7 @@ class Listener:
         told = traced(entries.values(), {}, self._names)
         facts = {one.document_id: facts_of(one, (), self._names) for one in told}
         heard = news_of(told, facts, (), closes)
-        parts = {one.document_id: one for one in reports_of(told, heard.new, facts)}
+        parts = {one.document_id: one for one in reports_of(told, heard.new, facts, {})}
         # Who only gathers what others report is no origin beside them.
         first = next((one for one in told if not one.gathered), told[0])
         origins = {one.document_id: (first if one.gathered else one).origin for one in told}

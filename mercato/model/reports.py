@@ -117,6 +117,7 @@ class Report:
     Where an earlier text of its article said the same, that is its `first_text`, and the times are that one's.
     One that was `added` to a page after the page's date has that span in place of `published`.
     One that `announces` has it done on a club's word; one that `names_time` says when the step should come.
+    `until_year` is the latest year that it names for the end of a contract or a loan, if any.
     """
 
     document_id: str
@@ -144,6 +145,7 @@ class Report:
     added: TimeRange | None = None
     announces: bool = False
     names_time: bool = False
+    until_year: str = ""
 
     @property
     def arrival(self) -> tuple[datetime, datetime]:

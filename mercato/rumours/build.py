@@ -231,7 +231,8 @@ def _rumour(
     heard = news_of(reports, facts, earlier.reports if earlier else (), season.closes)
     preceding = earlier.last if earlier and order(window) - order(earlier.last.window) == 1 else None
     is_retold = preceding is not None and _is_retold(preceding, entries)
-    told = reports_of(reports, dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new, facts)
+    news = dict.fromkeys(heard.new, (Newness.RECYCLED,)) if is_retold else heard.new
+    told = reports_of(reports, news, facts, asides)
     nodes, sellers = origin_nodes(reports), _sellers(entries, person_facts, names)
     id_, timeline = rumour_id(person, kind, club, window), _timeline(told, heard.turns)
     of_this_deal = without_other_deals(entries, timeline)
@@ -271,13 +272,15 @@ def _rumour(
         announced=is_announced(reports, heard.turns),
         confidence=_confidence(entries),
     )
-    rumour = _with_new_contract(rumour, entries, person_facts.origins)
-    return _with_contract(rumour, person_facts.contract, everything, names) if person_facts.contract else rumour
+    return _with_contracts(rumour, entries, everything, person_facts, names)
 
 
-def _with_new_contract(rumour: Rumour, entries: Sequence[Entry], origins: conflicts.Origins) -> Rumour:
-    new = conflicts.new_contract(entries, origins)
-    return replace(rumour, new_contract=new.value, new_contract_origins=new.origins) if new else rumour
+def _with_contracts(
+    rumour: Rumour, entries: Sequence[Entry], everything: Sequence[Entry], facts: _Facts, names: Names
+) -> Rumour:
+    if new := conflicts.new_contract(entries, facts.origins):
+        rumour = replace(rumour, new_contract=new.value, new_contract_origins=new.origins)
+    return _with_contract(rumour, facts.contract, everything, names) if facts.contract else rumour
 
 
 def _with_contract(rumour: Rumour, contract: ConflictValue, entries: Sequence[Entry], names: Names) -> Rumour:

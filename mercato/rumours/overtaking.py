@@ -87,7 +87,7 @@ class Signing:
         """A club's word of a further contract: weeks after its last, to a later year. Else it recalls the old."""
         words: list[Report] = []
         for report in self.reports:
-            if report.announces and _last_year(report) > max(map(_last_year, words), default=""):
+            if report.announces and report.until_year > (words[-1].until_year if words else ""):
                 words.append(report)
         anew = [word for last, word in pairwise(words) if word.when.latest - last.when.latest > _STILL_RECALLED]
         return anew[-1] if anew and not self.is_departure else None
@@ -133,10 +133,6 @@ class Signing:
         if self._word.announces and since <= RETOLD_WITHIN and not goes_further:
             return True
         return report.role in (ReportRole.RELAY, ReportRole.ECHO) and since <= OLD_NEWS and not report.is_news
-
-
-def _last_year(report: Report) -> str:
-    return max((fact.partition("until ")[2][:4] for fact in report.facts), default="")
 
 
 def _recalled_for(report: Report) -> timedelta:

@@ -5,16 +5,19 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from mercato.model import ENDS
+from mercato.model import ENDS, Claim
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.rumours.news import certainty_of
 from mercato.rumours.paths import Sourced, origin_of, path_of
 
 
 def reports_of(
-    reports: Sequence[Sourced], news: Mapping[str, tuple[Newness, ...]], facts: Mapping[str, frozenset[str]]
+    reports: Sequence[Sourced],
+    news: Mapping[str, tuple[Newness, ...]],
+    facts: Mapping[str, frozenset[str]],
+    asides: Mapping[str, Sequence[Claim]],
 ) -> tuple[Report, ...]:
-    """Those of one rumour in their order; `news` and `facts` are by the id of the document."""
+    """Those of one rumour in their order; `news`, `facts` and `asides` on the person are by the id of the document."""
     by_document = {r.document_id: r for r in reports}
     spoken: set[str] = set()
     found = []
@@ -50,11 +53,16 @@ def reports_of(
                 added=report.entries[0].added,
                 announces=report.announces,
                 names_time=any(entry.claim.when for entry in report.entries),
+                until_year=_until_year([*(entry.claim for entry in report.entries), *asides.get(head.id, ())]),
             )
         )
         if report.copy is None and not report.gathered:
             spoken.update(report.keys)
     return tuple(found)
+
+
+def _until_year(claims: Sequence[Claim]) -> str:
+    return max((end[:4] for claim in claims for end in (claim.until, claim.terms.contract_until) if end), default="")
 
 
 def _role(report: Sourced, new: Sequence[Newness], spoken: set[str]) -> ReportRole:
