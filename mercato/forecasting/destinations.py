@@ -131,7 +131,7 @@ def _ends(story: Story, destination: Destination) -> bool:
     if done.club == talk.club:
         is_brought_forward = first.window is not None and talk.last < first.published_at
         return is_sooner and is_move and done.deal not in LOANS and is_brought_forward
-    done = replace(done, sellers=done.sellers or [""])  # a lender that is not named is seldom this buyer
+    done = replace(done, may_be_from_anyone=False)  # a lender that is not named is seldom this buyer
     signing = Signing([report.heard for report in story.signing if report.heard], is_move, is_sooner)
     heard = [report.heard for report in destination.reports if report.heard]
     return bool(done.club) and done.excludes(talk, is_sooner=is_sooner) and signing.overtakes(heard)

@@ -28,6 +28,8 @@ class Business:
     is_done: bool
     turned: datetime
     last: datetime
+    may_be_from_anyone: bool = True
+    """Whether, as a loan that names no lender, it may be from whichever club buys him."""
 
     @property
     def is_for_a_time(self) -> bool:
@@ -51,7 +53,8 @@ class Business:
         if self.stage not in SETTLED or (self.is_done and loan.last < self.turned):
             return False
         is_told = loan.stage in SETTLED or loan.last > self.turned
-        return (self.is_done and loan.is_done) or (is_told and (not loan.sellers or self.club in loan.sellers))
+        is_lender = self.club in loan.sellers if loan.sellers else loan.may_be_from_anyone
+        return (self.is_done and loan.is_done) or (is_told and is_lender)
 
 
 @dataclass(frozen=True)
