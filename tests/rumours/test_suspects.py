@@ -38,6 +38,19 @@ def test_every_copy_is_a_suspect_and_few_others_are(seed: int) -> None:
     assert len(found) < 1.5 * len(copies)
 
 
+@pytest.mark.parametrize("seed", range(3))
+def test_but_for_the_order_of_names_the_suspects_are_the_copies(seed: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The formula stands twice, for a pair and for all at once: neither may change alone."""
+    monkeypatch.setattr(echoes, "_order", lambda *_: 1.0)
+    rng = random.Random(seed)
+    prints = [made_print(rng) for _ in range(90)]
+    claims = [frozenset(rng.sample("abcd", rng.randrange(3))) for _ in prints]
+    suspects = Suspects(prints, claims)
+    for a, one in enumerate(prints):
+        copies = [b for b, other in enumerate(prints) if echoes.compare(one, other, (claims[a], claims[b])).copied]
+        assert suspects.of(a) == copies
+
+
 def test_of_a_saga_only_texts_that_are_alike_are_compared(ledger: Ledger, register: Register) -> None:
     with ledger.writing():
         for number in range(61):
