@@ -194,6 +194,7 @@ class CaseMaker:
         for report in reports:
             if report.kind is ClaimKind.MOVE and report.to is not None:
                 pairs.setdefault(club_key(report.to), []).append(report)
+        buyers = self._buyers(older) if Stage.DONE in stages.values() else set()
         destinations = tuple(
             Destination(
                 club,
@@ -201,13 +202,18 @@ class CaseMaker:
                 tuple(found),
                 sum(1 for report in older if report.to is not None and club_key(report.to) == name),
                 stages.get((ClaimKind.MOVE, found[-1].entry.club, window)),
+                is_recalled=found[-1].entry.club in buyers and all(report.stage is Stage.DONE for report in found),
             )
             for name, found in pairs.items()
             if (club := found[-1].to) is not None
         )
-        renewals = (story for (kind, _, _), story in stories.items() if kind is ClaimKind.STAY)
-        signings = [*renewals, *self._signed_sooner(older, reports[0])]
+        stays_and_exits = (story for (kind, _, _), story in stories.items() if kind is not ClaimKind.MOVE)
+        signings = [*stays_and_exits, *self._signed_sooner(older, reports[0])]
         return replace(case, reports=tuple(reports), destinations=with_signings(destinations, signings))
+
+    def _buyers(self, older: Sequence[Report]) -> set[str]:
+        signed = (story.business for story in signings_among(self._listener.stories(older).values()))
+        return {one.club for one in signed if one.kind is ClaimKind.MOVE and one.deal not in LOANS}
 
     def _signed_sooner(self, older: Sequence[Report], first: Report) -> list[Story]:
         """The moves and new contracts of earlier windows that were told after the `first` talk for this one."""

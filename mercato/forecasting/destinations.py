@@ -28,7 +28,7 @@ class Destination:
     """A club that a person is linked with: the reports on the pair in this window's time, oldest first.
 
     `stage` is that of their rumour in this window. `overtaken_by` is a signing with another club that has ended the
-    talk: nothing was said since.
+    talk. It `is_recalled` where all its reports only look back on an earlier window's sale.
     """
 
     club: ClubRef
@@ -37,6 +37,7 @@ class Destination:
     earlier: int
     stage: Stage | None = None
     overtaken_by: Report | None = None
+    is_recalled: bool = False
 
     @property
     def key(self) -> str:
@@ -117,16 +118,26 @@ def signings_among(stories: Iterable[Story]) -> list[Story]:
 
 def with_signings(destinations: Sequence[Destination], others: Sequence[Story]) -> tuple[Destination, ...]:
     """The destinations, each with the signing that has ended it: that of a rival among them, or one of `others`."""
-    rivals = (Story(d.reports, d.stage) for d in destinations if d.is_settled)
+    rivals = (Story(d.reports, d.stage) for d in destinations if not d.is_recalled)
     done = [story for story in (*rivals, *others) if story.signing]
-    return tuple(replace(d, overtaken_by=next((s.signing[0] for s in done if _ends(s, d)), None)) for d in destinations)
+
+    def ending(one: Destination) -> Report | None:
+        return next((s.signing[0] for s in done if _ends(s, one) and not _is_over_again(s, one, done)), None)
+
+    return tuple(replace(one, overtaken_by=ending(one)) for one in destinations)
+
+
+def _is_over_again(arrival: Story, destination: Destination, done: Iterable[Story]) -> bool:
+    return arrival.business.is_over_by(destination.last.published_at, (story.business for story in done))
 
 
 def _ends(story: Story, destination: Destination) -> bool:
     """Whether a signing ends the talk of a destination: it excludes that move, or is that move brought forward."""
-    if destination.word.stage is Stage.DONE and destination.is_settled:
+    if destination.stage is Stage.DONE or (destination.word.stage is Stage.DONE and destination.is_settled):
         return False
-    first, done, talk = story.signing[0], story.business, Story(destination.reports, destination.stage).business
+    first, done, told = story.signing[0], story.business, Story(destination.reports, destination.stage)
+    sellers = sorted(told.sellers, key=lambda club: (-told.sellers[club], -story.sellers[club]))
+    talk = replace(told.business, sellers=sellers)
     is_sooner, is_move = order(first.filed_under) < order(destination.window.name), done.kind is ClaimKind.MOVE
     if done.club == talk.club:
         is_brought_forward = first.window is not None and talk.last < first.published_at
@@ -134,4 +145,5 @@ def _ends(story: Story, destination: Destination) -> bool:
     done = replace(done, may_be_from_anyone=False)  # a lender that is not named is seldom this buyer
     signing = Signing([report.heard for report in story.signing if report.heard], is_move, is_sooner)
     heard = [report.heard for report in destination.reports if report.heard]
-    return bool(done.club) and done.excludes(talk, is_sooner=is_sooner) and signing.overtakes(heard)
+    is_final = is_move and not is_sooner  # a move ends the others of its window, however often they are told again
+    return bool(done.club) and done.excludes(talk, is_sooner=is_sooner) and (is_final or signing.overtakes(heard))

@@ -42,12 +42,17 @@ class Story:
         return tuple(report for report in standing if report.stage is Stage.DONE)[::-1]
 
     @cached_property
+    def sellers(self) -> Counter[str]:
+        """How often he is said to leave each club."""
+        return Counter(report.entry.home for report in self.reports if report.from_)
+
+    @cached_property
     def business(self) -> Business:
         """What it is about. The reports of its signing have the last word on the form."""
         last, is_done = self.reports[-1], bool(self.signing)
         turned = (self.signing[0] if is_done else last).published_at
         deal = next(iter(deals_of([report.entry for report in (*self.reports, *self.signing)])), None)
-        sellers = [report.entry.home for report in reversed(self.reports) if report.from_][:1]
+        sellers = [club for club, _ in self.sellers.most_common()]
         return Business(last.kind, last.entry.club, sellers, deal, self.stage, is_done, turned, last.published_at)
 
 

@@ -129,10 +129,7 @@ def _business(one: Rumour) -> Business:
 
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
-    """Whether he has left that club again, and the rumour is told since: a coach may have two posts in one autumn."""
-    there = (other for other in done if other.home == arrival.club)
-    exits = (one for one in there if one.kind is ClaimKind.EXIT or (one.kind is ClaimKind.MOVE and not one.is_loan))
-    return any(arrival.turned_at < left.turned_at and not _is_all_before(rumour, left) for left in exits)
+    return _business(arrival).is_over_by(rumour.reports[-1].when.latest, map(_business, done))
 
 
 def is_return(arrival: Passage, loans: Iterable[Passage], *, is_bought: bool) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cached_property
@@ -46,6 +46,16 @@ class Business:
         is_rival = self.kind is ClaimKind.MOVE and self.club not in (other.club, *other.sellers[:1])
         return is_rival and not self._lends_on(other) and not other._lends_on(self)
 
+    def is_over_by(self, moment: datetime, done: Iterable[Business]) -> bool:
+        """Whether by a moment he has left again the club that he joined: a coach may have two posts in one autumn."""
+        exits = (one for one in done if one._leaves(self.club))
+        return self.kind is ClaimKind.MOVE and any(self.turned < left.turned <= moment for left in exits)
+
+    def _leaves(self, club: str) -> bool:
+        if self.kind is ClaimKind.EXIT:
+            return self.club == club
+        return self.kind is ClaimKind.MOVE and self.deal not in LOANS and club in self.sellers[:1]
+
     def _lends_on(self, loan: Business) -> bool:
         """Whether a loan is from this club, which has just bought him. Texts often name no lender, or the seller."""
         if not (self.kind is loan.kind is ClaimKind.MOVE) or self.deal in LOANS or loan.deal not in LOANS:
@@ -80,9 +90,7 @@ class Signing:
 
     @cached_property
     def _word(self) -> Report:
-        """The report from which on it counts. A move excludes the others of its window each time that it is told."""
-        if self.is_departure and not self.is_sooner:
-            return self.reports[-1]
+        """The report from which on it counts."""
         return self._signed_anew or next((report for report in self.reports if report.announces), self.reports[0])
 
     @cached_property

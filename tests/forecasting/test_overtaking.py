@@ -20,6 +20,10 @@ def wanted(stage, **more):
     return move("Anton Berglund", "Chelsea", "Everton", stage, **more)
 
 
+def wanted_from(club):
+    return move("Anton Berglund", "Chelsea", club, "talks")
+
+
 def renewed(club="Everton", stage="done", **more):
     return move("Anton Berglund", None, None, stage, kind=ClaimKind.STAY, club=club, **more)
 
@@ -58,6 +62,10 @@ ENDED = {
     "an old bid, told on that day": [("07-01", "AS", wanted("bid")), AT_NINE, ("07-05", "Bild", wanted("bid"))],
     "talks of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("talks"))],
     "an obligation was agreed": [AHEAD, ("01-14", "AS", OBLIGED | {"stage": Stage.AGREED}), LENT],
+    "told again after the sale": [TALKS, ("07-05", "Bild", SOLD), ("07-12", "AS", wanted("advanced"))],
+    "told again, with his new club": [TALKS, ("07-05", "Bild", SOLD), ("07-12", "AS", wanted_from("Arsenal"))],
+    "sold before the window opens": [("04-05", "Bild", SOLD), TALKS],
+    "told with either club": [("06-20", "Bild", SOLD), ("06-25", "AS", wanted_from("Arsenal")), TALKS],
 }  # fmt: skip
 OPEN = {
     "a longer loan": [AHEAD, ("01-15", "Bild", renewed("Arsenal", deal=Deal.LOAN))],
@@ -90,6 +98,12 @@ OPEN = {
     "a bid of the day, renewed at nine": [AT_NINE, ("07-05", "AS", wanted("bid"))],
     "an obligation was only talked of": [AHEAD, ("01-10", "AS", OBLIGED | {"stage": Stage.TALKS}), LENT],
     "or is, by a paper that lags": [AHEAD, LENT, ("01-16", "AS", OBLIGED | {"stage": Stage.TALKS})],
+    "first wanted from his new club": [("07-05", "Bild", SOLD), ("07-12", "AS", wanted_from("Arsenal"))],
+    "January's sale is recalled": [("01-15", "Bild", SOLD), ("07-05", "AS", SOLD), ("07-12", "AS", wanted_from(None))],
+    "signed and released": [
+        ("06-20", "Bild", SOLD), ("07-10", "AS", move("Anton Berglund", None, "Arsenal", "done", kind=ClaimKind.EXIT)),
+        ("07-20", "AS", wanted_from(None)),
+    ],
 }  # fmt: skip
 
 
