@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
 from mercato.sources.decoding import decode
-from mercato.sources.jsonl import BODIES, FIELDS, field, read_row
+from mercato.sources.jsonl import BODIES, FIELDS, address_as_id, field, read_row
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse
@@ -31,9 +31,13 @@ def sniff_csv(data: bytes, name: str, kind: str, charset: str | None = None) -> 
 
 
 def _delimiter_of(text: str) -> str | None:
-    """What parts the columns, where the first line names `id` and `text` among them."""
+    """What parts the columns, where the first line names an id or an address among them, and a body."""
     header = re.split(r"[\r\n]", text[:_LONGEST_HEADER], maxsplit=1)[0]
-    return next((mark for mark in ",;\t" if {"id", "text"} <= set(map(_column, header.split(mark)))), None)
+    for mark in ",;\t":
+        columns = set(map(_column, header.split(mark)))
+        if columns & {*FIELDS["id"], *FIELDS["url"]} and columns & set(BODIES):
+            return mark
+    return None
 
 
 def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator[Document | DocumentSkipped]:
@@ -51,10 +55,10 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
             row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", rows.line_num + 1
             if any(cells[len(columns) :]):
                 yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
-            elif key := field(row, "id"):
+            elif key := field(row, "id") or address_as_id(row):
                 yield read_row(row, key, where, declared, parse)
             elif any(map(str.strip, cells)):
-                yield skipped(where, Reason.BROKEN_ROW, "It has no id")
+                yield skipped(where, Reason.BROKEN_ROW, "It has no id and no url")
     except csv.Error:  # nobody knows where the next row begins
         yield skipped(f"{name}:{line}", Reason.BROKEN_ROW, "Its quotes don't pair up, so no row below it was read")
 

@@ -242,12 +242,17 @@ def _read_record(line: bytes, where: str, declared: Declared, parse: Parse) -> D
 
 
 def _with_required(row: Any) -> Any:
-    """A parsed line with its body as `text`, and for a missing id its address in the form that a page is known by."""
+    """A parsed line with its body as `text`, and for a missing id its address."""
     if not isinstance(row, dict):
         return row
-    address = field(row, "url") if row.get("id") is None else None
-    found = {"id": address and (canonical_address(address) or address), "text": body_of(row)[0]}
+    found = {"id": address_as_id(row) if row.get("id") in (None, "") else None, "text": body_of(row)[0]}
     return row | {name: value for name, value in found.items() if value}
+
+
+def address_as_id(row: Mapping[str, Any]) -> str | None:
+    """What a row without an id goes by: its address, in the form that a page is known by."""
+    address = field(row, "url")
+    return address and (canonical_address(address) or address)
 
 
 def read_row(row: dict[str, Any], key: str, where: str, declared: Declared, parse: Parse) -> Document | DocumentSkipped:

@@ -18,7 +18,7 @@ class Reason(StrEnum):
     BROKEN_PAGE = "is a page that can't be parsed"
     BROKEN_LINE = "is not a JSON object with `id` and `text`"
     NO_LINES = "is JSON, but not one object a line"
-    NO_COLUMNS = "is CSV without the columns `id` and `text`"
+    NO_COLUMNS = "is CSV without the columns `id` (or `url`) and `text`"
     BROKEN_ROW = "is a broken row of CSV"
     RICH_TEXT = "is RTF"
     DATED_AHEAD = "has a date that is yet to come"

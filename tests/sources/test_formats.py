@@ -26,6 +26,17 @@ def test_a_row_of_csv_is_read_as_its_json_line(between: str, encoding: str) -> N
     assert (row.id, row.outlet, str(row.published)) == (line.id, "The Desk", "2025-06-09")
 
 
+@pytest.mark.parametrize("columns", ["url,maintext", "link,content", "url,text,id"])
+def test_a_row_without_an_id_goes_by_its_address_in_both_forms(columns: str) -> None:
+    row = dict(
+        zip(columns.split(","), ("https://desk.example/a-1?utm_source=x", "Milan want Perin.", ""), strict=False)
+    )
+    for data in (f"{columns}\n{','.join(row.values())}\n".encode(), lines(dict(row))):
+        (document,) = read(data)
+        assert isinstance(document, Document)
+        assert (document.key, document.text) == ("https://desk.example/a-1", "Milan want Perin.")
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
