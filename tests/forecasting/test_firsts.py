@@ -74,3 +74,9 @@ def test_a_text_without_a_date_is_no_older_than_its_sight(ledger: Ledger) -> Non
     say(ledger, "2025-07-05", "Bild", OWN)
     sees(ledger, "07-20T08", WANTED, date=None)
     assert firsts(ledger) == {"Bild"}
+
+
+@pytest.mark.parametrize("site", ["GiveMeSport", "CaughtOffside"])
+def test_a_site_that_cites_its_guest_columnist_is_not_first(ledger: Ledger, site: str) -> None:
+    say(ledger, "2025-07-01", site, move(*DEAL, journalists=["Fabrizio Romano"]), author="Tom Other")
+    assert firsts(ledger) == {"Fabrizio Romano"}
