@@ -13,7 +13,7 @@ from mercato.errors import MercatoError, NotFound, needing
 
 if TYPE_CHECKING:
     from mercato.forecasting.cases import CaseMaker, World
-    from mercato.forecasting.forecasts import Forecast
+    from mercato.forecasting.forecasts import Forecast, Judgement
     from mercato.forecasting.model import Model
     from mercato.forecasting.records import Record
     from mercato.forecasting.reports import Report
@@ -26,6 +26,7 @@ RATE_NOTE = (
     "the more the fewer its rumours."
 )
 FORECAST_COLUMNS = ("person", "window", "outcome", "chance", "90 %", "because")
+JUDGEMENT_COLUMNS = ("person", "window", "as of", "model", "happened", "chance given")
 
 
 def needs_numbers() -> None:
@@ -201,6 +202,14 @@ def forecast_rows(said: Forecast) -> list[tuple[str, ...]]:
         )
         for number, chance in enumerate(said.chances)
     ]
+
+
+def judgement_row(judged: Judgement) -> tuple[str, ...]:
+    """A forecast and what came of it as one line of a table."""
+    said = judged.forecast
+    happened = next((one.name for one in said.chances if one.outcome == judged.happened), judged.happened)
+    given = "" if judged.probability is None else f"{judged.probability:.0%}"
+    return said.person, said.window, str(said.moment.date()), said.model, happened or "unknown", given
 
 
 def record_row(record: Record) -> tuple[str, ...]:

@@ -86,6 +86,9 @@ def test_a_forecast_adds_up_is_kept_and_is_scored_when_its_window_is_over(capsys
     assert (code, out) == (0, "")
     assert "0 of them with their window over" in err
     assert run(capsys, "score", "--ledger", ledger, "--by-date")[1].startswith("model")
+    rows = run(capsys, "score", "--ledger", ledger, "--by-date", "--each")[1].splitlines()
+    one = json.loads(run(capsys, "score", "--ledger", ledger, "--by-date", "--json")[1].splitlines()[0])
+    assert any(row.startswith(one["person"]) and row.endswith(f" {one['probability']:.0%}") for row in rows)
     assert "--by-date" in run(capsys, "score", "--ledger", ledger)[2]
 
 

@@ -16,9 +16,11 @@ from mercato.interfaces.cli.options import WholeNumber, day, json_option, ledger
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.forecasting import (
     FORECAST_COLUMNS,
+    JUDGEMENT_COLUMNS,
     Asked,
     forecast_rows,
     forecasts_for,
+    judgement_row,
     needs_numbers,
     open_store,
     open_world,
@@ -147,7 +149,8 @@ def train(
 @json_option
 @by_date_option
 @click.option("--as-of", "--at", "at", metavar="DAY", type=day, help="Judge by what was known on that day; else today.")
-def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date | None) -> None:
+@click.option("--each", is_flag=True, help="List each forecast with what came of it, as --json does.")
+def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date | None, each: bool) -> None:
     """Judge the kept forecasts whose window is over. The scores are kept for the pages."""
     needs_numbers()
     from mercato.forecasting.cases import CaseMaker
@@ -173,6 +176,9 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
                 }
             )  # fmt: skip
     if not as_json and judged:
+        if each:
+            print_table(JUDGEMENT_COLUMNS, sorted(map(judgement_row, judged)))
+            print()
         print_table(
             ("model", "forecasts", "unknown", "log score", "Brier (all outcomes)", "given to what happened"),
             totals(judged),
