@@ -3,7 +3,7 @@
     python benchmarks/bench_echoes.py [--errors]
 
 Pairs are made by `tests/rumours/echo_pairs.py`; thresholds were set on one half of them, the figures that count are
-those of the other. There are more copies than others, which flatters precision: the last of the three lines leaves out
+those of the other. There are more copies than others, which flatters precision: the last of the three rows leaves out
 the easy pairs (another story) and weighs what is left so that half of it is no copies.
 """
 
@@ -79,11 +79,14 @@ def main() -> None:
     seconds = time.perf_counter() - start
     others = sum(not pair.copied for pair in made)
     print(f"{len(made)} pairs, {others} of them no copies; {1000 * seconds / len(made):.1f} ms each")
-    for name, part in (("set on", False), ("measured on", True)):
-        count, precision, recall = figures((p, likeness) for p, likeness in judged if p.held_out is part)
-        print(f"{name:>12}: {count} pairs, precision {precision:.3f}, recall {recall:.3f}")
-    count, precision, recall = evened(judged)
-    print(f"half and half: {count} pairs of one story, both halves, precision {precision:.3f}, recall {recall:.3f}")
+    rows = {
+        "half the thresholds were set on": figures(one for one in judged if not one[0].held_out),
+        "other half": figures(one for one in judged if one[0].held_out),
+        "without the easy pairs, weighed so that half are no copies": evened(judged),
+    }
+    print("| | pairs | precision | recall |\n|---|---|---|---|")
+    for name, (count, precision, recall) in rows.items():
+        print(f"| {name} | {count} | {precision:.3f} | {recall:.3f} |")
     for how in sorted({pair.how for pair in made}):
         group = [(p, likeness) for p, likeness in judged if p.how == how]
         right = sum(p.copied == likeness.copied for p, likeness in group)

@@ -3,7 +3,7 @@
     python benchmarks/bench_joins.py [--errors]
 
 A pair is to be joined where a careful reader finds one person and one destination (or one stay) in both items, for
-one window. The figures are those of reading and joining together. Beneath them stands what joining alone did, on the
+one window. The figures are those of reading and joining together. Beside them stands what joining alone did, on the
 pairs that were read as they are labelled: of those to be joined, where both items gave a claim of one kind on one
 surname and one club; of the others, where they gave none.
 """
@@ -32,7 +32,7 @@ from tests.shared_data import SHARED  # noqa: E402
 LABELS = ROOT / "tests" / "rumours"
 SAMPLES = (
     ("first sample", "joins.csv", "same"),
-    ("first sample, by its second reader", "joins.csv", "second"),
+    ("the same by a second reader, who differs on six", "joins.csv", "second"),
     ("second sample", "joins_second.csv", "same"),
     ("third sample", "joins_third.csv", "same"),
     ("fourth sample", "joins_fourth.csv", "same"),
@@ -45,7 +45,7 @@ SAMPLES = (
     ("eleventh sample", "joins_eleventh.csv", "same"),
     ("twelfth sample", "joins_twelfth.csv", "same"),
     ("thirteenth sample, where a mention in a condition counts", "joins_thirteenth.csv", "with_mentions"),
-    ("thirteenth sample", "joins_thirteenth.csv", "same"),
+    ("**thirteenth sample**", "joins_thirteenth.csv", "same"),
 )
 AS_DRAWN = ("joins_twelfth.csv", "joins_thirteenth.csv")  # the others are not kept in the order of their draw
 BALANCED = 150  # pairs of each sort
@@ -90,14 +90,16 @@ def main() -> None:
     if not GOSSIP.is_file():
         raise SystemExit(f"no gossip column at {GOSSIP}; set MERCATO_SHARED")
     found, said = joined(load_register())
+    print(
+        "| labels | pairs, to be joined | precision | with both sorts weighed alike | recall "
+        "| joining alone, on pairs read as labelled |\n|---|---|---|---|---|---|"
+    )
     for title, name, column in SAMPLES:
         pairs = _labelled(name, column)
-        print(f"{title}: {sum(same for *_, same in pairs)} to be joined")
-        _judge(pairs, found, said, options.errors)
+        _judge(title, pairs, found, said, options.errors)
         if name in AS_DRAWN:
-            print(f"{title}, the first {BALANCED} of each sort as they were drawn")
-            sorts = ([pair for pair in pairs if pair[2] is same][:BALANCED] for same in (True, False))
-            _judge([pair for sort in sorts for pair in sort], found, said, errors=False)
+            first = [pair for same in (True, False) for pair in [one for one in pairs if one[2] is same][:BALANCED]]
+            _judge(f"its first {BALANCED} of each sort", first, found, said, errors=False)
 
 
 def _labelled(name: str, column: str) -> list[tuple[str, str, bool]]:
@@ -105,10 +107,13 @@ def _labelled(name: str, column: str) -> list[tuple[str, str, bool]]:
         return [(row["a"], row["b"], row[column] == "1") for row in csv.DictReader(file)]
 
 
-def _judge(pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said: dict[str, Said], errors: bool) -> None:
+def _judge(
+    title: str, pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said: dict[str, Said], errors: bool
+) -> None:
     judged = [(a, b, same, bool(found.get(a, set()) & found.get(b, set()))) for a, b, same in pairs]
-    _print("reading and joining", judged)
-    _print("joining alone", [pair for pair in judged if bool(said[pair[0]] & said[pair[1]]) is pair[2]])
+    alone, _, recall = _figures([pair for pair in judged if bool(said[pair[0]] & said[pair[1]]) is pair[2]])
+    counts = f"{len(pairs)}, {sum(same for *_, same in pairs)}"
+    print(f"| {title} | {counts} | {' | '.join(_figures(judged))} | {alone}, {recall} |")
     if errors:
         for a, b, same, got in judged:
             if same != got:
@@ -116,16 +121,14 @@ def _judge(pairs: list[tuple[str, str, bool]], found: dict[str, set[str]], said:
                 print(f"{'missed' if same else 'wrongly joined'}: {a} {b} ({cause})")
 
 
-def _print(what: str, judged: list[tuple[str, str, bool, bool]]) -> None:
+def _figures(judged: list[tuple[str, str, bool, bool]]) -> list[str]:
+    """Precision, precision with both sorts weighed alike, and recall."""
     right = sum(same and got for _, _, same, got in judged)
     precision = right / max(sum(got for *_, got in judged), 1)
     recall = right / max(sum(same for _, _, same, _ in judged), 1)
     apart = [got for _, _, same, got in judged if not same]
     balanced = recall / (recall + sum(apart) / max(len(apart), 1)) if recall else 0
-    print(
-        f"{what:>20}: {len(judged)} pairs, precision {precision:.3f}, recall {recall:.3f}; "
-        f"precision with both sorts weighed alike {balanced:.3f}"
-    )
+    return [f"{figure:.3f}" for figure in (precision, balanced, recall)]
 
 
 if __name__ == "__main__":

@@ -34,6 +34,12 @@ from mercato.rumours.names import Names  # noqa: E402
 from mercato.sources import document_from_text  # noqa: E402
 
 LABELS = ROOT / "tests" / "extraction" / "windows.csv"
+PARTS = {
+    "dev": "that the rules were made on",
+    "aside": "kept aside",
+    "short dev": "short items that the rules were made on",
+    "short aside": "short items kept aside",
+}
 
 
 class Filed(NamedTuple):
@@ -88,11 +94,18 @@ def main() -> None:
         groups[one.label["part"], str(one.document.language)].append(one)
         if options.errors and one.label["part"].endswith("dev") and one.got != one.label["window"]:
             print(*one.label.values(), f"got {one.got}", one.claim.when and one.claim.when.text, sep=" | ")
-    print("| part | language | claims | right | by the day |\n|---|---|---:|---:|---:|")
+    print("| labels | claims | right | by the day of the text alone |\n|---|---:|---:|---:|")
+    for part, title in PARTS.items():
+        print(f"| {title} | {_cells(groups.pop((part, 'all')))} |")
+    print("\n| part | language | claims | right | by the day |\n|---|---|---:|---:|---:|")
     for (part, language), group in sorted(groups.items()):
-        right = sum(one.got == one.label["window"] for one in group) / len(group)
-        by_day = sum(one.by_day == one.label["window"] for one in group) / len(group)
-        print(f"| {part} | {language} | {len(group):,} | {right:.3f} | {by_day:.3f} |")
+        print(f"| {part} | {language} | {_cells(group)} |")
+
+
+def _cells(group: list[Filed]) -> str:
+    right = sum(one.got == one.label["window"] for one in group) / len(group)
+    by_day = sum(one.by_day == one.label["window"] for one in group) / len(group)
+    return f"{len(group):,} | {right:.3f} | {by_day:.3f}"
 
 
 if __name__ == "__main__":
