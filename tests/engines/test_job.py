@@ -272,3 +272,13 @@ def test_outcomes_are_told_apart() -> None:
 def test_extracted_texts_are_found_in_a_folder_too(tmp_path: Path) -> None:
     address = put(tmp_path, "a.warc.wet.gz", b"")
     assert shards_of(str(tmp_path)) == [address]
+
+
+def test_a_run_that_is_stopped_takes_away_what_killed_workers_left(tmp_path: Path) -> None:
+    def killed(tasks: list[Task]):  # type: ignore[no-untyped-def]
+        put(tmp_path / "out", f".{file_name(tasks[0].shard)}.0123abcd.tmp", b"PAR1")
+        raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        run_job(shards(tmp_path / "in", 1), str(tmp_path / "out"), killed, word_tools())
+    assert [file.name for file in (tmp_path / "out").iterdir()] == [MANIFEST]

@@ -214,6 +214,7 @@ def run_job(
             watch(outcome, False)
     finally:
         _write_manifest(folder, manifest)
+        remove_half_written(folder)  # of workers that were killed, as by a SIGTERM to the whole group
     return totals
 
 
