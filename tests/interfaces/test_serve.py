@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 
 from mercato.interfaces.cli.main import main
+from mercato.ledger import Ledger
 from tests.shared_data import ROOT
 
 PATIENCE = 30.0
@@ -104,3 +105,22 @@ def test_it_stops_though_a_page_listens_for_news(ledger_file: Path) -> None:
                 served.wait(PATIENCE)
         finally:
             served.kill()
+
+
+@pytest.mark.long
+def test_it_stops_though_a_client_stalls_and_leaves_the_ledger_in_one_file(tmp_path: Path) -> None:
+    port, ledger = free_port(), tmp_path / "own.sqlite"
+    Ledger.open(ledger).close()
+    command = [sys.executable, "-m", "mercato", "serve", "--port", str(port), "--ledger", str(ledger)]
+    with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.PIPE) as served:
+        try:
+            first_answer(served, f"http://127.0.0.1:{port}/api/v1/rumours").close()
+            with socket.create_connection(("127.0.0.1", port), PATIENCE) as client:
+                client.sendall(b"POST / HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n")
+                client.sendall(b"Content-Length: 9\r\n\r\n")
+                assert b"Continue" in client.recv(100)
+                served.terminate()
+                assert b"Traceback" not in served.communicate(timeout=PATIENCE)[1]
+        finally:
+            served.kill()
+    assert not list(tmp_path.glob("own.sqlite-*"))

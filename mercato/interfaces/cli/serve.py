@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import gc
-from contextlib import suppress
+from contextlib import closing, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
 
 from mercato.errors import MercatoError, needing
+from mercato.interfaces.cli import ending
 from mercato.interfaces.cli.book_options import catch_up
 from mercato.interfaces.cli.options import ledger_option
 from mercato.interfaces.cli.output import say
@@ -80,12 +81,25 @@ def hosts_for(host: str) -> frozenset[str]:
 
 
 def _run(app: Any, host: str, port: int) -> None:
+    import asyncio
+
     import uvicorn
+
+    class Server(uvicorn.Server):
+        """Waits for no client that has stalled. `timeout_graceful_shutdown` would log a traceback for each."""
+
+        async def shutdown(self, sockets: Any = None) -> None:
+            asyncio.get_running_loop().call_later(ending.GRACE, self._hang_up)
+            await super().shutdown(sockets)
+
+        def _hang_up(self) -> None:
+            for connection in list(self.server_state.connections):
+                connection.transport.abort()
 
     gc.freeze()  # the register stays for good; a collection that went over it would hold up every request
     # Requests are not logged: what is searched for is the reader's business.
     config = uvicorn.Config(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
-    server = uvicorn.Server(config)
+    server = Server(config)
     app.state.is_ending = lambda: server.should_exit  # it waits for all answers, and that of events would not end
-    with suppress(KeyboardInterrupt):
+    with closing(app.state.desk), suppress(KeyboardInterrupt):  # closing brings the log into the ledger's file
         server.run()
