@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Protocol, TypeVar
@@ -44,6 +45,7 @@ class ParserWorker:
         from pebble import ProcessPool
 
         self._seconds = seconds
+        _start_tracker()
         # Not forked: the watching process has threads, and a fork would copy the locks they hold.
         self._pool = ProcessPool(
             max_workers=1,
@@ -83,6 +85,17 @@ class ParserWorker:
 
     def __exit__(self, *exc: object) -> None:
         self.close()
+
+
+def _start_tracker() -> None:
+    """Start Python's resource tracker deaf to SIGHUP: where it dies before us, tidying up prints tracebacks."""
+    from multiprocessing import resource_tracker
+
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGHUP})
+    try:
+        resource_tracker.ensure_running()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, mask)
 
 
 def _guarded(function: Callable[..., Any], arguments: tuple[Any, ...]) -> tuple[Any, tuple[str, str, str] | None]:

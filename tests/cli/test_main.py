@@ -253,3 +253,28 @@ def test_a_statement_that_works_or_waits_does_not_hold_up_the_end(statement: str
     except KeyboardInterrupt: print("tidying", flush=True)"""
     run = subprocess.run([sys.executable, "-c", _PROBE.format(body=body)], capture_output=True, check=False, timeout=30)
     assert (run.returncode, run.stdout, run.stderr) == (-signal.SIGTERM, b"tidying\n", b"")
+
+
+@pytest.mark.parametrize(("inherited", "code"), [("SIG_DFL", -signal.SIGTERM), ("SIG_IGN", 0)])
+def test_a_hangup_tidies_up_and_ends_but_under_nohup(inherited: str, code: int) -> None:
+    body = """try: signal.raise_signal(signal.SIGHUP)
+    finally: print("tidying", flush=True)"""
+    probe = f"import signal; signal.signal(signal.SIGHUP, signal.{inherited}){_PROBE.format(body=body)}"
+    run = subprocess.run([sys.executable, "-c", probe], capture_output=True, check=False)
+    assert (run.returncode, run.stdout) == (code, b"tidying\n")
+
+
+def test_a_hangup_of_the_whole_group_is_quiet() -> None:
+    body = """import os, signal; from mercato.sources.worker import ParserWorker
+    signal.signal(signal.SIGHUP, lambda *_: None)
+    with ParserWorker() as parser: parser.run("a page", int); os.killpg(0, signal.SIGHUP)"""
+    command = [sys.executable, "-c", _PROBE.format(body=body)]
+    assert subprocess.run(command, capture_output=True, check=True, start_new_session=True).stderr == b""
+
+
+def test_a_watch_ends_in_order_though_it_is_terminated_twice() -> None:
+    body = """import signal, types; from mercato.interfaces.cli.watch import _stop_at_signals
+    _stop_at_signals(types.SimpleNamespace(stop=lambda: print("stopped")))
+    for _ in range(2): signal.raise_signal(signal.SIGTERM)"""
+    run = subprocess.run([sys.executable, "-c", _PROBE.format(body=body)], capture_output=True, check=False)
+    assert (run.returncode, run.stdout) == (0, b"stopped\n")

@@ -13,16 +13,22 @@ GRACE = 5.0
 
 @contextmanager
 def tidy_at_sigterm() -> Iterator[None]:
-    """Let the signal unwind what runs inside, unless whoever called us has a use for it or ignores it."""
+    """Let the signal unwind what runs inside, unless whoever called us has a use for it or ignores it.
+
+    SIGHUP, which a terminal sends as it closes, is taken for SIGTERM.
+    """
     if threading.current_thread() is not threading.main_thread() or signal.getsignal(signal.SIGTERM) != signal.SIG_DFL:
         yield
         return
     signal.signal(signal.SIGTERM, _unwind)
+    if (at_hangup := signal.getsignal(signal.SIGHUP)) == signal.SIG_DFL:  # not under `nohup`
+        signal.signal(signal.SIGHUP, lambda *_: signal.raise_signal(signal.SIGTERM))
     try:
         yield
     finally:
         if signal.signal(signal.SIGTERM, signal.SIG_DFL) == signal.SIG_IGN:  # as `_unwind` leaves it
             _die()
+        signal.signal(signal.SIGHUP, at_hangup)
 
 
 def _unwind(*_: object) -> None:

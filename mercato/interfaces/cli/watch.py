@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import signal
 import sys
+from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -162,13 +163,14 @@ def _show_event(event: Event) -> None:
 
 
 def _stop_at_signals(running: Watch) -> None:
-    """The first Ctrl-C or TERM ends the run in order, the second at once."""
+    """Ctrl-C or TERM ends the run in order, a Ctrl-C after that at once."""
 
     def stop(number: int, frame: object) -> None:  # noqa: ARG001
-        say("mercato: stopping when the requests under way are done; Ctrl-C again stops at once.")
-        running.stop()
+        signal.signal(signal.SIGTERM, lambda *_: None)  # `timeout` sends it twice: to us, and to the group
         signal.signal(signal.SIGINT, signal.default_int_handler)
-        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+        running.stop()
+        with suppress(OSError):  # the terminal may be gone
+            say("mercato: stopping when the requests under way are done; Ctrl-C again stops at once.")
 
     signal.signal(signal.SIGINT, stop)
     signal.signal(signal.SIGTERM, stop)
