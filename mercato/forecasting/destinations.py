@@ -12,6 +12,7 @@ from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
 from mercato.forecasting.talk import Story
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, Stage
+from mercato.model.reports import Newness
 from mercato.register import WindowKind
 from mercato.register.seasons import SeasonWindow, order
 from mercato.rumours.overtaking import Signing
@@ -21,6 +22,7 @@ RUN_UP_DAYS = 21
 """So long before a winter window opens, clubs do its business."""
 _STANDS_FOR = timedelta(days=7)
 """For so long a paper that tells of less than "close" is behind the news rather than ahead of it."""
+_IN_EARNEST = (Stage.BID, Stage.REJECTED, *AT_HAND)
 
 
 @dataclass(frozen=True)
@@ -118,7 +120,7 @@ def signings_among(stories: Iterable[Story]) -> list[Story]:
 
 def with_signings(destinations: Sequence[Destination], others: Sequence[Story]) -> tuple[Destination, ...]:
     """The destinations, each with the signing that has ended it: that of a rival among them, or one of `others`."""
-    rivals = (Story(d.reports, d.stage) for d in destinations if not d.is_recalled)
+    rivals = (Story(d.reports, d.stage) for d in destinations if d.is_settled and not d.is_recalled)
     done = [story for story in (*rivals, *others) if story.signing]
 
     def ending(one: Destination) -> Report | None:
@@ -145,5 +147,23 @@ def _ends(story: Story, destination: Destination) -> bool:
     done = replace(done, may_be_from_anyone=False)  # a lender that is not named is seldom this buyer
     signing = Signing([report.heard for report in story.signing if report.heard], is_move, is_sooner)
     heard = [report.heard for report in destination.reports if report.heard]
-    is_final = is_move and not is_sooner  # a move ends the others of its window, however often they are told again
-    return bool(done.club) and done.excludes(talk, is_sooner=is_sooner) and (is_final or signing.overtakes(heard))
+    if not (done.club and done.excludes(talk, is_sooner=is_sooner)):
+        return False
+    return not _goes_on(destination, story) if is_move and not is_sooner else signing.overtakes(heard)
+
+
+def _goes_on(destination: Destination, move: Story) -> bool:
+    """Whether a deal is newly agreed after a move of its window, or two origins have it at a bid or further.
+
+    That is more than a paper that lags: the move may be false or cut short, or he is passed on. Talk that has him
+    at his new club counts from the first word of the move, other talk from the last.
+    """
+    words = [report.heard for report in move.signing if report.heard]
+    origins = set()
+    for report in destination.steps:
+        since = Signing(words if report.entry.home == move.business.club else words[-1:], is_departure=True)
+        if report.heard and report.stage in _IN_EARNEST and not since.overtakes([report.heard]):
+            if report.stage is Stage.AGREED and Newness.NEW_STAGE in report.heard.new:
+                return True
+            origins.add(report.origin)
+    return len(origins) > 1

@@ -36,6 +36,7 @@ OBLIGED = SOLD | {"deal": Deal.LOAN_OBLIGATION}
 LENT = ("01-15", "Bild", SOLD | {"deal": Deal.LOAN})
 FIRST, SECOND = (("evertonfc.com", renewed(until=year)) for year in ("2027", "2030"))
 AT_NINE = ("07-05T09:00Z", "evertonfc.com", renewed())
+BIDS = [("07-12", "AS", wanted("bid")), ("07-16", "Marca", wanted("bid"))]
 ENDED = {
     "named in the news of a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("interest"))],
     "the old deal is recalled with a sale": [AHEAD, ("01-15", "Bild", SOLD, wanted("agreed", when=SUMMER))],
@@ -64,7 +65,9 @@ ENDED = {
     "an obligation was agreed": [AHEAD, ("01-14", "AS", OBLIGED | {"stage": Stage.AGREED}), LENT],
     "told again after the sale": [TALKS, ("07-05", "Bild", SOLD), ("07-12", "AS", wanted("advanced"))],
     "told again, with his new club": [TALKS, ("07-05", "Bild", SOLD), ("07-12", "AS", wanted_from("Arsenal"))],
-    "sold before the window opens": [("04-05", "Bild", SOLD), TALKS],
+    "the sale is told again after the bids": [("07-05", "Bild", SOLD), *BIDS, ("07-20", "Kicker", SOLD)],
+    "one late bid, passed on": [("07-05", "Bild", SOLD), BIDS[0], ("07-16", "Marca", wanted("bid", cites=["AS"]))],
+    "old agreement": [("07-01", "AS", wanted("agreed")), ("07-05", "Bild", SOLD), ("07-12", "AS", wanted("agreed"))],
     "told with either club": [("06-20", "Bild", SOLD), ("06-25", "AS", wanted_from("Arsenal")), TALKS],
 }  # fmt: skip
 OPEN = {
@@ -105,6 +108,16 @@ OPEN = {
         ("07-20", "AS", wanted_from(None)),
     ],
 }  # fmt: skip
+STILL_FORECAST = {
+    "two origins tell of bids": [("07-05", "The Sun", SOLD), *BIDS],
+    "agreed since": [("07-05", "The Sun", SOLD), ("07-12", "AS", wanted("agreed"))],
+    "January's loan is recalled in spring": [LENT, ("04-10", "AS", LENT[2]), TALKS],
+    "a sale is told between the windows": [("04-05", "Bild", SOLD), TALKS],
+    "sold on, and the first sale recalled": [
+        ("06-20", "AS", wanted("interest")), TALKS, ("07-05", "Bild", SOLD),
+        ("07-12", "AS", wanted_from("Arsenal") | {"stage": Stage.AGREED}), ("07-14", "Kicker", SOLD),
+    ],
+}  # fmt: skip
 
 
 def open_as_rumour_and_forecast(news, tmp_path):
@@ -125,6 +138,12 @@ def open_as_rumour_and_forecast(news, tmp_path):
 @pytest.mark.parametrize("name", [*ENDED, *OPEN])
 def test_rumour_and_forecast_agree(name, tmp_path):
     assert open_as_rumour_and_forecast((ENDED | OPEN)[name], tmp_path) == (name in OPEN, name in OPEN)
+
+
+@pytest.mark.parametrize("name", STILL_FORECAST)
+def test_a_word_of_done_does_not_void_a_deal_that_goes_on(name, tmp_path):
+    _, has_its_chance = open_as_rumour_and_forecast(STILL_FORECAST[name], tmp_path)
+    assert has_its_chance
 
 
 def test_a_loan_from_nobody_named_voids_the_forecast_of_an_agreed_sale(tmp_path):
