@@ -12,17 +12,15 @@ from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
 from mercato.forecasting.talk import Story
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, Stage
-from mercato.model.reports import Newness
 from mercato.register import WindowKind
 from mercato.register.seasons import SeasonWindow, order
-from mercato.rumours.overtaking import Signing
+from mercato.rumours.overtaking import Signing, Step, goes_on
 from mercato.rumours.paths import UNDOING
 
 RUN_UP_DAYS = 21
 """So long before a winter window opens, clubs do its business."""
 _STANDS_FOR = timedelta(days=7)
 """For so long a paper that tells of less than "close" is behind the news rather than ahead of it."""
-_IN_EARNEST = (Stage.BID, Stage.REJECTED, *AT_HAND)
 
 
 @dataclass(frozen=True)
@@ -153,17 +151,5 @@ def _ends(story: Story, destination: Destination) -> bool:
 
 
 def _goes_on(destination: Destination, move: Story) -> bool:
-    """Whether a deal is newly agreed after a move of its window, or two origins have it at a bid or further.
-
-    That is more than a paper that lags: the move may be false or cut short, or he is passed on. Talk that has him
-    at his new club counts from the first word of the move, other talk from the last.
-    """
-    words = [report.heard for report in move.signing if report.heard]
-    origins = set()
-    for report in destination.steps:
-        since = Signing(words if report.entry.home == move.business.club else words[-1:], is_departure=True)
-        if report.heard and report.stage in _IN_EARNEST and not since.overtakes([report.heard]):
-            if report.stage is Stage.AGREED and Newness.NEW_STAGE in report.heard.new:
-                return True
-            origins.add(report.origin)
-    return len(origins) > 1
+    steps = (Step(r.heard, r.origin, r.entry.home == move.business.club) for r in destination.steps if r.heard)
+    return goes_on(steps, move.business, [report.heard for report in move.signing if report.heard])

@@ -8,11 +8,11 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from mercato.model import SETTLED, ClaimKind, Deal, Stage
-from mercato.model.reports import Newness
+from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
 from mercato.rumours.news import OLD_NEWS
-from mercato.rumours.overtaking import Business, Signing
+from mercato.rumours.overtaking import Business, Signing, Step, goes_on
 
 UNBROKEN = timedelta(days=21)
 """The longest silence over which a story of a coach is followed across a deadline."""
@@ -81,6 +81,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     sooner.sort(key=lambda other: (other.turned_at, other.id))  # kept rumours come in any order
     loans = [one for one in (*done, *earlier) if one.is_loan and one.is_reported_done and not one.loan_return]
     closing = [other for other in done if settles(other, rumour) and not _is_over_again(other, rumour, done)]
+    closing = [other for other in closing if not _goes_on(rumour, other)]
     closing += (other for other in sooner if settles(other, rumour))
     left = (other for other in earlier if other.is_reported_done and _is_warmed_up(rumour, other))
     closing += sorted((other for other in left if settles(other, rumour)), key=lambda other: other.id)
@@ -164,9 +165,20 @@ def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     is_sooner = is_own and order(done.window) < order(rumour.window)
     if is_sooner and done.turned_at.date() > done.closes + OLD_NEWS:
         return _is_all_before(rumour, done)
-    told = [report for report in done.reports if report.stage is Stage.DONE and report.when.latest >= done.turned_at]
     is_departure = is_own and done.kind is not ClaimKind.STAY and not _business(done).is_for_a_time
-    return Signing(told, is_departure, is_sooner).overtakes(rumour.reports)
+    return Signing(_signing(done), is_departure, is_sooner).overtakes(rumour.reports)
+
+
+def _signing(done: Rumour) -> list[Report]:
+    return [report for report in done.reports if report.stage is Stage.DONE and report.when.latest >= done.turned_at]
+
+
+def _goes_on(rumour: Rumour, move: Rumour) -> bool:
+    """Of two that are both told as done, `with_one_signing` has chosen."""
+    if rumour.kind is not ClaimKind.MOVE or rumour.stage in (Stage.DONE, Stage.WITHDRAWN, Stage.DENIED):
+        return False
+    steps = (Step(report, report.path[0], move.club in rumour.from_keys) for report in rumour.reports)
+    return goes_on(steps, _business(move), _signing(move))
 
 
 def _is_warmed_up(rumour: Rumour, done: Rumour) -> bool:

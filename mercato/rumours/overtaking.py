@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cached_property
 from itertools import pairwise
+from typing import NamedTuple
 
 from mercato.model import AT_HAND, LOANS, SETTLED, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report, ReportRole
@@ -14,6 +15,7 @@ from mercato.rumours.news import OLD_NEWS
 from mercato.rumours.paths import RETOLD_WITHIN
 
 _STILL_RECALLED = timedelta(days=21)  # so long the articles on a signing name who else was in the running
+_IN_EARNEST = (Stage.BID, Stage.REJECTED, *AT_HAND)
 
 
 @dataclass(frozen=True)
@@ -144,6 +146,32 @@ class Signing:
         if self._word.announces and since <= RETOLD_WITHIN and not goes_further:
             return True
         return report.role in (ReportRole.RELAY, ReportRole.ECHO) and since <= OLD_NEWS and not report.is_news
+
+
+class Step(NamedTuple):
+    """A report on a deal beside a move that is done, its origin, and whether it has him at his new club."""
+
+    report: Report
+    origin: str
+    knows_of_move: bool
+
+
+def goes_on(steps: Iterable[Step], move: Business, words: Sequence[Report]) -> bool:
+    """Whether a deal is newly agreed after the `words` of a move in its window, or two origins have a bid or more.
+
+    That is more than a paper that lags: the move may be false or cut short, or he is passed on. Talk that has him
+    at his new club counts from the first word of the move, other talk from the last, and not against an announced sale.
+    """
+    is_certain = not move.is_for_a_time and any(word.announces for word in words)
+    since_first, since_last = (Signing(some, is_departure=True) for some in (words, words[-1:]))
+    origins = set()
+    for report, origin, knows_of_move in steps:
+        is_behind = since_first.overtakes([report]) if knows_of_move else is_certain or since_last.overtakes([report])
+        if report.stage in _IN_EARNEST and not is_behind:
+            if report.stage is Stage.AGREED and Newness.NEW_STAGE in report.new:
+                return True
+            origins.add(origin)
+    return len(origins) > 1
 
 
 def _recalled_for(report: Report) -> timedelta:

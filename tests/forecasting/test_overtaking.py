@@ -67,6 +67,7 @@ ENDED = {
     "told again, with his new club": [TALKS, ("07-05", "Bild", SOLD), ("07-12", "AS", wanted_from("Arsenal"))],
     "the sale is told again after the bids": [("07-05", "Bild", SOLD), *BIDS, ("07-20", "Kicker", SOLD)],
     "one late bid, passed on": [("07-05", "Bild", SOLD), BIDS[0], ("07-16", "Marca", wanted("bid", cites=["AS"]))],
+    "bids after an announced sale": [("07-05", "arsenal.com", SOLD), *BIDS],
     "old agreement": [("07-01", "AS", wanted("agreed")), ("07-05", "Bild", SOLD), ("07-12", "AS", wanted("agreed"))],
     "told with either club": [("06-20", "Bild", SOLD), ("06-25", "AS", wanted_from("Arsenal")), TALKS],
 }  # fmt: skip
@@ -107,16 +108,16 @@ OPEN = {
         ("06-20", "Bild", SOLD), ("07-10", "AS", move("Anton Berglund", None, "Arsenal", "done", kind=ClaimKind.EXIT)),
         ("07-20", "AS", wanted_from(None)),
     ],
-}  # fmt: skip
-STILL_FORECAST = {
     "two origins tell of bids": [("07-05", "The Sun", SOLD), *BIDS],
     "agreed since": [("07-05", "The Sun", SOLD), ("07-12", "AS", wanted("agreed"))],
-    "January's loan is recalled in spring": [LENT, ("04-10", "AS", LENT[2]), TALKS],
-    "a sale is told between the windows": [("04-05", "Bild", SOLD), TALKS],
     "sold on, and the first sale recalled": [
         ("06-20", "AS", wanted("interest")), TALKS, ("07-05", "Bild", SOLD),
         ("07-12", "AS", wanted_from("Arsenal") | {"stage": Stage.AGREED}), ("07-14", "Kicker", SOLD),
     ],
+}  # fmt: skip
+STILL_FORECAST = {
+    "January's loan is recalled in spring": [LENT, ("04-10", "AS", LENT[2]), TALKS],
+    "a sale is told between the windows": [("04-05", "Bild", SOLD), TALKS],
 }  # fmt: skip
 
 
@@ -141,7 +142,7 @@ def test_rumour_and_forecast_agree(name, tmp_path):
 
 
 @pytest.mark.parametrize("name", STILL_FORECAST)
-def test_a_word_of_done_does_not_void_a_deal_that_goes_on(name, tmp_path):
+def test_a_move_that_is_told_between_the_windows_voids_no_forecast(name, tmp_path):
     _, has_its_chance = open_as_rumour_and_forecast(STILL_FORECAST[name], tmp_path)
     assert has_its_chance
 
