@@ -18,8 +18,10 @@ from mercato.extraction.drafts.draft import held
 from mercato.extraction.finishing import NO_CURRENCY
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.reader import RuleReader
-from mercato.extraction.terms.money_kinds import or_usual, topped_up
+from mercato.extraction.terms.money_kinds import is_purchase_beside, or_usual, topped_up
 from mercato.model import (
+    LOANS,
+    PURCHASES,
     STEP_KINDS,
     Attribution,
     Certainty,
@@ -32,6 +34,7 @@ from mercato.model import (
     EvidenceRole,
     LinkKind,
     Money,
+    MoneyKind,
     PersonRef,
     Role,
     Span,
@@ -47,6 +50,9 @@ from mercato.register.seasons import check_name
 _R = EvidenceRole
 _DATE = re.compile(r"(?:19|20)\d\d(?:-(?:0[1-9]|1[0-2]))?")
 _CLUBS = {"to": "to", "from": "from_", "club": "club"}
+_PURCHASE = {Deal.LOAN_OPTION: MoneyKind.OPTION, Deal.LOAN_OBLIGATION: MoneyKind.OBLIGATION}
+_OF_LOANS = (MoneyKind.LOAN_FEE, *PURCHASES)
+_PRICES = (MoneyKind.VALUATION, MoneyKind.RELEASE_CLAUSE)
 _EMPTY: dict[str, tuple[dict[str, Any], tuple[EvidenceRole, ...]]] = {
     "to": ({"to": None}, (_R.TO,)),
     "from": ({"from_": None}, (_R.FROM,)),
@@ -161,9 +167,9 @@ class _Pen:
         said = self._said
         if said.deal:
             claim = _set(_without(claim, "deal"), _R.DEAL, self._given(said.deal), deal=said.deal)
+            claim = _without(claim, "fee") if said.deal is Deal.FREE else _with_sums_of_deal(claim)
         if said.fee:
-            fee = or_usual(self._money(said.fee), claim.kind, claim.deal)
-            claim = _set(_without(claim, "fee"), _R.FEE, self._placed(said.fee), fee=fee)
+            claim = _with_sums_of_deal(self._with_fee(_without(claim, "fee"), said.fee))
         if said.condition:
             words = self._quoted(said.condition)
             claim = _set(claim, _R.CONDITION, words, condition=ruled_condition(words, self._names.trace))
@@ -207,11 +213,22 @@ class _Pen:
             raise Misused(f"{name!r} may be any of {', '.join(clubs[id_].name for id_ in ids)}. Give the whole name.")
         return club, words
 
-    def _money(self, written: str) -> Money:
+    def _with_fee(self, claim: Claim, written: str) -> Claim:
+        """The words around a sum tell what it pays for. One in other money is a conversion."""
         sums = [figure.money for figure in self._names.trace.language.figures.read(written) if figure.money]
         if not sums or sums[0].currency == NO_CURRENCY:
             raise Misused(f'{written!r} is no sum. Write it in the text\'s language, with its currency: "£8.5m".')
-        return topped_up(sums[0], sums[1], []) if sums[1:] else sums[0]
+        fee, words = sums[0], self._placed(written)
+        more = next((one for one in sums[1:] if one.currency == fee.currency), None)
+        read = next((one for one in found_in(self._names.trace, words, Money) if one.low == fee.low), fee)
+        if read.kind in (_PRICES if claim.kind is ClaimKind.PRICE else _OF_LOANS):
+            fee = replace(fee, kind=read.kind)
+        if more and claim.deal in _PURCHASE and is_purchase_beside(more, fee):
+            fee = replace(fee, kind=MoneyKind.LOAN_FEE)
+            claim = replace(claim, terms=replace(claim.terms, amounts=(fee, replace(more, kind=_PURCHASE[claim.deal]))))
+        elif more:
+            fee = topped_up(fee, more, [])
+        return _set(claim, _R.FEE, words, fee=fee)
 
     def _placed(self, value: str) -> Span:
         """Where a name or a figure stands, in any form that the rules know; else the words that were given."""
@@ -241,6 +258,21 @@ def _without(claim: Claim, name: str) -> Claim:
     if name == "fee":  # add-ons and the price of a purchase rest on words of the same role
         claim = replace(claim, terms=replace(claim.terms, amounts=()))
     return replace(claim, evidence=tuple(item for item in claim.evidence if item.role not in roles), **fields)
+
+
+def _with_sums_of_deal(claim: Claim) -> Claim:
+    """A sale has no loan fee, a plain loan no price of a purchase. Where a loan has one, that is its unnamed sum."""
+    deal, priced = claim.deal, any(one.kind in PURCHASES for one in claim.terms.amounts)
+
+    def paid(money: Money) -> Money:
+        if deal in _PURCHASE:
+            is_price = money.kind in PURCHASES or (money == claim.fee and money.kind is MoneyKind.FEE and not priced)
+            return replace(money, kind=_PURCHASE[deal]) if is_price else money
+        return or_usual(replace(money, kind=MoneyKind.FEE) if money.kind in _OF_LOANS else money, claim.kind, deal)
+
+    gone = () if deal in _PURCHASE else PURCHASES if deal in LOANS else _OF_LOANS
+    amounts = tuple(paid(one) for one in claim.terms.amounts if one.kind not in gone)
+    return replace(claim, fee=claim.fee and paid(claim.fee), terms=replace(claim.terms, amounts=amounts))
 
 
 def _as_kind(claim: Claim, kind: ClaimKind) -> Claim:

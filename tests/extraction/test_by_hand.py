@@ -95,3 +95,36 @@ def test_people_and_sources_are_written_as_the_reader_would():
     (read,) = reader().read(page)
     claim = stated(Statement(person="Fred", sources=("David Ornstein", "The Athletic")), read, page, reader().register)
     assert (claim.person, claim.attribution.sources) == (read.person, read.attribution.sources)
+
+
+def restate(text, language="en", **values):
+    page = document_from_text(text, key="page", date="2026-01-10", language=language)
+    return stated(Statement.of(values), reader().read(page)[-1], page, reader().register)
+
+
+LOAN = "L’Inter tratta per Marco D’Amico: prestito oneroso da 2 milioni con diritto di riscatto a 12,5 milioni."
+
+
+@pytest.mark.parametrize(
+    ("values", "sums"),
+    [
+        ({"fee": "12,5 milioni"}, {"option": 12.5e6}),
+        ({"fee": "2 milioni"}, {"loan_fee": 2e6}),
+        ({"fee": "2 milioni con diritto di riscatto a 12,5 milioni"}, {"loan_fee": 2e6, "option": 12.5e6}),
+        ({"deal": "loan+obligation"}, {"loan_fee": 2e6, "obligation": 12.5e6}),
+        ({"deal": "loan"}, {"loan_fee": 2e6}),
+        ({"deal": "permanent"}, {"fee": 2e6}),
+        ({"deal": "free"}, {}),
+    ],
+)
+def test_sums_pay_for_what_the_deal_has(values, sums):
+    claim = restate(LOAN, "it", words="prestito", **values)
+    assert {one.kind: one.high for one in (claim.fee, *claim.terms.amounts) if one} == sums
+
+
+def test_a_conversion_is_no_total():
+    assert restate("Leeds bid £50m (€58m) for Tom Marsh.", fee="£50m (€58m)").fee.high == 50e6
+
+
+def test_a_clause_stays_one():
+    assert restate("Hull winger Tom Marsh has a release clause of £20m.", fee="£20m").fee.kind == "release_clause"
