@@ -179,7 +179,11 @@ class _Pen:
         if until := self._said.until:
             if not _DATE.fullmatch(until):
                 raise Misused(f"{until!r} is no end of a contract or a loan. Write it as 2027 or 2027-06.")
-            claim = _set(claim, _R.UNTIL, self._placed(until[:4]), until=until)
+            claim, words = _without(claim, "until"), self._placed(until[:4])
+            if _is_for_good(claim):
+                claim = _set(claim, _R.END, words, terms=replace(claim.terms, contract_until=until))
+            else:
+                claim = _set(claim, _R.UNTIL, words, until=until)
         if window := self._said.window:
             words = self._given(check_name(window))
             claim = _set(claim, _R.WHEN, words, when=Timing(words.text, window, span=words))
@@ -257,7 +261,14 @@ def _without(claim: Claim, name: str) -> Claim:
     fields, roles = _EMPTY[name]
     if name == "fee":  # add-ons and the price of a purchase rest on words of the same role
         claim = replace(claim, terms=replace(claim.terms, amounts=()))
+    if name == "until" and _is_for_good(claim):
+        claim = _set(claim, _R.END, terms=replace(claim.terms, contract_until=None))
     return replace(claim, evidence=tuple(item for item in claim.evidence if item.role not in roles), **fields)
+
+
+def _is_for_good(claim: Claim) -> bool:
+    """Whether it is a move whose only end is that of the new contract."""
+    return claim.kind is ClaimKind.MOVE and claim.deal not in LOANS
 
 
 def _with_sums_of_deal(claim: Claim) -> Claim:

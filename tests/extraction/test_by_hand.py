@@ -39,7 +39,8 @@ def bid():
         ({"role": "coach"}, "role", "coach", ""),
         ({"deal": "loan", "words": "borrow"}, "deal", "loan", "borrow"),
         ({"fee": "€8m plus €2m"}, "fee", "EUR 8,000,000 to 10,000,000", "€8m plus €2m"),
-        ({"until": "2027-06"}, "until", "2027-06", "2027"),
+        ({"until": "2027-06", "deal": "loan", "words": "borrow"}, "until", "2027-06", "2027"),
+        ({"until": "2027-06"}, "new contract", "until 2027-06", "2027"),
         ({"window": "2026-summer", "words": "after the season"}, "when", "2026-summer", "after the season"),
         ({"sources": ("Kicker",)}, "source", "Kicker", "Kicker"),
         ({"condition": "if Rafael Leao leaves"}, "condition", "Rafael Le", "if Rafael Leao leaves"),
@@ -128,3 +129,9 @@ def test_a_conversion_is_no_total():
 
 def test_a_clause_stays_one():
     assert restate("Hull winger Tom Marsh has a release clause of £20m.", fee="£20m").fee.kind == "release_clause"
+
+
+def test_the_end_of_a_new_contract_is_cleared():
+    assert (
+        restate("Leeds have signed Tom Marsh on a contract until 2029.", clear=("until",)).terms.contract_until is None
+    )
