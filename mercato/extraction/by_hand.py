@@ -201,7 +201,7 @@ class _Pen:
     def _person_called(self, name: str, words: Span) -> PersonRef:
         """As in the text's other claims, which know a namesake and complete a surname; else as it is given."""
         for being in found_in(self._names.trace, words, Being):
-            if fold(name) in (fold(being.ref.name), *fold(being.ref.name).split()):
+            if f" {fold(name)} " in f" {fold(being.ref.name)} ":
                 return being.ref
         people = self._names.register.people_called(name)
         return PersonRef(people[0].name, people[0].id) if len(people) == 1 else PersonRef(name)

@@ -135,3 +135,7 @@ def test_the_end_of_a_new_contract_is_cleared():
     assert (
         restate("Leeds have signed Tom Marsh on a contract until 2029.", clear=("until",)).terms.contract_until is None
     )
+
+
+def test_a_surname_of_two_words_is_completed():
+    assert restate(LOAN, "it", person="D'Amico").person.name == "Marco D’Amico"
