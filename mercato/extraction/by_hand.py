@@ -236,7 +236,14 @@ class _Pen:
 
     def _placed(self, value: str) -> Span:
         """Where a name or a figure stands, in any form that the rules know; else the words that were given."""
-        return self._names.placer.place(value, self._near) or self._names.place(value) or self._given(value)
+        return self._found(value) or self._names.place(value) or self._given(value)
+
+    def _found(self, words: str) -> Span | None:
+        """In the claim's own line first: the end of the row above is nearer to its beginning than its own end."""
+        placer, near = self._names.placer, self._near or 0
+        text = placer.document.text
+        line = Placer(placer.document, text.rfind("\n", 0, near) + 1, f"{text}\n".find("\n", near))
+        return line.place(words, near) or placer.place(words, near)
 
     def _given(self, value: str) -> Span:
         if self._words is None:
@@ -244,7 +251,7 @@ class _Pen:
         return self._words
 
     def _quoted(self, words: str) -> Span:
-        if (span := self._names.placer.place(words, self._near)) is None:
+        if (span := self._found(words)) is None:
             raise Misused(f"The text does not have {words[:80]!r}. Quote its own words, a sentence at most.")
         return span
 

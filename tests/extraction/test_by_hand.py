@@ -139,3 +139,8 @@ def test_the_end_of_a_new_contract_is_cleared():
 
 def test_a_surname_of_two_words_is_completed():
     assert restate(LOAN, "it", person="D'Amico").person.name == "Marco D’Amico"
+
+
+def test_a_value_rests_on_its_own_row():
+    table = "Done deals\n\nPlayer | From | To | Fee\nTom Marsh | Hull | Leeds | £5m\nSam Holt | Stoke | Burnley | £5m"
+    assert restate(table, fee="£5m").evidence[-1].span.end == len(table)
