@@ -94,7 +94,7 @@ def _are_one(one: PersonRef | ClubRef | None, other: PersonRef | ClubRef | None)
 def _as_told(claim: Claim, text: Sentences) -> object:
     """What tells it from the other claims of its story."""
     sentence = claim.wording and text.around(claim.wording)
-    return claim.person.name, claim.goal and claim.goal.name, claim.spell, sentence
+    return fold(claim.person.name), claim.goal and fold(claim.goal.name), claim.spell, sentence
 
 
 def _telling(claim: Claim) -> Iterator[Span]:

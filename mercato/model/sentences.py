@@ -10,6 +10,10 @@ from itertools import pairwise
 from mercato.model.documents import Span
 
 SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
+_SHORTENED = r"(?<!\b[A-Z])(?<!\b[A-Z][a-z])(?<!\s\d)(?<!\s\d\d)(?<!\d\s[A-Z][a-z]{2})"
+_SURE_END = re.compile(rf"""(?:{_SHORTENED}\.|[!?])["'”“’»«)]*[^\S\n](?![a-z])|\n""")
+"""Not in "St. Pauli", "1. FC" or "4 Mio. Euro": half a sentence would hide what is changed in the other half."""
+_MARKS = re.compile(r"(?<=[^\W\d])\W+(?=\w)")  # not those of a figure: 4.5 is not 4-5
 _MEANT = re.compile(r"\w+|[?£€$%]")
 
 
@@ -18,7 +22,7 @@ class Sentences:
 
     def __init__(self, text: str) -> None:
         self._text = text
-        self._bounds = [0, *(end.end() for end in SENTENCE_END.finditer(text)), len(text)]
+        self._bounds = [0, *(end.end() for end in _SURE_END.finditer(text)), len(text)]
         self._all = [" ".join(_MEANT.findall(text[start:end].casefold())) for start, end in pairwise(self._bounds)]
 
     def around(self, words: Span) -> list[str]:
@@ -37,7 +41,8 @@ class Sentences:
         at = self._all.index(told[0])
         start, *_, end = self._bounds[at : at + len(told) + 1]
         aim = start + words.start - of._bounds[of._number(words)]
-        places = re.compile(re.escape(words.text), re.IGNORECASE).finditer(self._text, start, end)
+        pattern = r"\W+".join(map(re.escape, _MARKS.split(words.text)))
+        places = re.compile(pattern, re.IGNORECASE).finditer(self._text, start, end)
         found = min(places, key=lambda place: abs(place.start() - aim), default=None)
         return Span(*found.span(), found[0]) if found else None
 

@@ -157,3 +157,32 @@ def test_what_builds_on_one_lapses_with_it(amended):
     edited = document(f"{TEXT} Now Leeds signed Marsh.")
     amended.append(edited, [marsh(edited, "signed", stage=Stage.DONE)])
     assert told(amended) == ["Tom Marsh done"]
+
+
+@pytest.mark.parametrize(
+    ("text", "holds"),
+    [
+        ("Kicker: Leeds asked about Marsh of St. Mirren in a dream.", False),
+        ("Kicker: Leeds asked about Marsh of 1. FC Köln in a dream.", False),
+        ('"We play in a dream." Leeds asked about Marsh, says Kicker.', True),
+    ],
+)
+def test_a_sentence_ends_behind_a_quotation_and_not_at_an_abbreviation(ledger, text, holds):
+    page, edited = document(text), document(text.replace(" in a dream", ""))
+    ledger.append(page, [marsh(page)])
+    ledger.amend(page, marsh(page), None, "Ada")
+    ledger.append(edited, [marsh(edited)])
+    assert told(ledger) == ([] if holds else ["Tom Marsh interest"])
+
+
+def test_another_apostrophe_makes_no_other_words(ledger):
+    def read(name):
+        page = document(f"Kicker: Leeds like {name}. Leeds asked about {name}.")
+        posts = [marsh(page, f"{verb} {name}", name, id=verb + name) for verb in ("like", "about")]
+        ledger.append(page, posts)
+        return page, posts[1]
+
+    page, post = read("O'Marsh")
+    ledger.amend(page, post, replace(post, stage=Stage.TALKS), "Ada")
+    read("O’Marsh")
+    assert [one.claim.stage for one in ledger.claims()] == [Stage.INTEREST, Stage.TALKS]
