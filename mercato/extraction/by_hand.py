@@ -16,6 +16,7 @@ from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import CLUBS_OF
 from mercato.extraction.drafts.draft import held
 from mercato.extraction.finishing import NO_CURRENCY
+from mercato.extraction.learned.fees import PURCHASE_OF
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.terms.money_kinds import is_purchase_beside, or_usual, topped_up
@@ -50,7 +51,6 @@ from mercato.register.seasons import check_name
 _R = EvidenceRole
 _DATE = re.compile(r"(?:19|20)\d\d(?:-(?:0[1-9]|1[0-2]))?")
 _CLUBS = {"to": "to", "from": "from_", "club": "club"}
-_PURCHASE = {Deal.LOAN_OPTION: MoneyKind.OPTION, Deal.LOAN_OBLIGATION: MoneyKind.OBLIGATION}
 _OF_LOANS = (MoneyKind.LOAN_FEE, *PURCHASES)
 _PRICES = (MoneyKind.VALUATION, MoneyKind.RELEASE_CLAUSE)
 _EMPTY: dict[str, tuple[dict[str, Any], tuple[EvidenceRole, ...]]] = {
@@ -227,9 +227,11 @@ class _Pen:
         read = next((one for one in found_in(self._names.trace, words, Money) if one.low == fee.low), fee)
         if read.kind in (_PRICES if claim.kind is ClaimKind.PRICE else _OF_LOANS):
             fee = replace(fee, kind=read.kind)
-        if more and claim.deal in _PURCHASE and is_purchase_beside(more, fee):
+        if more and claim.deal in PURCHASE_OF and is_purchase_beside(more, fee):
             fee = replace(fee, kind=MoneyKind.LOAN_FEE)
-            claim = replace(claim, terms=replace(claim.terms, amounts=(fee, replace(more, kind=_PURCHASE[claim.deal]))))
+            claim = replace(
+                claim, terms=replace(claim.terms, amounts=(fee, replace(more, kind=PURCHASE_OF[claim.deal])))
+            )
         elif more:
             fee = topped_up(fee, more, [])
         return _set(claim, _R.FEE, words, fee=fee)
@@ -283,12 +285,12 @@ def _with_sums_of_deal(claim: Claim) -> Claim:
     deal, priced = claim.deal, any(one.kind in PURCHASES for one in claim.terms.amounts)
 
     def paid(money: Money) -> Money:
-        if deal in _PURCHASE:
+        if deal in PURCHASE_OF:
             is_price = money.kind in PURCHASES or (money == claim.fee and money.kind is MoneyKind.FEE and not priced)
-            return replace(money, kind=_PURCHASE[deal]) if is_price else money
+            return replace(money, kind=PURCHASE_OF[deal]) if is_price else money
         return or_usual(replace(money, kind=MoneyKind.FEE) if money.kind in _OF_LOANS else money, claim.kind, deal)
 
-    gone = () if deal in _PURCHASE else PURCHASES if deal in LOANS else _OF_LOANS
+    gone = () if deal in PURCHASE_OF else PURCHASES if deal in LOANS else _OF_LOANS
     amounts = tuple(paid(one) for one in claim.terms.amounts if one.kind not in gone)
     return replace(claim, fee=claim.fee and paid(claim.fee), terms=replace(claim.terms, amounts=amounts))
 

@@ -9,7 +9,6 @@ from itertools import pairwise
 
 from mercato.model.documents import Span
 
-SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
 _SHORTENED = r"(?<!\b[A-Z])(?<!\b[A-Z][a-z])(?<!\s\d)(?<!\s\d\d)(?<!\d\s[A-Z][a-z]{2})"
 _SURE_END = re.compile(rf"""(?:{_SHORTENED}\.|[!?])["'”“’»«)]*[^\S\n](?![a-z])|\n""")
 """Not in "St. Pauli", "1. FC" or "4 Mio. Euro": half a sentence would hide what is changed in the other half."""

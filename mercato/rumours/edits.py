@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
@@ -11,8 +12,8 @@ from itertools import pairwise, takewhile
 from mercato.ledger import DocumentHead
 from mercato.model import Claim, ClaimKind, Span
 from mercato.model.reports import TimeRange
-from mercato.model.sentences import SENTENCE_END
 
+_SENTENCE_END = re.compile(r"(?<=[.!?])\s|\n")
 _REACH = 300  # characters to either side of some words in which the ends of their sentence are looked for
 _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
 _TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
@@ -137,7 +138,7 @@ def _added(claim: Claim, versions: Sequence[Version]) -> TimeRange | None:
 def _are_mended(sentences: Iterable[str], before: str, after: str) -> bool:
     """Whether each has taken the place of one that was nearly the same."""
     changed = "\n".join(set(before.splitlines()).difference(after.splitlines()))
-    gone = [one for one in SENTENCE_END.split(changed) if one not in after]
+    gone = [one for one in _SENTENCE_END.split(changed) if one not in after]
     return all(get_close_matches(one, gone, cutoff=_MENDED) for one in sentences)
 
 
@@ -160,8 +161,8 @@ def _gist(claim: Claim) -> object:
 
 def _sentences(text: str, spans: Iterable[Span]) -> set[str]:
     return {
-        SENTENCE_END.split(text[max(0, span.start - _REACH) : span.start])[-1]
+        _SENTENCE_END.split(text[max(0, span.start - _REACH) : span.start])[-1]
         + span.text
-        + SENTENCE_END.split(text[span.end : span.end + _REACH])[0]
+        + _SENTENCE_END.split(text[span.end : span.end + _REACH])[0]
         for span in spans
     }

@@ -41,7 +41,7 @@ def _one_of(values: Iterable[str]) -> click.Choice[str]:
 @click.option("--stage", type=_one_of(Stage), help="With --words.")
 @click.option("--certainty", type=_one_of(Certainty), help="How the text holds it.")
 @click.option("--deal", type=_one_of(Deal), help="With --words.")
-@click.option("--fee", metavar="SUM", help="As the text writes it; a second sum is the add-ons or the total.")
+@click.option("--fee", metavar="SUM", help="As the text writes it; a second sum is add-ons, total or purchase.")
 @click.option("--until", metavar="YYYY[-MM]", help="The end of a contract or a loan.")
 @click.option("--window", metavar="WINDOW", help="Such as 2026-summer; with --words.")
 @click.option("--source", "sources", metavar="NAME", multiple=True, help="Whom the text cites; repeated, origin first.")
