@@ -228,10 +228,8 @@ class _Pen:
         if read.kind in (_PRICES if claim.kind is ClaimKind.PRICE else _OF_LOANS):
             fee = replace(fee, kind=read.kind)
         if more and claim.deal in PURCHASE_OF and is_purchase_beside(more, fee):
-            fee = replace(fee, kind=MoneyKind.LOAN_FEE)
-            claim = replace(
-                claim, terms=replace(claim.terms, amounts=(fee, replace(more, kind=PURCHASE_OF[claim.deal])))
-            )
+            fee, price = replace(fee, kind=MoneyKind.LOAN_FEE), replace(more, kind=PURCHASE_OF[claim.deal])
+            claim = replace(claim, terms=replace(claim.terms, amounts=(fee, price)))
         elif more:
             fee = topped_up(fee, more, [])
         return _set(claim, _R.FEE, words, fee=fee)
