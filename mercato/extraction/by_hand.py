@@ -11,6 +11,7 @@ import msgspec
 
 from mercato.errors import Misused
 from mercato.extraction.asked.conditions import ruled_condition
+from mercato.extraction.asked.figures import YEAR_OR_MONTH
 from mercato.extraction.asked.names import Names, found_in
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.asked.schema import CLUBS_OF
@@ -49,7 +50,6 @@ from mercato.register import Register
 from mercato.register.seasons import check_name
 
 _R = EvidenceRole
-_DATE = re.compile(r"(?:19|20)\d\d(?:-(?:0[1-9]|1[0-2]))?")
 _CLUBS = {"to": "to", "from": "from_", "club": "club"}
 _OF_LOANS = (MoneyKind.LOAN_FEE, *PURCHASES)
 _PRICES = (MoneyKind.VALUATION, MoneyKind.RELEASE_CLAUSE)
@@ -177,7 +177,7 @@ class _Pen:
 
     def times(self, claim: Claim) -> Claim:
         if until := self._said.until:
-            if not _DATE.fullmatch(until):
+            if not YEAR_OR_MONTH.fullmatch(until):
                 raise Misused(f"{until!r} is no end of a contract or a loan. Write it as 2027 or 2027-06.")
             claim, words = _without(claim, "until"), self._placed(until[:4])
             if _is_for_good(claim):

@@ -14,7 +14,7 @@ from mercato.forecasting.talk import Story
 from mercato.model import AT_HAND, ENDS, LOANS, SETTLED, ClaimKind, ClubRef, Deal, Stage
 from mercato.register import WindowKind
 from mercato.register.seasons import SeasonWindow, order
-from mercato.rumours.overtaking import Signing, Step, goes_on
+from mercato.rumours.overtaking import RivalReport, Signing, goes_on
 from mercato.rumours.paths import UNDOING
 
 RUN_UP_DAYS = 21
@@ -147,9 +147,7 @@ def _ends(story: Story, destination: Destination) -> bool:
     heard = [report.heard for report in destination.reports if report.heard]
     if not (done.club and done.excludes(talk, is_sooner=is_sooner)):
         return False
-    return not _goes_on(destination, story) if is_move and not is_sooner else signing.overtakes(heard)
-
-
-def _goes_on(destination: Destination, move: Story) -> bool:
-    steps = (Step(r.heard, r.origin, r.entry.home == move.business.club) for r in destination.steps if r.heard)
-    return goes_on(steps, move.business, [report.heard for report in move.signing if report.heard])
+    if not is_move or is_sooner:
+        return signing.overtakes(heard)
+    steps = (RivalReport(r.heard, r.origin, r.entry.home == done.club) for r in destination.steps if r.heard)
+    return not goes_on(steps, done, signing.reports)

@@ -231,7 +231,8 @@ class Ledger(LedgerView):
         changed = bool(before and new)
         if go_back and given and not new:
             changed = choose_again(self._database, document.id, [before[by] for by in given], stamp(seen), stamp(now))
-        amended = Amending(self._database, now).keep(document)
+        is_new_article = known is None and version == 1
+        amended = not is_new_article and Amending(self._database, now).keep(document)
         return Appended(known is None, added, version, moved and known is not None, changed, amended)
 
     def _known(self, document: Document) -> tuple[int, int] | None:

@@ -12,7 +12,7 @@ from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
 from mercato.rumours.news import OLD_NEWS
-from mercato.rumours.overtaking import Business, Signing, Step, goes_on
+from mercato.rumours.overtaking import Business, RivalReport, Signing, goes_on
 
 UNBROKEN = timedelta(days=21)
 """The longest silence over which a story of a coach is followed across a deadline."""
@@ -177,7 +177,7 @@ def _goes_on(rumour: Rumour, move: Rumour) -> bool:
     """Of two that are both told as done, `with_one_signing` has chosen."""
     if rumour.kind is not ClaimKind.MOVE or rumour.stage in (Stage.DONE, Stage.WITHDRAWN, Stage.DENIED):
         return False
-    steps = (Step(report, report.path[0], move.club in rumour.from_keys) for report in rumour.reports)
+    steps = (RivalReport(report, report.path[0], move.club in rumour.from_keys) for report in rumour.reports)
     return goes_on(steps, _business(move), _signing(move))
 
 

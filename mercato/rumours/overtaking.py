@@ -148,7 +148,7 @@ class Signing:
         return report.role in (ReportRole.RELAY, ReportRole.ECHO) and since <= OLD_NEWS and not report.is_news
 
 
-class Step(NamedTuple):
+class RivalReport(NamedTuple):
     """A report on a deal beside a move that is done, its origin, and whether it has him at his new club."""
 
     report: Report
@@ -156,7 +156,7 @@ class Step(NamedTuple):
     knows_of_move: bool
 
 
-def goes_on(steps: Iterable[Step], move: Business, words: Sequence[Report]) -> bool:
+def goes_on(steps: Iterable[RivalReport], move: Business, words: Sequence[Report]) -> bool:
     """Whether a deal is newly agreed after the `words` of a move in its window, or two origins have a bid or more.
 
     That is more than a paper that lags: the move may be false or cut short, or he is passed on. Talk that has him

@@ -17,7 +17,7 @@ from mercato.model import Money, Span, Wage
 
 _ROUNDED = 0.011  # a model may write 33.3 million for a third of a hundred
 _NUMBER = re.compile(r"\d+(?:[.,]\d+)*|[^\W\d_]+")
-_DATE = re.compile(r"((?:19|20)\d\d)(-(?:0[1-9]|1[0-2]))?")
+YEAR_OR_MONTH = re.compile(r"((?:19|20)\d\d)(-(?:0[1-9]|1[0-2]))?")
 _ANY_YEAR = re.compile(r"\d{4}|[/'’]\d\d")
 _NEXT_WORD = re.compile(r"[ -]([^\W\d_]+)")
 _PARTICLES = ("conjunctions", "breaks", "relatives")
@@ -94,7 +94,7 @@ class QuotedFigures:
 
         The month is that of the words; where they have none, only the end of a season is taken from the model.
         """
-        date, day = _DATE.match(value), self._trace.resolver.day
+        date, day = YEAR_OR_MONTH.match(value), self._trace.resolver.day
         if date is None:
             return None
         year, told = date[1], found_in(self._trace, words, str)
