@@ -3,6 +3,7 @@
 from mercato.register.index import Hit, NameEntry, NameIndex, NameKind
 from mercato.register.loading import load_register
 from mercato.register.records import (
+    WOMENS_SIDE,
     CareerSpell,
     Club,
     Competition,
@@ -18,6 +19,7 @@ from mercato.register.records import (
 from mercato.register.register import Register, SharedName, load_shipped
 
 __all__ = [
+    "WOMENS_SIDE",
     "CareerSpell",
     "Club",
     "Competition",

@@ -6,6 +6,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
+WOMENS_SIDE = "{} Women"
+"""What a club's women's team is called, from the club's name."""
+
 
 class OutletKind(StrEnum):
     """What sort of publisher an outlet is."""

@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from mercato.errors import Misused
 from mercato.model import ClubRef, Link, LinkKind, PersonRef
 from mercato.model.folding import NAME_SUFFIXES, fold
-from mercato.register import Club, OutletKind, Register
+from mercato.register import WOMENS_SIDE, Club, OutletKind, Register
 from mercato.register.titles import title_words
 
 PLAIN = "n:"
@@ -21,7 +21,7 @@ Ids that the register has made of names begin so too: `is_plain` tells the two a
 """
 
 _DATA = Path(__file__).parent / "data"
-_WOMENS_SIDE = "{} Women"  # as the register names them
+_WOMEN = WOMENS_SIDE.format("").lower()  # how the key of such a team ends
 _POSTS = re.compile(r"(?:https?://)?(?:\w+\.)?(?:twitter|x)\.com/(\w{2,15})(?:/status/|/?\Z)")
 _NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the second team
 _NOT_WORD = re.compile(r"[^\w]+")
@@ -38,6 +38,8 @@ class Names:
 
     def country(self, club_key: str) -> str:
         """The code of the country whose windows hold for a club, empty where not known."""
+        if club_key not in self.register.clubs and self.is_womens(club_key):  # known only by its men's team
+            club_key = self.club_key(ClubRef(club_key.removeprefix(PLAIN).removesuffix(_WOMEN)))
         club = self.register.clubs.get(club_key)
         if club is None or club.national:
             return ""
@@ -61,9 +63,9 @@ class Names:
         return club is not None and club.national
 
     def is_womens(self, club_key: str) -> bool:
-        """Whether a club is a women's team."""
+        """Whether a club is a women's team; one that the register lacks, by its name."""
         club = self.register.clubs.get(club_key)
-        return club is not None and club.gender == "w"
+        return club.gender == "w" if club else club_key.endswith(_WOMEN)
 
     def is_woman_player(self, person_key: str) -> bool:
         """Whether somebody is a woman who plays."""
@@ -71,9 +73,12 @@ class Names:
         return person is not None and person.gender == "w" and person.role == "player"
 
     def womens_side(self, club: ClubRef) -> ClubRef:
-        """The women's team of a club, where the register has one under its name; else the club as it is."""
-        key = self.club_key(ClubRef(_WOMENS_SIDE.format(self.club_name(self.club_key(club), club.name))))
-        return club if is_plain(key, self.register) else ClubRef(self.club_name(key, club.name), key)
+        """The women's team of a club, be it only by name; a club that may have no men's stays as it is."""
+        known = self.register.clubs.get(self.club_key(club))
+        side = ClubRef(WOMENS_SIDE.format(known.name if known else club.name))
+        if not is_plain(key := self.club_key(side), self.register):
+            return ClubRef(self.club_name(key, club.name), key)
+        return side if known and known.shipped and known.gender == "m" and not known.national else club
 
     def club_meant(self, name: str) -> str:
         """The key of the club that somebody asks for; of several that are called so, the one that is usually meant."""

@@ -27,6 +27,8 @@ def told(language: str, text: str, field: str) -> set[str]:
         ("de", "Lille: Verkauf von {} geplatzt.", "withdrawn"),
         ("de", "Lille verleiht {} nach Belgien", "done"),
         ("fr", "Lille a reçu une offre pour {}.", "bid"),
+        ("fr", "Lille prête son milieu {}.", "done"),
+        ("es", "El Lille cede al centrocampista {}.", "done"),
         ("pt", "Lille recusa proposta por {}.", "rejected"),
     ],
 )

@@ -20,6 +20,7 @@ DAY = "2025-07-10"
         ("it", "Il Torino ha fatto un'offerta per Del Prato del Parma.", "Del Prato"),
         ("it", "Il Torino ha fatto un'offerta per Nicolo' Zorzetto del Genoa.", "Nicolo' Zorzetto"),
         ("it", "Il Torino ha fatto un'offerta per Zorzetto della Luparense.", "Zorzetto"),
+        ("it", "Il Torino vuole Raspadori da Zorzetto.", "Raspadori"),
         ("it", "Il Torino ha fatto un'offerta per Carlos del Zorzal.", "Carlos del Zorzal"),
         ("es", "El Betis ha hecho una oferta por Zabalza del Zorzal.", "Zabalza del Zorzal"),
         ("de", "Werder-Star Romano Schulz wechselt zu Fulham.", "Romano Schulz"),

@@ -121,6 +121,16 @@ def test_one_report_tells_for_all_that_a_player_is_a_woman(
     assert {rumour.club_name for rumour in book(ledger, register).rumours()} == clubs
 
 
+def test_a_womens_team_that_the_register_lacks_is_one_club_and_not_the_mens(ledger: Ledger, register: Register) -> None:
+    for day, club in (("2024-07-01", "Getafe"), ("2024-07-05", "Getafe Women")):
+        say(ledger, day, "Marca", move(ADA, club, "Chelsea"))
+    held = book(ledger, register)
+    (rumour,) = held.rumours()
+    assert rumour.club_name == "Getafe Women"
+    assert [held.names.club_name(key, "") for key in rumour.from_keys] == ["Chelsea Women"]
+    assert held.names.country(rumour.club) == "ESP"
+
+
 @pytest.mark.parametrize(
     ("name", "to", "from_", "is_known"),
     [

@@ -16,8 +16,17 @@ from mercato.register.index import fold_name
 @lru_cache(maxsize=1)
 def name_words() -> dict[str, frozenset[str]]:
     """The words inside names that tell what they name, from `name_words.yaml`."""
-    path = files("mercato.extraction").joinpath("lists", "name_words.yaml")
-    data: dict[str, list[Any]] = load_yaml(path)
+    return _lists("name_words.yaml")
+
+
+@lru_cache(maxsize=1)
+def club_words() -> dict[str, frozenset[str]]:
+    """The words that many clubs have in their names, from `club_words.yaml`."""
+    return _lists("club_words.yaml")
+
+
+def _lists(name: str) -> dict[str, frozenset[str]]:
+    data: dict[str, list[Any]] = load_yaml(files("mercato.extraction").joinpath("lists", name))
     return {kind: frozenset(str(word) for word in words) for kind, words in data.items()}
 
 

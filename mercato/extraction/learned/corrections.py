@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from mercato.extraction.learned.conjuncts import align_conjuncts
+from mercato.extraction.learned.doubles import settle_doubles
 from mercato.extraction.learned.ellipses import fill_ellipses
 from mercato.extraction.learned.landmarks import settle_landmarks
 from mercato.extraction.learned.odds import Odds
@@ -20,6 +21,7 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party come last: they need the step put right."""
     for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions):
         settle(odds, wordings)
+    settle_doubles(odds)
     settle_signing(odds)
     align_conjuncts(odds)
     align_parallels(odds)

@@ -8,16 +8,6 @@ surnames: [al, villa, pec, velez, real, forest, park, bridge, lane, street, marc
 shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, union, fortuna, eintracht, borussia, united, city, villa, pirates]
 # Of these, the ones that all the world uses for one club: the first of their row in shared_names.
 renowned: [united, city]
-# What a famous club is called for short, and many a small one before its town.
-common_clubs: [inter, atlético, atletico, athletic, real, rayo, grêmio, nacional, racing, sporting, deportivo, dynamo, dinamo, estudiantes, independiente, gimnasia, hertha, werder, benfica]
-# Last words of clubs' names: behind a town or a strange word they make another club of it.
-club_endings: [united, city, town, rovers, wanderers, county, albion, athletic]
-# Further ones that are surnames or plain words too: they count only behind the first word of such a club's name.
-rare_endings: [vale, borough, argyle, harriers, thistle, swifts]
-# Plain words that, with a capital, make a club of the town or strange word behind them,
-plain_openings: [real, pro, deportes, unión, união]
-# or before them.
-plain_endings: [stars, boys, warriors, rangers, chiefs]
 # What stands behind a club's name for its second team.
 second_teams: [ii, b, promesas]
 # Nicknames that are everyday words or names, translations, or borne by clubs all over the world: they stand for a club

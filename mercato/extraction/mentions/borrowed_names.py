@@ -1,11 +1,11 @@
-"""Names of clubs and places that are a part of another name where they stand: "Romain Faivre", "Peamount United"."""
+"""Names of clubs and places that are a part of another name where they stand: "Romain Faivre", "Dortmund II"."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Collection, Container, Iterable
 
-from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import last_names
 from mercato.extraction.mentions.club_edges import initials_end
@@ -22,41 +22,6 @@ _LENDERS = frozenset({ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY, ItemKind.D
 
 class BorrowedNames(NameShapes):
     """Takes back what the register's names have settled too soon."""
-
-    def _as_part_of_club(self, text: str, items: list[Item], at: int) -> bool:
-        """ "Edinburgh City": makes one unknown club of a club's last word and the town or strange word before it."""
-        item, first = items[at], items[at - 1]
-        if at == 0 or text[first.end : item.start] != " " or not text[item.start].isupper():
-            return False
-        ending = text[item.start : item.end].lower()
-        if ending not in self.words["club_endings"] and ending not in self.words["rare_endings"]:
-            return False
-        if at + 1 < len(items) and items[at + 1].kind is ItemKind.CLUB and items[at + 1].start == item.end + 1:
-            return False  # "Cape Town Spurs" goes on
-        parts, word = self.parts, first.key
-        strange = self._is_name_word(text, items, at - 1) and word.isalpha() and not parts.nouns
-        known = word in parts.common or parts.is_surname(word) or parts.is_given_name(word)
-        is_new = ending in self.words["club_endings"] and (first.kind is ItemKind.CITY or (strange and not known))
-        if not (is_new or self._is_neighbour(text, first, item)):
-            return False
-        name = ClubName(text[first.start : item.end])
-        items[at - 1 : at + 1] = [Item(ItemKind.CLUB, first.start, item.end, KEYS[ItemKind.CLUB], item.names, name)]
-        return True
-
-    def _is_neighbour(self, text: str, first: Item, ending: Item) -> bool:
-        """ "Cambridge City" are not Cambridge United: a club's first word, and then a last word that is not its own.
-
-        Behind a club of a top division, City is the famous one and a comma is missing: "unlike Newcastle City want".
-        """
-        club, last = first.value.club if isinstance(first.value, ClubName) else None, text[ending.start : ending.end]
-        if club is None or not club.name.startswith(f"{text[first.start : first.end]} "):
-            return False
-        if club.name.split()[-1].lower() not in self.words["club_endings"] or text.startswith(("'", "’"), ending.end):
-            return False
-        league = self.register.competitions.get(club.league)
-        if last.lower() in self.words["renowned"] and league is not None and league.tier == 1:
-            return False
-        return not any(last in name for name in (club.official, *(one.text for one in club.names)))
 
     def _is_noun_here(self, text: str, items: list[Item], at: int) -> bool:
         """ "im Sturm", "der gebürtige Hamburger", "Rapid-Kicker": a name that is a plain word where it stands."""

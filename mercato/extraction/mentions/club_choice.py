@@ -107,7 +107,7 @@ class ClubChoice:
         clubs: list[tuple[int, str, ClubName]] = []
         for number, row in enumerate(rows):
             for item in row.items:
-                if item.names:
+                if item.names or item.kind is ItemKind.CLUB:
                     written = text[item.start : item.end].lower()
                     if written in self.words["shortened"] and text[item.start].isupper():
                         short.setdefault(written, []).append((number, item))

@@ -10,7 +10,7 @@ from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.likeness import likeness
 from mercato.extraction.mentions.name_company import is_strange, opens_before_name
 from mercato.extraction.mentions.name_shapes import opens
-from mercato.extraction.mentions.names import PersonName
+from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register.index import fold_name
@@ -40,7 +40,17 @@ def name_in_headline(text: str, rows: list[Sentence], parts: WordParts) -> None:
                 item.end -= 1
                 row.items.insert(row.items.index(item) + 1, Item(ItemKind.MARK, item.end, item.end + 1, "'s"))
             name = text[item.start : item.end]
-            item.become(ItemKind.PERSON, PersonName(name, parts.by_surname(name)))
+            if _is_whence(row.items, row.items.index(item), parts) and not parts.is_surname(name):
+                item.become(ItemKind.CLUB, ClubName(name))
+            else:
+                item.become(ItemKind.PERSON, PersonName(name, parts.by_surname(name)))
+
+
+def _is_whence(items: list[Item], at: int, parts: WordParts) -> bool:
+    """ "Jonas Hollbeck von Gratkorn", "Hollbeck (Gratkorn)": whether a name stands where somebody's club does."""
+    if at < 2 or items[at - 2].kind is not ItemKind.PERSON:
+        return False
+    return items[at - 1].key == "(" or parts.language.preposition_roles.get(items[at - 1].key) == "source"
 
 
 def _is_owner(text: str, item: Item, parts: WordParts) -> bool:

@@ -6,7 +6,7 @@ import re
 
 from mercato.extraction.grammar.items import KEYS, NATIONS, NO_NAME, Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.grammar.word_lists import last_names, name_words
+from mercato.extraction.grammar.word_lists import club_words, last_names, name_words
 from mercato.extraction.mentions.capitals import is_title_case
 from mercato.extraction.mentions.club_edges import club_end, opens_club
 from mercato.extraction.mentions.name_company import (
@@ -340,7 +340,7 @@ class NameShapes:
 
     def _names_no_person(self, items: list[Item], at: int) -> bool:
         """A lone capitalised word after an article ("the Magpies") or a word of place ("at Caselle")."""
-        if items[at].key in self.words["club_endings"]:
+        if items[at].key in club_words()["endings"]:
             return True
         before = items[at - 1].key if at else ""
         apart = at > 0 and items[at].start - items[at - 1].end > 1  # a word that no table has stands between

@@ -12,6 +12,7 @@ from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.associations import with_associations
 from mercato.extraction.mentions.borrowed_names import BorrowedNames
 from mercato.extraction.mentions.club_choice import ClubChoice
+from mercato.extraction.mentions.club_shapes import with_shaped_clubs
 from mercato.extraction.mentions.cut_names import settle_cut_name
 from mercato.extraction.mentions.date_lines import settle_date_line
 from mercato.extraction.mentions.headlines import name_in_headline
@@ -23,9 +24,9 @@ from mercato.extraction.mentions.no_names import mark_no_names
 from mercato.extraction.mentions.passing import Passing
 from mercato.extraction.mentions.senses import mark_plain_words, name_plain_people
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.mentions.small_clubs import with_small_clubs
 from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_tags
 from mercato.extraction.mentions.whole_names import with_whole_names
+from mercato.extraction.mentions.womens_teams import with_womens_teams
 from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Register
 
 _CLUB_KINDS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME})
@@ -72,7 +73,7 @@ class Namer(BorrowedNames):
                 self._settle(text, items, at, named)
         self.clubs.settle_bare(text, places, named, self.parts)
         for items, at in reversed(places):  # two items may become one
-            if at < len(items) and not self._as_part_of_club(text, items, at):
+            if at < len(items):
                 self._as_part_of_person(text, items, at, named)
                 self._as_second_team(text, items, at)
         name_towns(rows, named, self.language)
@@ -80,7 +81,7 @@ class Namer(BorrowedNames):
             settle_by_countries(text, row.items, self.language, self.register)
             row.items = with_tags(text, row.items, self.language, self.register)
             row.items = with_associations(text, row.items, self.language, self.register)
-            row.items = with_small_clubs(text, row.items, self.parts)
+            row.items = with_womens_teams(text, with_shaped_clubs(text, row.items, self.parts), self.parts)
         mark_no_names(text, rows, self.parts)
         name_plain_people(text, rows, self.parts)
         self.clubs.lengthen(text, rows)

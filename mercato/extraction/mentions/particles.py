@@ -37,6 +37,8 @@ class Particles:
             return False
         if word.key in self._language.articles or role == "goal":
             return True
+        if self._have_capitals and role and not is_given and self._parts.is_well_known(text[before.start : before.end]):
+            return True  # "Raspadori da Carnevali"
         if word.key not in self._parts.joined or is_given:
             return False
         if behind_full_name:  # "Marco Scarpa del Savoia"

@@ -152,7 +152,7 @@ class WordParts:
         return any(
             after[:1] in " ,." and (word := before.rsplit(None, 1)[-1]).istitle() and self.is_given_name(word)
             for before, after in pairwise(pieces)
-            if before.strip()
+            if before.strip() and before.rsplit(None, 1)[-1].lower() not in self.language.articles  # "El Yeclano"
         )
 
     def _head(self, key: str) -> str:

@@ -97,8 +97,6 @@ previous: ["bereits", "schon", "frühere", "früheren", "zuvor", "früher", "ein
 ahead: ["bevor", "ehe", "vor"]
 settling: ["wenn", "sobald"]
 club_suffixes: ["fc", "sc", "sv", "fsv", "vfb", "vfl", "tsg", "afc", "ac", "as", "ssc", "ssv", "rc", "rsc", "krc", "osc", "sk", "fk", "nk", "bk", "sco", "04", "05", "96", "98", "cf"]
-# What opens the name of a club before its town: "SV Mattersburg", "Eintracht Trier".
-club_openers: ["fc", "sc", "sv", "fsv", "tsv", "ssv", "tsg", "vfb", "vfl", "vfr", "tus", "spvgg", "sg", "jsg", "msg", "djk", "fv", "bsc", "asv", "ksv", "sk", "fk", "nk", "kv", "eintracht", "fortuna", "borussia", "viktoria", "wacker", "arminia", "alemannia", "germania", "sportfreunde", "sportfreunden", "rot-weiß", "rot-weiss", "blau-weiß", "blau-weiss"]
 # Clubs that are a noun as well, which they are behind an article or before a hyphen: "im Sturm", "Sturm-Talent".
 clubs_without_article: ["sturm"]
 # Behind these a town's people are no club's: "der gebürtige Hamburger".

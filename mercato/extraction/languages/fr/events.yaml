@@ -190,7 +190,8 @@
     - "à_la_recherche|en_quête de|du|d'|des"
     - "attentif|attentive|attentifs à|au|aux"
     - "prêt|prête|prêts|prêtes à|pour"
-    - "prêt|prête|prêts|prêtes"
+    - "prêt|prêts|prêtes"
+    - "{être}|semble|paraît prête"  # by itself it lends
     - "disposé|disposée|disposés à"
     - "déterminé|déterminée|déterminés à"
     - "décidé|décidée|décidés à"

@@ -1,0 +1,157 @@
+"""Clubs that no register knows, by the shape of their names: "SV Mattersburg", "Union Gurten", "Chesham United".
+
+Such a name is a *core* with *marks* before or behind it. Many a mark is a known club's name by itself, so a name that
+is left in pieces is not merely lost: its news goes to Union Berlin or Manchester United.
+"""
+
+from __future__ import annotations
+
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.word_lists import club_words, name_words
+from mercato.extraction.mentions.club_cores import Cores
+from mercato.extraction.mentions.club_marks import Mark, Marks, is_link, mark_at, marks_from, may_close, touches
+from mercato.extraction.mentions.name_shapes import opens
+from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.word_parts import WordParts
+from mercato.register import NameKind, Register
+
+
+def with_shaped_clubs(text: str, items: list[Item], parts: WordParts) -> list[Item]:
+    """The items of a sentence with each such name as one."""
+    out: list[Item] = []
+    shapes, at, taken = _Shapes(text, items, parts), 0, 0
+    while at < len(items):
+        if (marks := marks_from(text, items, at, parts)) is not None:
+            at = marks.last
+            if (name := shapes.around(marks, floor=taken)) is not None:
+                first, at = name
+                out += (*items[taken:first], shapes.as_one(first, at))
+                taken = at + 1
+        at += 1
+    return out + items[taken:]
+
+
+class _Shapes:
+    """The names of one sentence, by the places of their items."""
+
+    def __init__(self, text: str, items: list[Item], parts: WordParts) -> None:
+        self._text, self._items, self._parts = text, items, parts
+        self._cores = Cores(text, items, parts)
+
+    def around(self, marks: Marks, floor: int) -> tuple[int, int] | None:
+        """The first and the last item of the name that has these marks; it begins at `floor` at the earliest."""
+        first, last = self._start(marks, floor), self._end(marks)
+        if first < marks.first and last > marks.last:  # "Borneo FC Samarinda"; but "el portero del Getafe CF Ferrán"
+            is_known = self._items[first].kind is ItemKind.CLUB
+            if not (is_known or self._cores.is_town(marks.first - 1)):
+                first = marks.first
+            elif is_known or not self._cores.is_town(marks.last + 1):
+                last = marks.last
+        is_bare = (first, last) == (marks.first, marks.last)
+        return None if is_bare or self._goes_on_as_outlet(last) else (first, last)
+
+    def _end(self, marks: Marks) -> int:
+        """The last item of a name that opens with the marks; their own where there is none."""
+        text, items, at = self._text, self._items, marks.last + 1
+        may_open = marks.sort is not Mark.ENDING and (marks.tell_form or marks.sort is not Mark.FILLER)
+        if not may_open or not touches(text, items, at):
+            return marks.last
+        is_linked = is_link(text, items[at])
+        at += is_linked or (items[at].kind is ItemKind.NUMBER and marks.sort is Mark.LETTERS)  # "FC 08 Homburg"
+        if not touches(text, items, at) or not self._follows(marks, at, is_linked=is_linked):
+            return marks.last
+        if items[at].kind is ItemKind.CLUB:
+            return at
+        end = self._cores.end(at)
+        closing = marks_from(text, items, end + 1, self._parts) if touches(text, items, end + 1) else None
+        return closing.last if closing and (closing.tell_form or may_close(text, items[end + 1])) else end
+
+    def _follows(self, marks: Marks, at: int, *, is_linked: bool) -> bool:
+        """Whether an item is the core behind some marks. Behind a link it may be the coach: "l'Inter di Chivu"."""
+        core, last = self._items[at], self._items[marks.last]
+        if not is_linked and self._text[core.start - 1] != " ":
+            return False  # "FC-Trainer"
+        if core.kind is ItemKind.CLUB:
+            return marks.tell_form and not is_linked and mark_at(self._text, self._items, at, self._parts) is None
+        if isinstance(last.value, ClubName) and _is_seat(self._text, core, last.value):
+            return False
+        if is_linked:
+            is_in_full = marks.tell_form or " " in self._text[last.start : last.end]  # "Racing Club de Grasse"
+            return self._cores.is_town(at) and (is_in_full or core.kind is ItemKind.CITY)
+        return self._cores.may_be(at) if marks.tell_form else self._cores.is_town(at)
+
+    def _start(self, marks: Marks, floor: int) -> int:
+        """The first item of a name that closes with the marks; their own where there is none."""
+        items, at, behind = self._items, marks.first - 1, marks.last + 1
+        if at < floor or self._text[items[at].end : items[marks.first].start] != " ":
+            return marks.first
+        if touches(self._text, items, behind) and items[behind].kind is ItemKind.CLUB:
+            return marks.first  # "Cape Town Spurs" goes on
+        if not self._precedes(marks, at):
+            return marks.first
+        return at if items[at].kind is ItemKind.CLUB else self._cores.start(at, floor)
+
+    def _precedes(self, marks: Marks, at: int) -> bool:
+        """Whether an item is the core before some marks."""
+        text, core, mark = self._text, self._items[at], self._items[marks.first]
+        if core.kind is ItemKind.CLUB and marks.sort is Mark.ENDING:
+            return _is_neighbour(text, core, mark, self._parts.register)
+        if core.kind is ItemKind.CLUB:
+            return marks.tell_form and marks.sort is not Mark.OPENING
+        if marks.tell_form:
+            is_of_a_town = any(entry.kind is NameKind.CLUB_NICKNAME for entry in core.names)  # "Bremer SV"
+            return self._cores.may_be(at) or (core.kind is ItemKind.PERSON and is_of_a_town)
+        if self._parts.nouns and opens(self._items, at) and text.startswith(":", mark.end):
+            return False  # any noun may head a line: "Vorteil United:"
+        closes = marks.sort is Mark.LETTERS or may_close(text, mark)
+        return closes and (self._cores.is_town(at) or self._cores.ends_like_a_town(at))
+
+    def _goes_on_as_outlet(self, last: int) -> bool:
+        """ "Lario Calcio News"."""
+        if not touches(self._text, self._items, last + 1):
+            return False
+        following = self._items[last + 1]
+        return self._text[following.start].isupper() and following.key in name_words()["outlet_kinds"]
+
+    def as_one(self, first: int, last: int) -> Item:
+        """One item for a name. A known club with its form stays that club; another is called without it, in words."""
+        text, pieces = self._text, self._items[first : last + 1]
+        start, end = pieces[0].start, pieces[-1].end
+        sorts = [mark_at(text, self._items, at, self._parts) for at in range(first, last + 1)]
+        cores = [item for item, sort in zip(pieces, sorts, strict=True) if sort is None and not is_link(text, item)]
+        is_known = len(cores) == 1 and cores[0].kind is ItemKind.CLUB and Mark.ENDING not in sorts
+        if is_known and not (sorts[0] is Mark.LETTERS and _is_namesake(text[start : pieces[0].end], cores[0])):
+            return Item(ItemKind.CLUB, start, end, KEYS[ItemKind.CLUB], cores[0].names, cores[0].value)
+        kept = (item for item, sort in zip(pieces, sorts, strict=True) if sort not in (Mark.FORM, Mark.FILLER))
+        own = [item for item in kept if not is_link(text, item)] or pieces
+        short = text[start if own[0] is pieces[1] else own[0].start : own[-1].end]  # but "Club Bolívar"
+        name = text[start:end] if self._parts.register.is_club(short) else short
+        return Item(ItemKind.CLUB, start, end, KEYS[ItemKind.CLUB], value=ClubName(name))
+
+
+def _is_namesake(letters: str, known: Item) -> bool:
+    """ "FC Fribourg" are not Freiburg: a club's name in one language only, behind letters that are not its own."""
+    is_translated = all(entry.language for entry in known.names if entry.kind is NameKind.CLUB)
+    return is_translated and isinstance(known.value, ClubName) and letters not in known.value.name.split()
+
+
+def _is_seat(text: str, town: Item, club: ClubName) -> bool:
+    """ "Sporting Lisbona": whether a town is that of a known club."""
+    is_there = any(entry.id == club.key for entry in town.names if entry.kind is NameKind.CITY)
+    return is_there or text[town.start : town.end].lower() in club.name.lower()
+
+
+def _is_neighbour(text: str, first: Item, ending: Item, register: Register) -> bool:
+    """ "Cambridge City" are not Cambridge United: a club's first word, and then a last word that is not its own.
+
+    Behind a club of a top division, City is the famous one and a comma is missing: "unlike Newcastle City want".
+    """
+    club, last = first.value.club if isinstance(first.value, ClubName) else None, text[ending.start : ending.end]
+    if club is None or not club.name.startswith(f"{text[first.start : first.end]} "):
+        return False
+    if club.name.split()[-1].lower() not in club_words()["endings"] or text.startswith(("'", "’"), ending.end):
+        return False
+    league = register.competitions.get(club.league)
+    if last.lower() in name_words()["renowned"] and league is not None and league.tier == 1:
+        return False
+    return not any(last in name for name in (club.official, *(one.text for one in club.names)))
