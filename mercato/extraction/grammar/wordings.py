@@ -126,7 +126,7 @@ MEANINGS = {
     "longer_loans": Meaning("owners", Trait.NO_STAY),
     "loans_back": Meaning("owners", Trait.AFFIRMS | Trait.NO_STAY),
     "loans_on": Meaning("owners", Trait.AFFIRMS),
-    "sent_abroad": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
+    "sent_away": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
     "races": Meaning("owners", Trait.HAPPENS | Trait.AFFIRMS),
     "rivals": Meaning("owners", Trait.OPENS),
     "presidents": Meaning("offices"),

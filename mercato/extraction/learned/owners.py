@@ -17,7 +17,7 @@ from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.terms.deals import told_deals
-from mercato.model import AT_HAND, LOANS, ClaimKind, Deal, Stage
+from mercato.model import AT_HAND, LOANS, ClaimKind, Deal, Money, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 _NEXT = len(" their ")  # characters
@@ -29,7 +29,7 @@ _NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 def settle_owners(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds in place."""
     corrections = {
-        "sellers": _seller, "sales": _sale, "sent_abroad": _sent_abroad, "races": _race,
+        "sellers": _seller, "sales": _sale, "sent_away": _sent_away, "races": _race,
         "longer_loans": _longer_loan, "loans_back": _loan_back, "loans_on": _loan_on,
     }  # fmt: skip
     void = {wording.sentence for wording in wordings if wording.name == "no_sellers"}
@@ -127,14 +127,15 @@ def _sale(odds: Odds, wording: Wording) -> None:
         _leaves(odds, being, own)
 
 
-def _sent_abroad(odds: Odds, wording: Wording) -> None:
-    """Who is sold or lent to a country has left, and not for its team; where that opens a text with no other club."""
+def _sent_away(odds: Odds, wording: Wording) -> None:
+    """Who is sold or lent has left, and not for a country's team; where that opens a text with no other club."""
     being = wording.last(Being)
     own, leaving = odds.find(being, _MOVE, wording.first(ClubName)), odds.find(being, _EXIT)
     if own is None or leaving is None or len(odds.clubs(being)) > 1 or not _opens_undated(odds, wording):
         return
-    for move in odds.likely(being, _MOVE):
-        odds.claimed[move] = -math.inf
+    is_paid = wording.last(Money) is not None  # that sum is a fee, and no price
+    for wrong in (*odds.likely(being, _MOVE), *(odds.likely(being, ClaimKind.PRICE) if is_paid else ())):
+        odds.claimed[wrong] = -math.inf
     odds.claimed[leaving], odds.home[own] = max(odds.claimed[leaving], TOLD), math.inf
     if len(odds.trace.sentences) == 1:  # a teaser may say how far it has really come
         odds.ruled_out[odds.staged_as.get(leaving, leaving)] = set(Stage) - {Stage.DONE}

@@ -14,6 +14,7 @@ lists:
   such: ["a", "an", "the", "another", "any", "two", "three", "four", "several", "multiple", "first", "second", "third", "opening",
     "initial", "new", "fresh", "further", "improved", "late", "formal", "official", "written", "firm", "big", "huge", "record",
     "club-record", "big-money", "six-figure", "seven-figure", "loan", "transfer", "<money>", "<demonym>", "<competition>"]
+  position: ["goalkeeper", "keeper", "defender", "left-back", "right-back", "centre-back", "midfielder", "winger", "striker", "forward"]
 owners:
   sellers:
     - "<club> [have]? [now]? [answer] [such]? [such]? [such]? [offer] for|about"
@@ -60,6 +61,7 @@ owners:
     - "<club> and <club> .. head-to-head|head_to_head|neck_and_neck for|to_sign"
   rivals:
     - "also|too|rival|rivals|competition|beat|hijack|target|with_<club>"
-  sent_abroad:
+  sent_away:
+    - "<club> have|has? sell|sells|sold|offload|offloads|loan_out|loaned_out [position]? <person> for_<money>? ."
     - "<club> have|has? sell|sells|sold|loan|loans|loaned|lend|lent .. <person> out? to <country> for_<money>? ."
     - "<club> have|has? send|sends|sent .. <person> to_<country>_on_loan|on_loan_to_<country> for_<money>? ."

@@ -50,5 +50,6 @@ owners:
     - "<club> compite|pugna|competirá|rivaliza con <club> por"
   rivals:
     - "también|competencia|adelanta|entromete|objetivo|con_<club>"
-  sent_abroad:
+  sent_away:
+    - "<club> vende|vendió|traspasa|traspasó|cede|cedió|ha_vendido|ha_traspasado|ha_cedido a|al|a_su [puesto]? <person> por_<money>? ."
     - "<club> vende|vendió|traspasa|traspasó|ha_vendido|ha_traspasado a|al .. <person> a <country> por_<money>? ."

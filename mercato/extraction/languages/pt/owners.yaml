@@ -15,6 +15,7 @@ lists:
   ao: ["ao", "à", "no", "na"]
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   tal: ["uma", "a", "as", "duas", "três", "várias", "outra", "primeira", "segunda", "nova", "novas", "última", "boa", "nesta semana", "hoje"]
+  posição: ["goleiro", "guarda-redes", "zagueiro", "defesa", "central", "lateral", "volante", "médio", "meia", "extremo", "atacante", "avançado"]
 owners:
   sellers:
     - "<club> [ja]? [responde] [tal]? [tal]? [proposta] de_<money>? .. [por]"
@@ -53,5 +54,6 @@ owners:
     - "<club> concorre|compete|rivaliza com <club> por|pelo"
   rivals:
     - "também|concorrência|concorrente|ultrapassa|atravessa|alvo|com_<club>"
-  sent_abroad:
+  sent_away:
+    - "<club> vende|vendeu|empresta|emprestou o? [posição]? <person> por_<money>? ."
     - "<club> vende|vendeu|empresta|emprestou .. <person> à|ao|aos|para a|o|os? <country> por_<money>? ."
