@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import parse_qsl, quote, unquote, unquote_to_bytes, urlencode, urlsplit, urlunsplit
 
 from mercato.errors import DataFileError
-from mercato.model.yaml_files import load_yaml
+from mercato.model.yaml_files import load_sections
 from mercato.sources.cues import cues
 
 TRACKING_FILE = Path(__file__).parent / "data" / "tracking.yaml"
@@ -66,14 +66,7 @@ def tracking() -> Tracking:
 
 def load_tracking(path: Path) -> Tracking:
     """Read and check a table of tracking parameters; DataFileError names what is wrong in it."""
-    import yaml
-
-    try:
-        raw = load_yaml(path)
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as error:
-        raise DataFileError(f"{path}: can't be read: {error}. Restore the file or reinstall mercato.") from error
-    if not isinstance(raw, dict) or set(raw) != {"prefixes", "names", "sites", "services"}:
-        raise DataFileError(f"{path}: the top level must hold `prefixes`, `names`, `sites`, `services`, nothing else.")
+    raw = load_sections(path, ("prefixes", "names", "sites", "services"))
     for table in ("sites", "services"):
         if not isinstance(raw[table], dict):
             raise DataFileError(f"{path}: `{table}` must map a host to its parameters.")

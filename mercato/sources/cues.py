@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from mercato.errors import DataFileError
-from mercato.model.yaml_files import load_yaml
+from mercato.model.yaml_files import load_sections
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
@@ -72,14 +72,7 @@ def cues() -> Cues:
 
 def load_cues(path: Path) -> Cues:
     """Read and check a cue file; DataFileError names the section and the entry that is wrong."""
-    import yaml
-
-    try:
-        raw = load_yaml(path)
-    except (OSError, UnicodeDecodeError, yaml.YAMLError) as error:
-        raise DataFileError(f"{path}: can't be read: {error}. Restore the file or reinstall mercato.") from error
-    if not isinstance(raw, dict) or set(raw) != {*_SHARED, "languages"}:
-        raise DataFileError(f"{path}: the top level must hold {', '.join(_SHARED)} and languages, nothing else.")
+    raw = load_sections(path, (*_SHARED, "languages"))
     languages = raw["languages"]
     if not isinstance(languages, dict) or not languages:
         raise DataFileError(f"{path}: `languages` must hold a section for each language that it has words of.")
