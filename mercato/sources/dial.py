@@ -6,6 +6,7 @@ import ipaddress
 import socket
 import time
 from collections.abc import Iterable
+from functools import cache
 from ssl import SSLContext
 from typing import Any
 
@@ -147,11 +148,17 @@ class GuardedBackend(httpcore2.SyncBackend):
         raise failure or httpcore2.ConnectError(f"{host} has no address")
 
 
+@cache
+def _tls_context() -> SSLContext:
+    """One for all clients: loading the system's certificates takes longer than fetching most pages."""
+    return httpx2.create_ssl_context(trust_env=False)
+
+
 class GuardedTransport(httpx2.HTTPTransport):
     """The usual transport with the guarded dial in place of its own."""
 
     def __init__(self, allowed: frozenset[str], seconds: float, connections: int = 4) -> None:
-        context = httpx2.create_ssl_context(trust_env=False)
+        context = _tls_context()
         super().__init__(verify=context, trust_env=False)  # else it loads all certificates once more
         self._pool.close()
         self._pool = httpcore2.ConnectionPool(
