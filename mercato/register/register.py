@@ -9,7 +9,18 @@ from functools import cache, cached_property
 from mercato.model.folding import fold
 from mercato.register import tables
 from mercato.register.index import NameEntry, NameIndex, NameKind, collecting_paused, fold_name, spellings
-from mercato.register.records import Club, Competition, Country, Journalist, Name, Outlet, OutletKind, Person, Window
+from mercato.register.records import (
+    WOMENS_SIDE,
+    Club,
+    Competition,
+    Country,
+    Journalist,
+    Name,
+    Outlet,
+    OutletKind,
+    Person,
+    Window,
+)
 from mercato.register.seasons import Calendar
 from mercato.register.titles import unspaced
 
@@ -146,6 +157,11 @@ class Register:
             for name in {usual, *map(fold, {club.official, *(n.text for n in club.names)} - {"", club.name})}:
                 found.setdefault(name, {})[club.id] = name == usual and club.shipped
         return {name: tuple(id_ for id_, best in ids.items() if best) or tuple(ids) for name, ids in found.items()}
+
+    def womens_side(self, name: str) -> Club | None:
+        """The women's team of the club that is usually called so, where the register has it."""
+        ids = self.club_names.get(fold(WOMENS_SIDE.format(name)), ())
+        return self.clubs[ids[0]] if len(ids) == 1 else None
 
     def people_called(self, name: str) -> tuple[Person, ...]:
         """Everybody who has exactly this name."""

@@ -75,10 +75,11 @@ class Names:
     def womens_side(self, club: ClubRef) -> ClubRef:
         """The women's team of a club, be it only by name; a club that may have no men's stays as it is."""
         known = self.register.clubs.get(self.club_key(club))
-        side = ClubRef(WOMENS_SIDE.format(known.name if known else club.name))
-        if not is_plain(key := self.club_key(side), self.register):
-            return ClubRef(self.club_name(key, club.name), key)
-        return side if known and known.shipped and known.gender == "m" and not known.national else club
+        name = known.name if known else club.name
+        if side := self.register.womens_side(name):
+            return ClubRef(side.name, side.id)
+        is_mens = known is not None and known.shipped and known.gender == "m" and not known.national
+        return ClubRef(WOMENS_SIDE.format(name)) if is_mens else club
 
     def club_meant(self, name: str) -> str:
         """The key of the club that somebody asks for; of several that are called so, the one that is usually meant."""

@@ -170,8 +170,9 @@ def load_wordings(code: str) -> tuple[Lexicon, ...]:
 
 
 def _lexicon(code: str, file: str) -> Lexicon:
-    table = load_table(code, file, optional=True)
-    lexicon = Lexicon({}, open_gaps=True, lists=table.pop("lists", {}), barred=load_language(code).negations)
+    table, language = load_table(code, file, optional=True), load_language(code)
+    lists = {"position": sorted(language.words.get("position_nouns", ())), **table.pop("lists", {})}
+    lexicon = Lexicon({}, open_gaps=True, lists=lists, barred=language.negations)
     place = f"extraction/languages/{code}/{file}.yaml"
     for group, named in table.items():
         for name, patterns in named.items():

@@ -21,11 +21,11 @@ endings: [united, city, town, rovers, wanderers, county, albion, stars, boys, wa
 rare_endings: [vale, borough, argyle, harriers, thistle, swifts]
 # Behind a club's name, for its women's team.
 women: [women, women fc, ladies, ladies fc, wfc, femminile, femenino, femenina, femenil, féminas, femení, feminino, feminina, féminin, féminine, féminines, frauen, vrouwen]
-# Small words between the marks, or between them and the town.
+# Small words between these, or between them and the town.
 links: [of, de, do, da, del, di, "d'", "d’", "y", e]
 # First words of towns: whatever has a capital behind them is a part of the name.
 town_prefixes: [bad, sankt, st, saint, sainte, san, sant, santa, santo, são, la, le, les, las, los, el, port, puerto, rio, río, new, nova, torre, castel, monte, vila]
-# Of these, the ones that may open a surname too, and beside a club's mark are a town's all the same.
+# Of these, the ones that may open a surname too, and beside a club's letters are a town's all the same.
 saints: [st, san]
 # How the names of English towns end.
 town_endings: [ham, ford, ton, bury, borough, field, wich, ley, mouth, pool, bridge, port, chester, stone, wick]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.word_lists import club_words, name_words
-from mercato.extraction.mentions.club_marks import is_link, mark_at, touches
+from mercato.extraction.mentions.designators import designator_at, is_link, touches
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import NameKind
@@ -24,7 +24,7 @@ class Cores:
     def may_be(self, at: int) -> bool:
         """Whether it is no word that is read, and nobody of the text: "SV Horn", but "weil der FC Tim Horn holt"."""
         item, written, parts = self._items[at], self._written(at), self._parts
-        if item.kind not in _IN_CORES or not self._has_capital(at) or self._is_mark(at):
+        if item.kind not in _IN_CORES or not self._has_capital(at) or self._is_designator(at):
             return False
         if item.kind is ItemKind.CITY or self._is_prefix(at):
             return True
@@ -39,8 +39,10 @@ class Cores:
     def is_town(self, at: int) -> bool:
         """Whether it is a town, or nothing else that is known: in "weil der VfB Undav holt" it is a player."""
         item, written, parts = self._items[at], self._written(at), self._parts
-        if item.kind is not ItemKind.WORD or not self.may_be(at):
-            return item.kind is ItemKind.CITY and self.may_be(at)
+        if item.kind not in (ItemKind.WORD, ItemKind.CITY) or not self.may_be(at):
+            return False
+        if item.kind is ItemKind.CITY:
+            return True
         if self._is_prefix(at):
             return written.lower() not in name_words()["particles"] - club_words()["saints"]
         if parts.is_mere_word(item.key) and (parts.nouns or opens(self._items, at)):
@@ -95,7 +97,7 @@ class Cores:
             return False
         rest = at + 1
         rest += rest < len(items) and (items[rest].key == "." or is_link(self._text, items[rest]))
-        return touches(self._text, items, rest) and self._has_capital(rest) and not self._is_mark(rest)
+        return touches(self._text, items, rest) and self._has_capital(rest) and not self._is_designator(rest)
 
     def _is_first_name(self, at: int) -> bool:
         """Whether it is one with more behind it, or stands before a name's last word: "Rapid Veton Berisha"."""
@@ -105,12 +107,12 @@ class Cores:
         return is_before_last or self._parts.is_given_name(self._written(at))
 
     def _goes_on(self, at: int) -> bool:
-        """Whether a word with a capital follows that is no mark."""
+        """Whether a word with a capital follows that is no designator."""
         end = self._items[at].end
-        return self._text[end : end + 2].istitle() and at + 1 < len(self._items) and not self._is_mark(at + 1)
+        return self._text[end : end + 2].istitle() and at + 1 < len(self._items) and not self._is_designator(at + 1)
 
-    def _is_mark(self, at: int) -> bool:
-        return mark_at(self._text, self._items, at, self._parts) is not None
+    def _is_designator(self, at: int) -> bool:
+        return designator_at(self._text, self._items, at, self._parts) is not None
 
     def _has_capital(self, at: int) -> bool:
         return self._written(at)[0].isupper() and not self._written(at).isupper()

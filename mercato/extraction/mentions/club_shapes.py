@@ -1,7 +1,7 @@
 """Clubs that no register knows, by the shape of their names: "SV Mattersburg", "Union Gurten", "Chesham United".
 
-Such a name is a *core* with *marks* before or behind it. Many a mark is a known club's name by itself, so a name that
-is left in pieces is not merely lost: its news goes to Union Berlin or Manchester United.
+Such a name is a *core* with *designators* before or behind it. Many a designator is a known club's name by itself, so
+a name that is left in pieces is not merely lost: its news goes to Union Berlin or Manchester United.
 """
 
 from __future__ import annotations
@@ -9,7 +9,15 @@ from __future__ import annotations
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.word_lists import club_words, name_words
 from mercato.extraction.mentions.club_cores import Cores
-from mercato.extraction.mentions.club_marks import Mark, Marks, is_link, mark_at, marks_from, may_close, touches
+from mercato.extraction.mentions.designators import (
+    Designator,
+    Run,
+    designator_at,
+    is_link,
+    may_close,
+    run_from,
+    touches,
+)
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
@@ -21,9 +29,9 @@ def with_shaped_clubs(text: str, items: list[Item], parts: WordParts) -> list[It
     out: list[Item] = []
     shapes, at, taken = _Shapes(text, items, parts), 0, 0
     while at < len(items):
-        if (marks := marks_from(text, items, at, parts)) is not None:
-            at = marks.last
-            if (name := shapes.around(marks, floor=taken)) is not None:
+        if (run := run_from(text, items, at, parts)) is not None:
+            at = run.last
+            if (name := shapes.around(run, floor=taken)) is not None:
                 first, at = name
                 out += (*items[taken:first], shapes.as_one(first, at))
                 taken = at + 1
@@ -38,72 +46,72 @@ class _Shapes:
         self._text, self._items, self._parts = text, items, parts
         self._cores = Cores(text, items, parts)
 
-    def around(self, marks: Marks, floor: int) -> tuple[int, int] | None:
-        """The first and the last item of the name that has these marks; it begins at `floor` at the earliest."""
-        first, last = self._start(marks, floor), self._end(marks)
-        if first < marks.first and last > marks.last:  # "Borneo FC Samarinda"; but "el portero del Getafe CF Ferrán"
+    def around(self, run: Run, floor: int) -> tuple[int, int] | None:
+        """The first and the last item of the name that has these designators; it begins at `floor` at the earliest."""
+        first, last = self._start(run, floor), self._end(run)
+        if first < run.first and last > run.last:  # "Borneo FC Samarinda"; but "el portero del Getafe CF Ferrán"
             is_known = self._items[first].kind is ItemKind.CLUB
-            if not (is_known or self._cores.is_town(marks.first - 1)):
-                first = marks.first
-            elif is_known or not self._cores.is_town(marks.last + 1):
-                last = marks.last
-        is_bare = (first, last) == (marks.first, marks.last)
+            if not (is_known or self._cores.is_town(run.first - 1)):
+                first = run.first
+            elif is_known or not self._cores.is_town(run.last + 1):
+                last = run.last
+        is_bare = (first, last) == (run.first, run.last)
         return None if is_bare or self._goes_on_as_outlet(last) else (first, last)
 
-    def _end(self, marks: Marks) -> int:
-        """The last item of a name that opens with the marks; their own where there is none."""
-        text, items, at = self._text, self._items, marks.last + 1
-        may_open = marks.sort is not Mark.ENDING and (marks.tell_form or marks.sort is not Mark.FILLER)
+    def _end(self, run: Run) -> int:
+        """The last item of a name that opens with the designators; their own where there is none."""
+        text, items, at = self._text, self._items, run.last + 1
+        may_open = run.sort is not Designator.ENDING and (run.tell_form or run.sort is not Designator.FILLER)
         if not may_open or not touches(text, items, at):
-            return marks.last
+            return run.last
         is_linked = is_link(text, items[at])
-        at += is_linked or (items[at].kind is ItemKind.NUMBER and marks.sort is Mark.LETTERS)  # "FC 08 Homburg"
-        if not touches(text, items, at) or not self._follows(marks, at, is_linked=is_linked):
-            return marks.last
+        at += is_linked or (items[at].kind is ItemKind.NUMBER and run.sort is Designator.LETTERS)  # "FC 08 Homburg"
+        if not touches(text, items, at) or not self._follows(run, at, is_linked=is_linked):
+            return run.last
         if items[at].kind is ItemKind.CLUB:
             return at
         end = self._cores.end(at)
-        closing = marks_from(text, items, end + 1, self._parts) if touches(text, items, end + 1) else None
+        closing = run_from(text, items, end + 1, self._parts) if touches(text, items, end + 1) else None
         return closing.last if closing and (closing.tell_form or may_close(text, items[end + 1])) else end
 
-    def _follows(self, marks: Marks, at: int, *, is_linked: bool) -> bool:
-        """Whether an item is the core behind some marks. Behind a link it may be the coach: "l'Inter di Chivu"."""
-        core, last = self._items[at], self._items[marks.last]
+    def _follows(self, run: Run, at: int, *, is_linked: bool) -> bool:
+        """Whether an item is the core behind a run. Behind a link it may be the coach: "l'Inter di Chivu"."""
+        core, last = self._items[at], self._items[run.last]
         if not is_linked and self._text[core.start - 1] != " ":
             return False  # "FC-Trainer"
         if core.kind is ItemKind.CLUB:
-            return marks.tell_form and not is_linked and mark_at(self._text, self._items, at, self._parts) is None
+            return run.tell_form and not is_linked and designator_at(self._text, self._items, at, self._parts) is None
         if isinstance(last.value, ClubName) and _is_seat(self._text, core, last.value):
             return False
         if is_linked:
-            is_in_full = marks.tell_form or " " in self._text[last.start : last.end]  # "Racing Club de Grasse"
+            is_in_full = run.tell_form or " " in self._text[last.start : last.end]  # "Racing Club de Grasse"
             return self._cores.is_town(at) and (is_in_full or core.kind is ItemKind.CITY)
-        return self._cores.may_be(at) if marks.tell_form else self._cores.is_town(at)
+        return self._cores.may_be(at) if run.tell_form else self._cores.is_town(at)
 
-    def _start(self, marks: Marks, floor: int) -> int:
-        """The first item of a name that closes with the marks; their own where there is none."""
-        items, at, behind = self._items, marks.first - 1, marks.last + 1
-        if at < floor or self._text[items[at].end : items[marks.first].start] != " ":
-            return marks.first
+    def _start(self, run: Run, floor: int) -> int:
+        """The first item of a name that closes with the designators; their own where there is none."""
+        items, at, behind = self._items, run.first - 1, run.last + 1
+        if at < floor or self._text[items[at].end : items[run.first].start] != " ":
+            return run.first
         if touches(self._text, items, behind) and items[behind].kind is ItemKind.CLUB:
-            return marks.first  # "Cape Town Spurs" goes on
-        if not self._precedes(marks, at):
-            return marks.first
+            return run.first  # "Cape Town Spurs" goes on
+        if not self._precedes(run, at):
+            return run.first
         return at if items[at].kind is ItemKind.CLUB else self._cores.start(at, floor)
 
-    def _precedes(self, marks: Marks, at: int) -> bool:
-        """Whether an item is the core before some marks."""
-        text, core, mark = self._text, self._items[at], self._items[marks.first]
-        if core.kind is ItemKind.CLUB and marks.sort is Mark.ENDING:
-            return _is_neighbour(text, core, mark, self._parts.register)
+    def _precedes(self, run: Run, at: int) -> bool:
+        """Whether an item is the core before some designators."""
+        text, core, word = self._text, self._items[at], self._items[run.first]
+        if core.kind is ItemKind.CLUB and run.sort is Designator.ENDING:
+            return _is_neighbour(text, core, word, self._parts.register)
         if core.kind is ItemKind.CLUB:
-            return marks.tell_form and marks.sort is not Mark.OPENING
-        if marks.tell_form:
+            return run.tell_form and run.sort is not Designator.OPENING
+        if run.tell_form:
             is_of_a_town = any(entry.kind is NameKind.CLUB_NICKNAME for entry in core.names)  # "Bremer SV"
             return self._cores.may_be(at) or (core.kind is ItemKind.PERSON and is_of_a_town)
-        if self._parts.nouns and opens(self._items, at) and text.startswith(":", mark.end):
+        if self._parts.nouns and opens(self._items, at) and text.startswith(":", word.end):
             return False  # any noun may head a line: "Vorteil United:"
-        closes = marks.sort is Mark.LETTERS or may_close(text, mark)
+        closes = run.sort is Designator.LETTERS or may_close(text, word)
         return closes and (self._cores.is_town(at) or self._cores.ends_like_a_town(at))
 
     def _goes_on_as_outlet(self, last: int) -> bool:
@@ -117,12 +125,14 @@ class _Shapes:
         """One item for a name. A known club with its form stays that club; another is called without it, in words."""
         text, pieces = self._text, self._items[first : last + 1]
         start, end = pieces[0].start, pieces[-1].end
-        sorts = [mark_at(text, self._items, at, self._parts) for at in range(first, last + 1)]
+        sorts = [designator_at(text, self._items, at, self._parts) for at in range(first, last + 1)]
         cores = [item for item, sort in zip(pieces, sorts, strict=True) if sort is None and not is_link(text, item)]
-        is_known = len(cores) == 1 and cores[0].kind is ItemKind.CLUB and Mark.ENDING not in sorts
-        if is_known and not (sorts[0] is Mark.LETTERS and _is_namesake(text[start : pieces[0].end], cores[0])):
+        is_known = len(cores) == 1 and cores[0].kind is ItemKind.CLUB and Designator.ENDING not in sorts
+        if is_known and not (sorts[0] is Designator.LETTERS and _is_namesake(text[start : pieces[0].end], cores[0])):
             return Item(ItemKind.CLUB, start, end, KEYS[ItemKind.CLUB], cores[0].names, cores[0].value)
-        kept = (item for item, sort in zip(pieces, sorts, strict=True) if sort not in (Mark.FORM, Mark.FILLER))
+        kept = (
+            item for item, sort in zip(pieces, sorts, strict=True) if sort not in (Designator.FORM, Designator.FILLER)
+        )
         own = [item for item in kept if not is_link(text, item)] or pieces
         short = text[start if own[0] is pieces[1] else own[0].start : own[-1].end]  # but "Club Bolívar"
         name = text[start:end] if self._parts.register.is_club(short) else short

@@ -7,7 +7,6 @@ from mercato.extraction.grammar.word_lists import any_of, club_words
 from mercato.extraction.mentions.name_company import is_strange
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
-from mercato.model.folding import fold
 from mercato.register import WOMENS_SIDE, Register
 
 _LONGEST = 12  # characters behind the last item, for a word in small letters that no table has is none
@@ -42,6 +41,5 @@ def _club(text: str, item: Item, parts: WordParts, *, has_capital: bool) -> Club
 def _team(club: ClubName, register: Register) -> ClubName:
     if club.club is not None and club.club.gender == "w":
         return club
-    name = WOMENS_SIDE.format(club.name)
-    known = next((register.clubs[id_] for id_ in register.club_names.get(fold(name), ())), None)
-    return ClubName(known.name, known) if known else ClubName(name)
+    known = register.womens_side(club.name)
+    return ClubName(known.name, known) if known else ClubName(WOMENS_SIDE.format(club.name))

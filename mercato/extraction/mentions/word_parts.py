@@ -149,11 +149,9 @@ class WordParts:
     def is_surname_in(self, text: str, start: int, length: int) -> bool:
         """Whether the word at `start` stands by itself behind a first name somewhere near."""
         pieces = text[max(0, start - _NEAR) : start + _NEAR].split(f" {text[start : start + length]}")
-        return any(
-            after[:1] in " ,." and (word := before.rsplit(None, 1)[-1]).istitle() and self.is_given_name(word)
-            for before, after in pairwise(pieces)
-            if before.strip() and before.rsplit(None, 1)[-1].lower() not in self.language.articles  # "El Yeclano"
-        )
+        before = (word for one, rest in pairwise(pieces) if rest[:1] in " ,." for word in one.rsplit(None, 1)[-1:])
+        articles = self.language.articles  # "El Yeclano"
+        return any(word.istitle() and word.lower() not in articles and self.is_given_name(word) for word in before)
 
     def _head(self, key: str) -> str:
         """The last part of a compound, else the word itself; most words of a text come again."""

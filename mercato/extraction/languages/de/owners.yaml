@@ -11,7 +11,6 @@ lists:
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   solch: ["ein", "eine", "das", "die", "zwei", "drei", "mehrere", "erstes", "erste", "zweites", "neues", "weiteres", "weitere",
     "offizielles", "konkretes", "lukratives", "hohes", "offenbar", "wohl", "angeblich", "bereits", "schon", "<money>"]
-  spieler: ["stürmer", "angreifer", "torjäger", "verteidiger", "mittelfeldspieler", "torwart", "torhüter", "keeper"]
 owners:
   sellers:
     - "<club> [antwortet] [solch]? [solch]? [solch]? [angebot] über_<money>? .. für"
@@ -50,5 +49,5 @@ owners:
   rivals:
     - "auch|ebenfalls|konkurrenz|konkurrent|wunschspieler|transferziel|mischt|mit_<club>"
   sent_away:
-    - "<club> verkauft|verleiht [spieler]? <person> für_<money>? ."
-    - "<club> gibt [spieler]? <person> für_<money>? ab ."
+    - "<club> verkauft|verleiht [position]? <person> für_<money>? ."
+    - "<club> gibt [position]? <person> für_<money>? ab ."

@@ -24,7 +24,6 @@ lists:
   vorbei: ["vom tisch", "geplatzt", "erloschen", "erkaltet", "abgehakt"]
   liste: ["dem zettel", "der liste", "der wunschliste", "dem wunschzettel", "der einkaufsliste"]
   neues: ["neues", "neue", "zweites", "zweite", "drittes", "dritte", "verbessertes", "verbesserte", "weiteres", "weitere"]
-  spieler: ["stürmer", "angreifer", "torjäger", "verteidiger", "mittelfeldspieler", "torwart", "torhüter", "keeper", "kapitän"]
   jugend: ["jugend", "nachwuchs", "akademie", "nachwuchsabteilung", "jugendabteilung", "jugendteams", "talentschmiede"]
   # What may stand before a sum. A gap would also pass over another sum, the real fee.
   etwa: ["rund", "etwa", "knapp", "gut", "fast", "circa", "über", "mehr als", "bis zu", "nur", "satte", "stolze", "angeblich"]
@@ -70,7 +69,7 @@ qualifiers:
     - "[deal]|unterschrift|verlängerung [mitte] nichts mehr? im weg|wege"
     - "wechselt|verlängert|unterschreibt|verpflichtet|holt|leiht|verleiht <person>? [wohl] .. <club>|<person>|ablösefrei|bis"
     - "von einer|einem [einigung] [mitte] nicht mehr? weit entfernt"
-    - "holt|verpflichtet|leiht [wohl] .. [spieler] <person>"
+    - "holt|verpflichtet|leiht [wohl] .. [position]|kapitän <person>"
     - "kommt|kehrt|geht [wohl] [zu] <club>"
     - "schließt|schnappt|angelt|sichert sich [wohl] dem? <club>|<person>"
     - "übernimmt [wohl] [bei]? <club>"
@@ -189,8 +188,8 @@ parts:
   buyers:
     - "beendet|beendete die [leihe] von <person> [von] <club> vorzeitig"
     - "mit dem? <club> über einen|den abgang|abschied"
-    - "mit dem? <club> über|für seinen [spieler] <person>"
-    - "mit dem? <club> .. ablöse|lösung für seinen [spieler]|reservisten <person>"
+    - "mit dem? <club> über|für seinen [position]|kapitän <person>"
+    - "mit dem? <club> .. ablöse|lösung für seinen [position]|kapitän|reservisten <person>"
     - "hat|habe von|vom <club> .. [angebot]|anfrage für <person> erhalten|bekommen"
     - "hat|habe von|vom <club> .. [angebot] über <money> für .. <person> erhalten|bekommen"
   chosen:
@@ -268,7 +267,7 @@ parts:
   players:
     - "<person> im tor"
     - "zwischen den pfosten"
-    - "<club> übernimmt|übernahm [spieler]? <person> definitiv|fix|fest? von|vom <club>"
+    - "<club> übernimmt|übernahm [position]|kapitän? <person> definitiv|fix|fest? von|vom <club>"
     - "<person> [bei]? <club>? in der innenverteidigung beerben|ersetzen"
   team_mates:
     - "<person> folgt <person> [zu] <club>"

@@ -14,7 +14,6 @@ lists:
   such: ["a", "an", "the", "another", "any", "two", "three", "four", "several", "multiple", "first", "second", "third", "opening",
     "initial", "new", "fresh", "further", "improved", "late", "formal", "official", "written", "firm", "big", "huge", "record",
     "club-record", "big-money", "six-figure", "seven-figure", "loan", "transfer", "<money>", "<demonym>", "<competition>"]
-  position: ["goalkeeper", "keeper", "defender", "left-back", "right-back", "centre-back", "midfielder", "winger", "striker", "forward"]
 owners:
   sellers:
     - "<club> [have]? [now]? [answer] [such]? [such]? [such]? [offer] for|about"

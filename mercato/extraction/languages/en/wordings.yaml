@@ -12,7 +12,6 @@ lists:
   any_more: ["anymore", "any more", "any longer"]
   deal: ["deal", "move", "transfer", "switch", "talks", "negotiations", "discussions"]
   talks: ["deal", "fee", "agreement", "agreed", "talks", "negotiations", "negotiating", "discussions", "speaking", "talking"]
-  position: ["goalkeeper", "keeper", "defender", "left-back", "right-back", "centre-back", "midfielder", "winger", "striker"]
   offer: ["offer", "bid", "proposal"]
   another: ["a second", "a third", "a fourth", "a new", "a fresh", "an improved", "an increased", "another"]
   whose: ["<club> 's", "<club> '", "their"]

@@ -7,7 +7,6 @@ lists:
   fuera: ["<country>", "<competition>", "extranjero", "exterior", "europa", "arabia", "un club", "un equipo", "fútbol <demonym>"]
   amplía: ["amplía", "amplió", "ampliado", "ampliar", "ampliación de", "prorroga", "prorrogó", "prorrogado", "prorrogar", "renueva",
     "renovó", "renovado", "renovar", "extiende", "extendió", "extender", "prolonga", "prolongar", "alarga", "alargar"]
-  puesto: ["delantero", "portero", "arquero", "central", "defensa", "lateral", "centrocampista", "volante", "extremo", "jugador"]
   cedido: ["cedido", "cedida", "a préstamo"]
   sigue: ["sigue", "seguirá", "continúa", "continuará", "se queda", "se quedará", "permanecerá"]
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
@@ -24,7 +23,7 @@ owners:
     - "<club> analiza|estudia|evalúa|tiene|,|: [tal]? [tal]? [oferta] .. de|del|desde el|la? [fuera] .. por"
     - "<club> [ha]? ingresa|ingresará|ingresó|ingresado|percibirá|recibirá|se_embolsa|se_embolsará .. <money> por"
     - "<club> hace|hará|quiere_hacer caja con"
-    - "<club> cede|cedió|vende|vendió|traspasa|traspasó|ha_cedido|ha_vendido|ha_traspasado a|al|a_su [puesto]? <person>"
+    - "<club> cede|cedió|vende|vendió|traspasa|traspasó|ha_cedido|ha_vendido|ha_traspasado a|al|a_su [position]|jugador? <person>"
   sales:
     - "venta de <person>"
     - "venta de <person> .. en|para <club> ."
@@ -51,5 +50,5 @@ owners:
   rivals:
     - "también|competencia|adelanta|entromete|objetivo|con_<club>"
   sent_away:
-    - "<club> vende|vendió|traspasa|traspasó|cede|cedió|ha_vendido|ha_traspasado|ha_cedido a|al|a_su [puesto]? <person> por_<money>? ."
+    - "<club> vende|vendió|traspasa|traspasó|cede|cedió|ha_vendido|ha_traspasado|ha_cedido a|al|a_su [position]|jugador? <person> por_<money>? ."
     - "<club> vende|vendió|traspasa|traspasó|ha_vendido|ha_traspasado a|al .. <person> a <country> por_<money>? ."

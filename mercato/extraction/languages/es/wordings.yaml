@@ -29,7 +29,6 @@ lists:
     "se decidió por", "se ha decidido por", "se inclinó por"]
   fichado: ["ha firmado", "ha fichado", "firmó", "fichó", "arregló"]
   vender: ["vender", "venderle", "ceder", "cederle", "traspasarle", "prestar", "prestarle"]
-  puesto: ["delantero", "goleador", "portero", "arquero", "guardameta", "central", "defensa", "lateral", "volante", "extremo", "jugador"]
   zona: ["la portería", "el arco", "el lateral", "la delantera", "la banda derecha", "la banda izquierda", "el centro de la defensa",
     "el eje de la zaga", "el centro del campo", "el mediocampo", "la medular"]
   relevo: ["relevo", "sucesor", "sustituto", "heredero", "reemplazante", "reemplazo", "recambio"]
@@ -206,7 +205,7 @@ parts:
     - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"
     - "con <club> para? la venta de|del"
     - "con <club> para|por la partida|marcha de"
-    - "con <club> para|por? la salida de su [puesto]"
+    - "con <club> para|por? la salida de su [position]|jugador"
   chosen:
     - "pero [él]? [al_final] [fichado] por|con <club>"
     - "pero [él]? ha firmado|fichado hoy? por|con <club>"

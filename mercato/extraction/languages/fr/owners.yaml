@@ -12,7 +12,6 @@ lists:
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   telle: ["une", "l'", "la", "des", "les", "deux", "trois", "plusieurs", "première", "deuxième", "seconde", "nouvelle", "dernière",
     "grosse", "belle", "énorme"]
-  poste: ["gardien", "défenseur", "latéral", "milieu", "ailier", "attaquant", "buteur"]
 owners:
   sellers:
     - "<club> [a] [repondu] [telle]? [telle]? [offre] de_<money>? .. pour"
@@ -56,5 +55,5 @@ owners:
   rivals:
     - "aussi|également|concurrence|concurrent|double|doublé|doubler|devance|devancé|cible|piste|avec_<club>"
   sent_away:
-    - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé son? [poste]? <person> pour_<money>|contre_<money>? ."
+    - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé son? [position]? <person> pour_<money>|contre_<money>? ."
     - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé .. <person> en|au|aux <country> pour_<money>? ."

@@ -22,7 +22,6 @@ lists:
   conclu: ["bouclé", "bouclée", "conclu", "conclue", "finalisé", "finalisée", "acté", "actée", "acquis", "acquise", "fait", "faite"]
   refusee: ["refusée", "rejetée", "repoussée", "déclinée", "retoquée"]
   radar: ["dans le viseur", "dans les petits papiers", "sur les tablettes", "sur les radars", "dans le radar", "sur la short-list"]
-  poste: ["gardien", "portier", "défenseur", "latéral", "milieu", "meneur", "ailier", "attaquant", "buteur", "avant-centre", "joueur"]
   proche: ["son ami", "son amie", "son frère", "sa sœur", "son compatriote", "sa compatriote", "son ancien coéquipier"]
   bail: ["prolongation", "nouveau contrat", "nouveau bail"]
   lui: ["il", "elle", "le joueur", "la joueuse", "ce dernier", "celui-ci", "l' intéressé"]
@@ -188,7 +187,7 @@ parts:
     - "avec <club> pour lui? vendre|céder|prêter"
     - "avec <club> pour lui laisser <person>|son"
     - "avec <club> pour y envoyer"
-    - "prête|prêté|cède|cédé|vend|vendu [a] <club> son [poste]"
+    - "prête|prêté|cède|cédé|vend|vendu [a] <club> son [position]|joueur"
   chosen:
     - "mais .. a [enfin]? signé [a] <club> .|,|pour|jusqu'"
     - "mais .. a [enfin]? choisi|préféré|rejoint <club> .|,|pour"
@@ -368,7 +367,7 @@ terms:
   no_fees:
     # What the player or his agent gets.
     - "salaire|émoluments|rémunération|salariale annuel|annuels|annuelle|net|brut? [monte] [environ]? <money>"
-    - "[lui]|<person>|[poste]|y|lui [gagne] [environ]? <money>"
+    - "[lui]|<person>|[position]|joueur|y|lui [gagne] [environ]? <money>"
     - "où il|elle [touche] [environ]? <money>"
     - "[lui]|<person> [touche] [environ]? <money> à la signature"
     - "miroiter|[pont] [environ]? <money> à <person>"

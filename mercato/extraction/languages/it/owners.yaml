@@ -15,7 +15,6 @@ lists:
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   tale: ["un'", "una", "l'", "la", "le", "due", "tre", "diverse", "molte", "tante", "altra", "altre", "prima", "seconda", "nuova",
     "ultima", "ricca", "super", "maxi", "importante"]
-  ruolo: ["il portiere", "il difensore", "il terzino", "il centrocampista", "l' esterno", "l' attaccante"]
 owners:
   sellers:
     - "<club> [ha] [risposto] [tale]? [tale]? [offerta] da_<money>|di_<money>? .. per"
@@ -67,6 +66,6 @@ owners:
   rivals:
     - "anche|pure|concorrenza|sfida|insidia|sorpasso|inserisce|obiettivo|con_<club>|col_<club>"
   sent_away:
-    - "<club> cede|vende|presta|ha_ceduto|ha_venduto|ha_prestato [ruolo]? <person> in_prestito|a_titolo_definitivo? per_<money>? ."
+    - "<club> cede|vende|presta|ha_ceduto|ha_venduto|ha_prestato il|l'? [position]? <person> in_prestito|a_titolo_definitivo? per_<money>? ."
     - "<club> cede|vende|presta|gira|ha_ceduto|ha_venduto|ha_prestato .. <person> in_prestito? in <country> per_<money>? ."
     - "<club> manda|ha_mandato .. <person> in prestito in <country> per_<money>? ."

@@ -15,7 +15,6 @@ lists:
   ao: ["ao", "à", "no", "na"]
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   tal: ["uma", "a", "as", "duas", "três", "várias", "outra", "primeira", "segunda", "nova", "novas", "última", "boa", "nesta semana", "hoje"]
-  posição: ["goleiro", "guarda-redes", "zagueiro", "defesa", "central", "lateral", "volante", "médio", "meia", "extremo", "atacante", "avançado"]
 owners:
   sellers:
     - "<club> [ja]? [responde] [tal]? [tal]? [proposta] de_<money>? .. [por]"
@@ -55,5 +54,5 @@ owners:
   rivals:
     - "também|concorrência|concorrente|ultrapassa|atravessa|alvo|com_<club>"
   sent_away:
-    - "<club> vende|vendeu|empresta|emprestou o? [posição]? <person> por_<money>? ."
+    - "<club> vende|vendeu|empresta|emprestou o? [position]? <person> por_<money>? ."
     - "<club> vende|vendeu|empresta|emprestou .. <person> à|ao|aos|para a|o|os? <country> por_<money>? ."
