@@ -34,6 +34,10 @@ def told(language: str, text: str, field: str) -> set[str]:
         ("fr", "Lille prête son milieu {}.", "done"),
         ("es", "El Lille cede al centrocampista {}.", "done"),
         ("pt", "Lille recusa proposta por {}.", "rejected"),
+        ("pt", "Lille empresta {} até junho", "done"),
+        ("pt", "Lille empresta {} até ao final da época", "done"),
+        ("es", "El Lille cede a {} hasta el 30 de junio", "done"),
+        ("fr", "Lille prête {} jusqu'en juin", "done"),
     ],
 )
 def test_the_only_club_may_be_the_seller(language: str, text: str, stage: str) -> None:

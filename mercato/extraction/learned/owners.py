@@ -109,9 +109,10 @@ def _is_the_news(odds: Odds, wording: Wording, being: Being) -> bool:
 
 
 def _opens_undated(odds: Odds, wording: Wording) -> bool:
-    """Whether a brief text names nothing before the words, and no time in their sentence."""
+    """Whether a brief text names nothing before the words, and their sentence no time besides theirs."""
     items = odds.trace.sentences[wording.sentence].row.items
-    is_dated = any(item.kind in (ItemKind.DATE, ItemKind.LENGTH) for item in items)
+    times = (item for item in items if item.kind in (ItemKind.DATE, ItemKind.LENGTH))
+    is_dated = any(not meets(item.start, item.end, [wording]) for item in times)
     return odds.is_brief and not (is_dated or odds.trace.among(0, wording.start))
 
 

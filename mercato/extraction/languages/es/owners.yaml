@@ -51,4 +51,5 @@ owners:
     - "también|competencia|adelanta|entromete|objetivo|con_<club>"
   sent_away:
     - "<club> vende|vendió|traspasa|traspasó|cede|cedió|ha_vendido|ha_traspasado|ha_cedido a|al|a_su [position]|jugador? <person> por_<money>? ."
+    - "<club> cede|cedió|ha_cedido a|al|a_su [position]|jugador? <person> hasta el? <date> ."
     - "<club> vende|vendió|traspasa|traspasó|ha_vendido|ha_traspasado a|al .. <person> a <country> por_<money>? ."

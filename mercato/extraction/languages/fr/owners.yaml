@@ -56,4 +56,5 @@ owners:
     - "aussi|également|concurrence|concurrent|double|doublé|doubler|devance|devancé|cible|piste|avec_<club>"
   sent_away:
     - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé son? [position]? <person> pour_<money>|contre_<money>? ."
+    - "<club> prête|a_prêté son? [position]? <person> jusqu' en|au|à la? <date> ."
     - "<club> prête|vend|cède|transfère|a_prêté|a_vendu|a_cédé .. <person> en|au|aux <country> pour_<money>? ."

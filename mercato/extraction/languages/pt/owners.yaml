@@ -55,4 +55,5 @@ owners:
     - "também|concorrência|concorrente|ultrapassa|atravessa|alvo|com_<club>"
   sent_away:
     - "<club> vende|vendeu|empresta|emprestou o? [position]? <person> por_<money>? ."
+    - "<club> empresta|emprestou o? [position]? <person> até ao|o|a? <date>|final_da_época|fim_da_época ."
     - "<club> vende|vendeu|empresta|emprestou .. <person> à|ao|aos|para a|o|os? <country> por_<money>? ."
