@@ -3,7 +3,11 @@
     python benchmarks/bench_clubs.py CLUBS.csv [--errors]
 
 Real names (the columns `name` and `country`) stand in plain sentences, as buyer and as seller. Each language has the
-clubs of its own countries, and some of the others. Rules were made on the part dev; no club is in both parts.
+clubs of its own countries, and some of the others. Rules were made on the part dev; no club is in both parts, but the
+sentences are.
+
+Headlines say "Chorley", not "Chorley FC". So in the second table such a short name takes the place of a known club's
+in the real items of feeds that are kept aside, and the clubs are those of the part aside.
 """
 
 from __future__ import annotations
@@ -17,10 +21,14 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from labelled import REGISTER
+from labelled import REGISTER, ROOT
 
 from mercato.evaluation.matching import same_club
+from mercato.evaluation.network.fitting import lessons_of
+from mercato.evaluation.network.variants import Text, Variant, places_of, with_club_called
+from mercato.evaluation.runner import GoldSet, corpus_sets, evaluate_set
 from mercato.extraction import RuleReader
+from mercato.extraction.grammar.word_lists import club_words
 from mercato.model import Claim, ClaimKind, EvidenceRole
 from mercato.sources import document_from_text
 
@@ -70,7 +78,8 @@ COUNTRIES = {
     "fr": ("France", "Belgium"),
     "de": ("Germany", "Austria", "Switzerland"),
 }
-FOREIGN, BATCH = 120, 50
+FOREIGN, BATCH, NAMES_FOR_EACH = 120, 50, 3
+FIGURES = ("all claims", "from")
 VERDICTS = WHOLE, CUT, MISTAKEN, LOST = "whole", "name cut", "taken for a known club", "not one move with it"
 _YEAR = re.compile(r" \d+$")
 _CATALOGUED = re.compile(r"^[a-z]|\(|women's")  # as no news writes a name: "Braga (women)"
@@ -109,8 +118,52 @@ def verdicts(names: Sequence[str], language: str, reader: RuleReader) -> Iterato
             yield text, *verdict(name, "{buyer}" in frame, claims)
 
 
+def short_names(rows: Sequence[dict[str, str]], language: str) -> list[str]:
+    """The clubs of a language's countries without their letters, form and year, where that leaves no known name."""
+    dropped = {word.lower() for sort in ("letters", "forms", "fillers") for word in club_words()[sort]}
+    names = (row["name"].split() for row in rows if row["country"] in COUNTRIES[language])
+    own = ([w for w in name if w.replace(".", "").lower() not in dropped and not w[0].isdigit()] for name in names)
+    short = {" ".join(words) for words in own if words and words[0][0].isupper() and words[-1][0].isupper()}
+    return sorted(name for name in short if not REGISTER.index.lookup(name))
+
+
+def renamed(texts: Sequence[Text], names: Sequence[str]) -> Iterator[tuple[Variant, Variant]]:
+    """Items as they are, and with one of the names for a club that they call by its name, not by a nickname."""
+    for text in texts:
+        dice, written = random.Random(text.document.text), text.document.text
+        places = {club: places_of(text, club) for club in text.claimed_clubs}
+        clubs = [club for club, some in places.items() if some and all(REGISTER.is_club(written[a:b]) for a, b in some)]
+        for name in dice.sample(names, NAMES_FOR_EACH) if clubs else ():
+            yield Variant(text.document, text.gold), with_club_called(text, dice.choice(clubs), name)
+
+
+def print_items(clubs: Sequence[dict[str, str]], reader: RuleReader) -> None:
+    """A row for each language; in brackets the same items with their own clubs."""
+    (feeds,) = corpus_sets(ROOT / "retold" / "held_out" / "feeds")
+    texts = [lesson.text for lesson in lessons_of(((one.document, one.gold) for one in feeds.texts()), reader)]
+    pairs = {
+        code: list(renamed([text for text in texts if text.document.language == code], short_names(clubs, code)))
+        for code in COUNTRIES
+    }
+    print("| language | items | all claims, F1 | club left |\n|---|---:|---:|---:|")
+    pairs["all"] = [pair for some in pairs.values() for pair in some]
+    for code, some in pairs.items():
+        known, small = (_figures(variants, reader) for variants in zip(*some, strict=True))
+        print(f"| {code} | {len(some):,} | {' | '.join(f'{small[one]:.2f} ({known[one]:.2f})' for one in FIGURES)} |")
+
+
+def _figures(variants: Sequence[Variant], reader: RuleReader) -> dict[str, float]:
+    gold = {str(at): list(one.gold) for at, one in enumerate(variants)}
+    documents = {str(at): one.document for at, one in enumerate(variants)}
+    return evaluate_set(GoldSet("items", gold, "", documents.get), reader).report.figures()
+
+
+def _half(clubs: Sequence[dict[str, str]], half: int) -> list[dict[str, str]]:
+    return [row for row in clubs if zlib.crc32(row["id"].encode()) % 2 == half]
+
+
 def main() -> None:
-    """A row for each part and language."""
+    """A row for each part and language, then the table of items."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("clubs", type=Path, help="a CSV as for `mercato register import`")
     parser.add_argument("--errors", action="store_true", help="show what is wrong in the part dev")
@@ -118,7 +171,7 @@ def main() -> None:
     clubs = unknown_clubs(asked.clubs)
     print(f"| part | language | sentences | {' | '.join(VERDICTS)} |\n|---|---|---:|{'---:|' * len(VERDICTS)}")
     for half, part in enumerate(("dev", "aside")):
-        rows, total = [row for row in clubs if zlib.crc32(row["id"].encode()) % 2 == half], Counter[str]()
+        rows, total = _half(clubs, half), Counter[str]()
         for language, countries in COUNTRIES.items():
             foreign = [row["name"] for row in rows if row["country"] not in countries]
             names = [row["name"] for row in rows if row["country"] in countries]
@@ -131,6 +184,8 @@ def main() -> None:
             total += counts
             print(_row(part, language, counts))
         print(_row(part, "all", total))
+    print()
+    print_items(_half(clubs, 1), reader)
 
 
 def _row(part: str, language: str, counts: Counter[str]) -> str:

@@ -54,6 +54,11 @@ class Text(NamedTuple):
         """Whether it could be an item among others."""
         return len(self.document.text) <= _SHORT
 
+    @property
+    def claimed_clubs(self) -> list[str]:
+        """The clubs of its claims, each as often as it stands in one."""
+        return [claim[field] for claim in self.gold for field in CLUBS if claim.get(field)]
+
     def is_apart_from(self, other: Text) -> bool:
         """Whether nobody of the one could be taken for somebody of the other."""
         return set(" ".join(self.people).split()).isdisjoint(" ".join(other.people).split())
@@ -116,10 +121,15 @@ def without_home(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
 def unknown_clubs(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
     """One club of the claims has a name that no register knows."""
     for text in texts:
-        clubs = [claim[field] for claim in text.gold for field in CLUBS if claim.get(field)]
-        if clubs and text.is_short and dice.random() < _SOME and (places := _places(text, club := dice.choice(clubs))):
-            name = _made_up(dice)
-            yield Variant(_rewritten(text.document, dict.fromkeys(places, name)), _renamed(text.gold, club, name))
+        clubs = text.claimed_clubs
+        if clubs and text.is_short and dice.random() < _SOME and places_of(text, club := dice.choice(clubs)):
+            yield with_club_called(text, club, _made_up(dice))
+
+
+def with_club_called(text: Text, club: str, name: str) -> Variant:
+    """A text in which a club has another name, wherever it is named."""
+    changes = dict.fromkeys(places_of(text, club), name)
+    return Variant(_rewritten(text.document, changes), _renamed(text.gold, club, name))
 
 
 def unknown_outlets(texts: Sequence[Text], dice: Random) -> Iterator[Variant]:
@@ -182,7 +192,7 @@ def _homeless(text: Text) -> tuple[dict[Offsets, str], Sequence[ClaimRow]]:
     home = next((claim["from"] for claim in text.gold if claim.get("from") and claim.get("to")), None)
     if home is None or not text.is_short or any(same_club(claim.get("to"), home) for claim in text.gold):
         return {}, text.gold
-    places = _places(text, home)
+    places = places_of(text, home)
     cuts = [cut for place in places if (cut := _dispensable(text, place))]
     if not cuts or len(cuts) < len(places):
         return {}, text.gold
@@ -224,7 +234,7 @@ def _excerpt(text: Text, sentence: Offsets) -> Variant | None:
     theirs = [claim for claim in text.gold if named.intersection(fold(claim["person"]).split())]
     for claim in theirs:
         clubs = {
-            field: claim[field] if has(_places(text, claim[field])) else None for field in CLUBS if claim.get(field)
+            field: claim[field] if has(places_of(text, claim[field])) else None for field in CLUBS if claim.get(field)
         }
         is_told = has(rationales(claim, text.document.text))
         if is_told and clubs.get("to", True):
@@ -259,7 +269,8 @@ def _together(texts: Sequence[Text], joint: str) -> Variant:
     return Variant(with_text(texts[0].document, whole), [claim for text in texts for claim in text.gold])
 
 
-def _places(text: Text, club: str) -> list[Offsets]:
+def places_of(text: Text, club: str) -> list[Offsets]:
+    """Where a text names a club."""
     return [place for name, places in text.clubs.items() if same_club(club, name) for place in places]
 
 
