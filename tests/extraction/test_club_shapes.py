@@ -37,6 +37,12 @@ def moves(text: str, language: str) -> list[tuple[str, str | None, str | None]]:
         ("es", "Zorzal Deportivo", None),
         ("es", "Club Atlético Los Zorzales", None),
         ("es", "Club Zorzal", None),
+        ("es", "Zorzal Balompié", "Zorzal"),
+        ("es", "Deportivo Morón", None),
+        ("pt", "Grêmio Anápolis", None),
+        ("pt", "Grêmio de Maringá", None),
+        ("de", "Blau-Weiß Lohne", None),
+        pytest.param("en", "Hayes & Yeading United", None, marks=pytest.mark.xfail(reason="Hayes is taken for a man")),
         ("pt", "São Zorzim Esporte Clube", "São Zorzim"),
         ("pt", "Sport Club Zorzim", None),
         ("pt", "Esporte Clube Zorzim", "Zorzim"),
@@ -78,7 +84,7 @@ def test_a_known_club_stays_what_it_is(language: str, written: str, name: str) -
     ("language", "text", "move"),
     [
         ("de", "Es heißt, dass der VfB Undav an Mainz verkauft.", ("Undav", "Stuttgart", "Mainz")),
-        ("de", "Mainz ist interessiert, seit Rapid Zorzan Berisha anbietet.", ("Berisha", "Rapid Vienna", "Mainz")),
+        ("de", "Mainz will ihn, seit Rapid Zorzan Berisha anbietet.", ("Zorzan Berisha", "Rapid Vienna", "Mainz")),
         ("es", "El Betis ficha al portero del Getafe SAD Tom Harkin.", ("Tom Harkin", "Getafe", "Real Betis")),
         ("fr", "Lens recrute le milieu de l'US Zorzac Hugo Marchal.", ("Hugo Marchal", "US Zorzac", "Lens")),
         ("de", "Bochum hat Jonas Hollbeck von Gratkorn verpflichtet.", ("Jonas Hollbeck", "Gratkorn", "Bochum")),
@@ -86,9 +92,7 @@ def test_a_known_club_stays_what_it_is(language: str, written: str, name: str) -
     ],
 )
 def test_the_player_beside_a_club_is_told_from_it(language: str, text: str, move: tuple[str, str, str]) -> None:
-    ((person, *clubs),) = moves(text, language)
-    assert person.endswith(move[0])
-    assert tuple(clubs) == move[1:]
+    assert moves(text, language) == [move]
 
 
 @pytest.mark.parametrize(
@@ -116,6 +120,15 @@ def test_a_womens_team_has_one_name_in_all_languages(language: str, text: str, s
 )
 def test_who_moves_is_not_the_club_of_another(language: str, text: str) -> None:
     assert [seller for _, seller, _ in moves(text, language)] == [None, None]
+
+
+def test_a_noun_that_heads_a_line_is_no_part_of_the_club_behind_it() -> None:
+    assert moves("Vorteil United: Einigung mit Tom Harkin", "de") == [("Tom Harkin", None, "Manchester United")]
+
+
+def test_an_outlet_that_is_called_like_a_club_is_none() -> None:
+    (claim,) = steps("Secondo Lario Calcio News il Como vuole Tom Harkin.", "2025-07-10", "it")
+    assert (claim.from_, list(claim.attribution.sources)) == (None, ["Lario Calcio News"])
 
 
 def test_who_joins_a_womens_team_does_not_join_the_mens_too() -> None:

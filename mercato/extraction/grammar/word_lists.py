@@ -8,7 +8,7 @@ from importlib.resources import files
 from typing import Any
 
 from mercato.extraction.grammar.tokens import WILDCARD, one_of
-from mercato.model.languages import listed_given_names, listed_words
+from mercato.model.languages import listed_given_names, listed_lines, listed_words
 from mercato.model.yaml_files import load_yaml
 from mercato.register.index import fold_name
 
@@ -52,6 +52,12 @@ def namesakes() -> frozenset[bytes]:
 def bystanders() -> frozenset[str]:
     """Names that transfer news has often, and not for who moves; in small letters, from `bystanders.txt`."""
     return frozenset(listed_words("lists/bystanders.txt"))
+
+
+@lru_cache(maxsize=16)
+def towns(code: str) -> frozenset[str]:
+    """The towns that a language's news may name, as they are written: those of its `towns.txt` and the shared one."""
+    return frozenset((*listed_lines("lists/towns.txt"), *listed_lines(f"languages/{code}/towns.txt")))
 
 
 def is_korean_given_name(name: str) -> bool:

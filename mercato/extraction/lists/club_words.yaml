@@ -4,7 +4,7 @@ letters: [AA, AAC, AC, ACD, ACF, AF, AFC, AS, ASC, ASD, ASK, ASKÖ, ASV, ATSV, A
   ESM, ESV, FBC, FC, FCM, FF, FFC, FK, FSV, FV, GC, GD, GKS, GNK, HNK, IF, IFK, IK, JK, JS, JSG, KAS, KF, KFC, KRC, KS, KSC, KSK, KSV, KV, KVC, KVK, KVV, LKS, MFK, MKS, MSG, MTV, NK, OFC, OFK, PAS, PFC, PFK,
   RC, RCD, RFC, RKSV, RKVV, RSC, RSV, SC, SCD, SD, SG, SGV, SK, SKN, SKU, SO, SPG, SpVg, SpVgg, SS, SSC, SSD, SSV, SV, SVG, TSG, TSV, TuS, UA, UC, UD, UE, US, USC, USD, USK, USM, USV, VfB, VfL, VfR, VfV, VV]
 # The same in words,
-forms: [club, clube, calcio, sport club, sport-club, sportclub, sportklub, sportverein, sportfreunde, sportfreunden, fußballclub, fußballklub, polisportiva]
+forms: [club, clube, calcio, balompié, sport club, sport-club, sportclub, sportklub, sportverein, sportfreunde, sportfreunden, fußballclub, fußballklub, polisportiva]
 # and words that say it only together with another.
 fillers: [associação, associazione, asociación, association, sociedade, sociedad, società, agrupación, football, futebol, fútbol, futbol, sport, sports, esporte, esportes, regatas,
   sportiva, sportive, sportif, esportiva, esportivo, desportiva, desportivo, deportiva, atlética, dilettantistica, recreativa, recreativo, cultural, social]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from mercato.extraction.grammar.items import Item, ItemKind
-from mercato.extraction.grammar.word_lists import club_words, name_words
+from mercato.extraction.grammar.word_lists import club_words, name_words, towns
 from mercato.extraction.mentions.designators import designator_at, is_link, touches
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.word_parts import WordParts
@@ -49,10 +49,16 @@ class Cores:
             return False
         return not (parts.is_surname(written) or parts.is_given_name(written) or parts.is_borne(written))
 
+    def is_listed(self, at: int) -> bool:
+        """Whether the gazetteer has it as a town; people may be called so too."""
+        return self._written(at) in towns(self._parts.language.code) and self.may_be(at)
+
     def ends_like_a_town(self, at: int) -> bool:
-        """ "Telford United": a listed word that ends so; a surname too, where a verb of several follows the name."""
+        """ "Telford United": a town, or a word that ends like one; a surname too, before a verb of several."""
         items = self._items
-        if not items[at].key.endswith(tuple(club_words()["town_endings"])) or not self.may_be(at):
+        if not (
+            self.is_listed(at) or (items[at].key.endswith(tuple(club_words()["town_endings"])) and self.may_be(at))
+        ):
             return False
         is_team = at + 2 < len(items) and items[at + 2].key in self._parts.language.words.get("plural", ())
         return is_team or not self._parts.is_surname(items[at].key)

@@ -85,8 +85,12 @@ class _Shapes:
             return False
         if is_linked:
             is_in_full = run.tell_form or " " in self._text[last.start : last.end]  # "Racing Club de Grasse"
-            return self._cores.is_town(at) and (is_in_full or core.kind is ItemKind.CITY)
-        return self._cores.may_be(at) if run.tell_form else self._cores.is_town(at)
+            return self._cores.is_town(at) and (is_in_full or core.kind is ItemKind.CITY or self._cores.is_listed(at))
+        if run.tell_form:
+            return self._cores.may_be(at)
+        # Where the verb comes last, the player may stand right behind his club: "weil Union Haberer holt".
+        may_be_player = "verb_brackets" in self._parts.language.words["switches"] and self._parts.is_surname(core.key)
+        return self._cores.is_town(at) or (self._cores.is_listed(at) and not may_be_player)
 
     def _start(self, run: Run, floor: int) -> int:
         """The first item of a name that closes with the designators; their own where there is none."""

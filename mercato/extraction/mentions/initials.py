@@ -32,6 +32,11 @@ def with_initials(text: str, items: list[Item], parts: WordParts) -> list[Item]:
     return out
 
 
+def follows_initials(text: str, start: int) -> bool:
+    """Whether any stand right before an offset."""
+    return _INITIALS.search(text, max(start - _REACH, 0), start) is not None
+
+
 def _whole_name(first: Item, last: Item) -> PersonName | None:
     """The one name of "Samuel J" and "Okoro"."""
     given, surname = first.value, last.value

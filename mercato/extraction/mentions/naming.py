@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 
 import msgspec
 
-from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.associations import with_associations
 from mercato.extraction.mentions.borrowed_names import BorrowedNames
@@ -15,6 +14,7 @@ from mercato.extraction.mentions.club_choice import ClubChoice
 from mercato.extraction.mentions.club_shapes import with_shaped_clubs
 from mercato.extraction.mentions.cut_names import settle_cut_name
 from mercato.extraction.mentions.date_lines import settle_date_line
+from mercato.extraction.mentions.hashtags import spaced, without_hashes
 from mercato.extraction.mentions.headlines import name_in_headline
 from mercato.extraction.mentions.initials import with_initials
 from mercato.extraction.mentions.name_company import name_by_company
@@ -24,6 +24,7 @@ from mercato.extraction.mentions.no_names import mark_no_names
 from mercato.extraction.mentions.passing import Passing
 from mercato.extraction.mentions.senses import mark_plain_words, name_plain_people
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.towns import Towns, as_people
 from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_tags
 from mercato.extraction.mentions.whole_names import with_whole_names
 from mercato.extraction.mentions.womens_teams import with_womens_teams
@@ -32,7 +33,6 @@ from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Regi
 _CLUB_KINDS = frozenset({NameKind.CLUB, NameKind.CLUB_NICKNAME})
 _PERSON_KINDS = frozenset({NameKind.PERSON, NameKind.PERSON_NICKNAME})
 _SOURCE_KINDS = frozenset({NameKind.OUTLET, NameKind.JOURNALIST})
-_INNER_CAPITAL = re.compile(r"(?<=[a-z])(?=[A-Z])")
 _PLACES = frozenset({ItemKind.CLUB, ItemKind.CITY, ItemKind.COUNTRY})
 
 
@@ -53,7 +53,7 @@ class Namer(BorrowedNames):
         super().__init__(register, language)
         self.clubs = ClubChoice(register)
         self._of_several = language.words.get("demonym_clubs", frozenset())
-        self._passing = Passing(language)
+        self._passing, self._towns = Passing(language), Towns(self.parts)
         # By the identity of a name's entries, which live as long as the index, the words as written, and the article.
         self._known: dict[tuple[int, str, bool], Meanings] = {}
 
@@ -61,7 +61,7 @@ class Namer(BorrowedNames):
         """Gives every name item of the sentences its kind and its value; a `publisher` counts as named."""
         if "#" in text:
             for row in rows:
-                row.items = self._without_hashes(text, row.items)
+                row.items = without_hashes(text, row.items, self.clubs, self.parts)
         if self.parts.applies:
             for row in rows:
                 row.items = self.parts.split(row.items, text)
@@ -83,6 +83,7 @@ class Namer(BorrowedNames):
             row.items = with_associations(text, row.items, self.language, self.register)
             row.items = with_womens_teams(text, with_shaped_clubs(text, row.items, self.parts), self.parts)
         mark_no_names(text, rows, self.parts)
+        unsure = self._towns.name_clubs(text, rows)
         name_plain_people(text, rows, self.parts)
         self.clubs.lengthen(text, rows)
         self._as_numbered_clubs(text, rows, named)
@@ -93,24 +94,10 @@ class Namer(BorrowedNames):
         for row in rows:
             name_by_company(text, row.items, self.parts)
         name_in_headline(text, rows, self.parts)
+        as_people(unsure, rows, self.parts)
         settle_cut_name(text, rows, self.parts)
         self._passing.settle(text, rows)
         settle_date_line(text, rows)
-
-    def _without_hashes(self, text: str, items: list[Item]) -> list[Item]:
-        """ "Robin #Gosens", "#AtleticoMadrid": a hashtag that is a name stands in the sentence as that name."""
-        for at, item in enumerate(items):
-            if item.kind is not ItemKind.NAME or item.key[0] != "#":
-                continue
-            word = text[item.start + 1 : item.end]
-            if item.key[1:] in self.register.by_handle and not self.clubs.tagged(word):
-                continue
-            before = text[items[at - 1].start : item.start].rstrip(" ") if at else ""
-            if names := self.register.index.lookup(_INNER_CAPITAL.sub(" ", word)) or self.clubs.tagged(word):
-                items[at] = Item(ItemKind.NAME, item.start + 1, item.end, KEYS[ItemKind.NAME], names)
-            elif word.istitle() and ((before.istitle() and before.isalpha()) or self.parts.is_well_known(word)):
-                items[at] = Item(ItemKind.WORD, item.start + 1, item.end, word.lower())
-        return [item for item in items if item.key != "#"]
 
     def _given_names(self, text: str, rows: list[Sentence], named: Counter[str]) -> None:
         """A club's or town's name that is the given name of somebody in the text, and no club that it names."""
@@ -194,7 +181,7 @@ class Namer(BorrowedNames):
         item = items[at]
         written = text[item.start : item.end]
         if text[item.start - 1 : item.start] == "#":  # a hashtag has no spaces, and is written in any case
-            written = item.names[0].text if self.clubs.tagged(written) else _INNER_CAPITAL.sub(" ", written)
+            written = item.names[0].text if self.clubs.tagged(written) else spaced(written)
         if self._opens_clause(items, at, written.lower()) or self._is_noun_here(text, items, at):
             item.kind, item.key = ItemKind.WORD, written.lower()
             return

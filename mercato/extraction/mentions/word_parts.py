@@ -78,14 +78,14 @@ class WordParts:
                 continue
             # "der Hollbeck-Wechsel"
             if first and (self._is_whose(first, tail) or self.is_surname_in(text, item.start, len(first))):
-                if (head := self._head(tail)) in self.vocabulary:
+                if (head := self.head(tail)) in self.vocabulary:
                     out.append(Item(ItemKind.WORD, item.end - len(tail), item.end, head))
                 item.key, item.end = first, item.start + len(first)
                 continue
             if first and tail in self.vocabulary:
                 item.key = tail
                 continue
-            item.key = self._head(item.key)
+            item.key = self.head(item.key)
         return out
 
     def _with_outlets(self, items: list[Item], text: str) -> list[Item]:
@@ -127,7 +127,7 @@ class WordParts:
             return True
         if self.is_given_name(first) and self.is_given_name(tail):
             return tail not in self.vocabulary
-        return self.is_given_name(before) and not (self.is_word(self._head(tail)) or self.is_noun(tail))
+        return self.is_given_name(before) and not self.is_common_noun(tail)
 
     def _is_foreign_plural(self, item: Item, text: str) -> bool:
         """ "Marseilles", "Atléticos": names in other languages only, and in this one the genitive of a club's."""
@@ -153,7 +153,7 @@ class WordParts:
         articles = self.language.articles  # "El Yeclano"
         return any(word.istitle() and word.lower() not in articles and self.is_given_name(word) for word in before)
 
-    def _head(self, key: str) -> str:
+    def head(self, key: str) -> str:
         """The last part of a compound, else the word itself; most words of a text come again."""
         head = self._known.get(key)
         if head is None:
@@ -225,6 +225,10 @@ class WordParts:
             return False
         is_shaped_so = key.endswith(self.ends) and not self.is_surname(key)  # Haaland is no "-land"
         return is_shaped_so or (key in self.vocabulary and not self.is_verb(key))
+
+    def is_common_noun(self, word: str) -> bool:
+        """Whether the last part of a compound is a word of the language, or ends in one: "Abwehrtalent"."""
+        return self.is_word(self.head(word.lower())) or self.is_noun(word.lower())
 
     def is_time(self, items: list[Item], at: int) -> bool:
         """Whether a noun is in a phrase for a time: "im Sommer" is no word on Yann Sommer."""

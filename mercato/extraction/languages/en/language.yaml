@@ -82,6 +82,8 @@ settling: ["when", "once", "as soon as"]
 club_suffixes: ["fc", "afc", "cf", "sc", "cfc"]
 # Prepositions of place: a lone unknown name after one is a place.
 site_words: ["at", "near", "outside"]
+# Behind these a town of towns.txt is the place, and not its club.
+before_places: ["in", "near"]
 # A word that ends so tells a place, and is no part of the name behind it: "Croydon-born Tom Harkin".
 place_endings: ["-born", "-based", "-bound", "-raised", "-record"]
 # Words that put an interest into the past.

@@ -74,6 +74,8 @@ club_suffixes: ["cf", "fc", "c.f.", "sad"]
 # Names of several clubs: Spain says "el Racing", Latin America "Racing".
 american_without_article: ["racing", "nacional"]
 site_words: ["en"]
+before_places: ["de", "en", "desde"]
+club_adjectives: ["ense"]
 previous: ["anteriormente", "previamente", "antes"]
 ahead: ["antes de", "antes de que"]
 until_words: ["hasta"]

@@ -71,6 +71,7 @@ conditional_is_hearsay: true
 that_words: ["que", "qu'"]
 until_words: ["jusqu'", "jusque", "jusqu'en", "jusqu'à", "jusqu'au"]
 site_words: ["à", "en", "près", "hors", "natif", "né", "ancien"]
+before_places: ["en", "à", "de", "d'"]
 previous: ["précédemment", "auparavant", "naguère", "jadis", "longtemps"]
 ahead: ["avant de", "avant d'", "en vue de", "en vue d'"]
 settling: ["quand", "lorsque", "lorsqu'", "dès que", "dès qu'", "une fois que"]

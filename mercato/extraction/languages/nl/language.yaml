@@ -82,6 +82,7 @@ be: ["is", "zijn", "was", "waren", "wordt", "worden", "werd", "werden", "geworde
 have: ["heeft", "hebben", "had", "hadden", "zou hebben", "zouden hebben"]
 until_words: ["tot", "tot en met", "t/m", "tot medio", "tot eind", "tot de zomer van", "tot juni", "tot de zomer", "medio", "tot half"]
 site_words: ["in", "te", "bij"]
+before_places: ["in", "uit", "te"]
 previous: ["eerder", "eerdere", "al", "voorheen"]
 ahead: ["voordat", "alvorens"]
 settling: ["wanneer", "zodra"]

@@ -1,0 +1,32 @@
+"""Hashtags that are names: "Robin #Gosens" and "#AtleticoMadrid" stand in the sentence as those."""
+
+from __future__ import annotations
+
+import re
+
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.mentions.club_choice import ClubChoice
+from mercato.extraction.mentions.word_parts import WordParts
+
+_INNER_CAPITAL = re.compile(r"(?<=[a-z])(?=[A-Z])")
+
+
+def spaced(tag: str) -> str:
+    """The words that a hashtag runs together, as far as capitals tell them."""
+    return _INNER_CAPITAL.sub(" ", tag)
+
+
+def without_hashes(text: str, items: list[Item], clubs: ClubChoice, parts: WordParts) -> list[Item]:
+    """The items of a sentence with each such hashtag as a name or a word."""
+    for at, item in enumerate(items):
+        if item.kind is not ItemKind.NAME or item.key[0] != "#":
+            continue
+        word = text[item.start + 1 : item.end]
+        if item.key[1:] in parts.register.by_handle and not clubs.tagged(word):
+            continue
+        before = text[items[at - 1].start : item.start].rstrip(" ") if at else ""
+        if names := parts.register.index.lookup(spaced(word)) or clubs.tagged(word):
+            items[at] = Item(ItemKind.NAME, item.start + 1, item.end, KEYS[ItemKind.NAME], names)
+        elif word.istitle() and ((before.istitle() and before.isalpha()) or parts.is_well_known(word)):
+            items[at] = Item(ItemKind.WORD, item.start + 1, item.end, word.lower())
+    return [item for item in items if item.key != "#"]
