@@ -119,9 +119,13 @@ def verdicts(names: Sequence[str], language: str, reader: RuleReader) -> Iterato
 
 
 def short_names(rows: Sequence[dict[str, str]], language: str) -> list[str]:
-    """The clubs of a language's countries without their letters, form and year, where that leaves no known name."""
+    """The clubs of a language's countries without their letters, form and year, where that leaves no known name.
+
+    Women's teams are left out: the reader gives them another name than the text's, "Linfield Women" for "Ladies".
+    """
     dropped = {word.lower() for sort in ("letters", "forms", "fillers") for word in club_words()[sort]}
     names = (row["name"].split() for row in rows if row["country"] in COUNTRIES[language])
+    names = (name for name in names if club_words()["women"].isdisjoint(word.lower() for word in name))
     own = ([w for w in name if w.replace(".", "").lower() not in dropped and not w[0].isdigit()] for name in names)
     short = {" ".join(words) for words in own if words and words[0][0].isupper() and words[-1][0].isupper()}
     return sorted(name for name in short if not REGISTER.index.lookup(name))

@@ -42,7 +42,7 @@ def moves(text: str, language: str) -> list[tuple[str, str | None, str | None]]:
         ("pt", "Grêmio Anápolis", None),
         ("pt", "Grêmio de Maringá", None),
         ("de", "Blau-Weiß Lohne", None),
-        pytest.param("en", "Hayes & Yeading United", None, marks=pytest.mark.xfail(reason="Hayes is taken for a man")),
+        pytest.param("en", "Hayes & Yeading United", None, marks=pytest.mark.xfail(reason="a surname", strict=True)),
         ("pt", "São Zorzim Esporte Clube", "São Zorzim"),
         ("pt", "Sport Club Zorzim", None),
         ("pt", "Esporte Clube Zorzim", "Zorzim"),

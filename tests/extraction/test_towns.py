@@ -10,7 +10,7 @@ from mercato.extraction.grammar.language import languages
 from mercato.extraction.grammar.word_lists import towns
 from tests.extraction.reading import steps
 
-LONE_WORD = pytest.mark.xfail(reason="the network takes a lone strange word for the seller")
+LONE_WORD = pytest.mark.xfail(reason="the network takes a lone strange word for the seller", strict=True)
 
 
 def told(language: str, text: str) -> set[str]:
