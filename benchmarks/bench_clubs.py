@@ -145,21 +145,25 @@ def print_items(clubs: Sequence[dict[str, str]], reader: RuleReader) -> None:
     """A row for each language; in brackets the same items with their own clubs."""
     (feeds,) = corpus_sets(ROOT / "retold" / "held_out" / "feeds")
     texts = [lesson.text for lesson in lessons_of(((one.document, one.gold) for one in feeds.texts()), reader)]
-    pairs = {
-        code: list(renamed([text for text in texts if text.document.language == code], short_names(clubs, code)))
+    pairs = [
+        pair
         for code in COUNTRIES
-    }
+        for pair in renamed([text for text in texts if text.document.language == code], short_names(clubs, code))
+    ]
+    known, small = (_figures(variants, reader) for variants in zip(*pairs, strict=True))
+    counts = Counter(own.document.language for own, _ in pairs)
     print("| language | items | all claims, F1 | club left |\n|---|---:|---:|---:|")
-    pairs["all"] = [pair for some in pairs.values() for pair in some]
-    for code, some in pairs.items():
-        known, small = (_figures(variants, reader) for variants in zip(*some, strict=True))
-        print(f"| {code} | {len(some):,} | {' | '.join(f'{small[one]:.2f} ({known[one]:.2f})' for one in FIGURES)} |")
+    for code, count in (*counts.items(), ("all", len(pairs))):
+        cells = (f"{small[code][one]:.2f} ({known[code][one]:.2f})" for one in FIGURES)
+        print(f"| {code} | {count:,} | {' | '.join(cells)} |")
 
 
-def _figures(variants: Sequence[Variant], reader: RuleReader) -> dict[str, float]:
+def _figures(variants: Sequence[Variant], reader: RuleReader) -> dict[str | None, dict[str, float]]:
+    """By language, and of "all"."""
     gold = {str(at): list(one.gold) for at, one in enumerate(variants)}
     documents = {str(at): one.document for at, one in enumerate(variants)}
-    return evaluate_set(GoldSet("items", gold, "", documents.get), reader).report.figures()
+    result = evaluate_set(GoldSet("items", gold, "", documents.get), reader)
+    return {code: report.figures() for code, report in {**result.by_language, "all": result.report}.items()}
 
 
 def _half(clubs: Sequence[dict[str, str]], half: int) -> list[dict[str, str]]:
