@@ -26,6 +26,7 @@ def told(language: str, text: str) -> set[str]:
         ("en", "Fulham confirm interest in Chorley's Tom Harkin", "move Tom Harkin Chorley>Fulham"),
         ("en", "Bath City have sold Tom Harkin to Fulham.", "move Tom Harkin Bath City>Fulham"),
         ("it", "Desenzano, preso Tom Harkin dal Lecce", "move Tom Harkin Lecce>Desenzano"),
+        ("it", "Harkin-Desenzano, è fatta: lascia il Lecce", "move Harkin Lecce>Desenzano"),
         ("it", "La Scafatese esonera il tecnico Tom Harkin", "exit Tom Harkin Scafatese>?"),
         ("it", "Il Fasano si tiene Tom Harkin: contratto rinnovato", "stay Tom Harkin Fasano>?"),
         ("es", "El Guijuelo da la baja a Tom Harkin", "exit Tom Harkin Guijuelo>?"),

@@ -56,9 +56,8 @@ class Cores:
     def ends_like_a_town(self, at: int) -> bool:
         """ "Telford United": a town, or a word that ends like one; a surname too, before a verb of several."""
         items = self._items
-        if not (
-            self.is_listed(at) or (items[at].key.endswith(tuple(club_words()["town_endings"])) and self.may_be(at))
-        ):
+        ends_so = items[at].key.endswith(tuple(club_words()["town_endings"])) and self.may_be(at)
+        if not (ends_so or self.is_listed(at)):
             return False
         is_team = at + 2 < len(items) and items[at + 2].key in self._parts.language.words.get("plural", ())
         return is_team or not self._parts.is_surname(items[at].key)

@@ -76,8 +76,10 @@ class Gazetteer:
     def _are_letters(self, text: str, item: Item) -> bool:
         """Whether it is a few capitals that stand for nothing known."""
         written = text[item.start : item.end]
-        is_known = self._parts.is_word(written) or item.key in name_words()["outlet"] | name_words()["organisation"]
-        return item.kind is ItemKind.WORD and written.isupper() and len(written) in _LETTERS and not is_known
+        if item.kind is not ItemKind.WORD or not written.isupper() or len(written) not in _LETTERS:
+            return False
+        words = name_words()
+        return not (self._parts.is_word(written) or item.key in words["outlet"] or item.key in words["organisation"])
 
     def _closes(self, text: str, items: list[Item], at: int) -> bool:
         return designator_at(text, items, at, self._parts) is Designator.ENDING or self._are_letters(text, items[at])
@@ -97,9 +99,9 @@ class Gazetteer:
 
     def _is_plain(self, word: str) -> bool:
         """Whether it is a town, and neither a word nor anybody's name."""
-        return word in self._listed and not self._parts.is_word(word) and not self.is_borne(word)
+        return word in self._listed and not self._parts.is_word(word) and not self.may_be_somebody(word)
 
-    def is_borne(self, name: str) -> bool:
+    def may_be_somebody(self, name: str) -> bool:
         """Whether people are called so."""
         parts, first = self._parts, name.split()[0]
         has_given_name = parts.is_given_name(first) and first.lower() not in parts.language.articles  # "Les Mureaux"

@@ -45,10 +45,10 @@ class Towns:
         # Far down an article it is mostly where somebody was born or once played, and would be taken for his club.
         reach, counts = rows[:_LEAD][-1].end, Counter(name for name, _ in found)
         told = {name for name, one in found if one.start < reach or counts[name] > 1 or self._is_among_clubs(one)}
-        clubs = {name for name, one in found if self._is_club(text, name, one)} & told
+        alone = [(name, one) for name, one in found if name in told and not self._is_inside(text, one)]
+        clubs = {name for name, one in alone if self._is_club(text, name, one)}
         clubs -= {name for name, one in found if self._ends_a_name(text, one)}
-        meant = [(name, one) for name, one in found if name in clubs and not self._is_inside(text, one)]
-        made = [(name, self._replace(text, one)) for name, one in reversed(meant)]
+        made = [(name, self._replace(text, one)) for name, one in reversed(alone) if name in clubs]
         return [item for name, item in made if name not in sure]
 
     def _has_article(self, town: Town) -> bool:
@@ -71,14 +71,14 @@ class Towns:
     def _is_club(self, text: str, name: str, town: Town) -> bool:
         """Whether it stands as a club's name does, and not as a place's or a person's: "al Fasano", but "a Fasano"."""
         items, at, parts = town.items, town.first, self._parts
-        if self._is_inside(text, town) or is_staff_or_agency(text, items[at], parts.language):
+        if is_staff_or_agency(text, items[at], parts.language):
             return False
         if self._gazetteer.is_adjective(name):  # else "Forlivese del 1991" is a man
             return parts.is_definite(items, at) or town.start == 0 or self._is_among_clubs(town)
-        is_borne = self._gazetteer.is_borne(name)
+        may_be_somebody = self._gazetteer.may_be_somebody(name)
         if self._has_article(town):
-            return not (is_borne and "articles_before_names" in self._words["switches"])
-        if len(name) < _SHORTEST or is_borne or is_of_somebody(text, items, at, parts.language):
+            return not (may_be_somebody and "articles_before_names" in self._words["switches"])
+        if len(name) < _SHORTEST or may_be_somebody or is_of_somebody(text, items, at, parts.language):
             return False
         if town.end < items[town.last].end:
             return True
@@ -144,7 +144,8 @@ class Towns:
 
     def _is_particle(self, text: str, items: list[Item], at: int) -> bool:
         """ "Della Rocca", "D'Aversa": whether a small word has a capital, and not for opening a sentence."""
-        is_small = items[at].key in self._parts.joined | self._parts.language.articles or items[at].key.endswith("'")
+        key = items[at].key
+        is_small = key in self._parts.joined or key in self._parts.language.articles or key.endswith("'")
         return is_small and text[items[at].start].isupper() and not opens(items, at)
 
     def _is_name(self, text: str, item: Item) -> bool:
