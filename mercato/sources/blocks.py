@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import islice
 
 from mercato.model import Block, BlockKind
 from mercato.sources.bylines import is_top_line
@@ -55,9 +56,11 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
     inside = tuple(cue for cue in words.inside if cue in lowered)
     found = _Found(inside, any(cue in lowered for cue in words.credit_words), "@" in text or "pic." in text)
     kinds = [piece.kind or _by_words(text, piece, words, found) for piece in pieces]
+    _mark_labelled_captions(text, pieces, kinds, words)
     _mark_date_lines(text, pieces, kinds)
     _mark_items(text, pieces, kinds)
     mark_furniture(text, pieces, kinds, words)
+    _mark_date_lines(text, pieces, kinds)  # those that a menu has pushed down
     _mark_links(text, pieces, kinds, words)
     _mark_top(text, pieces, kinds)
     _mark_headings(text, pieces, kinds)
@@ -103,11 +106,30 @@ def _by_credit(text: str, piece: Piece, words: Cues) -> BlockKind | None:
 
 
 def _mark_date_lines(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:
-    """Lines at the top that say nothing but when the text was written, or by whom."""
-    for at, piece in enumerate(pieces[:_TOP]):
+    """Lines at the top that say nothing but when the text was written, or by whom.
+
+    Above the first sentence, lines that are not read don't count towards the top.
+    """
+    is_in_body = False
+    for at in islice((at for at, kind in enumerate(kinds) if kind is None or kind.is_read), _TOP):
+        if is_in_body and at >= _TOP:
+            return
         is_in_table = at > 0 and all(is_row(text[one.start : one.end]) for one in pieces[at - 1 : at + 1])
-        if kinds[at] is None and not is_in_table and is_top_line(text[piece.start : piece.end], first=at == 0):
+        line = text[pieces[at].start : pieces[at].end]
+        if kinds[at] is None and not is_in_table and is_top_line(line, first=at == 0):
             kinds[at] = BlockKind.DATELINE
+        else:
+            is_in_body = is_in_body or line.endswith(".")
+
+
+def _mark_labelled_captions(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:
+    """What follows a label such as "Image caption,", on its line or on the next."""
+    is_announced = False
+    for at, piece in enumerate(pieces):
+        label = words.caption_label.match(text, piece.start, piece.end)
+        if (label or is_announced) and piece.end - piece.start <= MAX_CAPTION:
+            kinds[at] = BlockKind.CAPTION
+        is_announced = label is not None and label.end() == piece.end
 
 
 def _mark_links(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:

@@ -14,7 +14,7 @@ from mercato.model.yaml_files import load_sections
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
-    "captions",
+    "captions", "standfirsts", "caption_labels",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -26,10 +26,11 @@ _FIELDS = (*_LISTS, "months")
 class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
-    `links`, `starts`, `path`, `follow`, `photo`, `date_label`, `place_date` and `dated` are matched at a block's start;
-    `wall`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one that ends a line) and
-    `behind_date` are searched. `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
-    `notice` is searched at a text's top, `caption_class` in an element's class.
+    `links`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are matched at
+    a block's start; `wall`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one that ends
+    a line) and `behind_date` are searched.
+    `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
+    `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
     The words that are no patterns are in lower case.
     """
 
@@ -52,6 +53,8 @@ class Cues:
     named_dates: tuple[re.Pattern[str], ...]
     further_page: re.Pattern[str]
     caption_class: re.Pattern[str]
+    standfirst_class: re.Pattern[str]
+    caption_label: re.Pattern[str]
     inside: tuple[str, ...]
     whole: frozenset[str]
     boxes: frozenset[str]
@@ -207,6 +210,8 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         named_dates=_named_dates(shared["ordinals"], shared["date_joiners"]),
         further_page=re.compile(rf"(?:(?:{_either(shared['pages'])})[-/])?\d\d?"),
         caption_class=re.compile(rf"(?i:caption)|(?i:{_either(shared['captions'])})(?![a-z])"),
+        standfirst_class=re.compile(rf"(?<![a-z])(?i:{_either(shared['standfirsts'])})(?![a-z])"),
+        caption_label=re.compile(_either(shared["caption_labels"]), re.IGNORECASE),
         inside=tuple(sorted({word.lower() for word in every["inside"]})),
         whole=frozenset(word.lower() for word in every["whole"] + every["boxes"] + every["adverts"]),
         boxes=frozenset(word.lower() for word in every["boxes"]),

@@ -23,11 +23,12 @@ from mercato.sources.live_blogs import join_posts
 from mercato.sources.masthead import drop_masthead
 from mercato.sources.mending import ungarbled, without_caption_codes
 from mercato.sources.normalise import normalise
-from mercato.sources.other_stories import comments, drop_links, drop_next_articles, teasers
-from mercato.sources.page_head import PageHead, read_head
+from mercato.sources.other_stories import comments, drop_links, drop_next_articles, drop_teasers, teasers
+from mercato.sources.page_head import PageHead, letters, read_head
 from mercato.sources.pieces import Piece, cut
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
+from mercato.sources.standfirsts import standfirst_of
 from mercato.sources.tables import lines_of, repeat_spanning_cells
 
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
@@ -94,6 +95,7 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         _part_spans(tree)
         drop_masthead(tree)
         drop_next_articles(tree)
+        drop_teasers(tree)
         head = read_head(_own_only(tree), address)
         _drop_hidden(tree)  # only now: date and author are often declared there
         join_posts(tree)
@@ -103,7 +105,8 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         keep_text_widgets(tree)
         untag_sentences(tree)
         repeat_spanning_cells(tree)
-        return head, _main_parts(tree, address), tree.get("lang")
+        standfirst = _flat(standfirst_of(tree, head.description))
+        return head, _under(standfirst, _main_parts(tree, address)), tree.get("lang")
     except DocumentSkipped:
         raise
     except Exception as error:
@@ -119,6 +122,12 @@ def _main_parts(tree: Any, address: str | None) -> list[_Part]:
     headed = [*_part(BlockKind.HEADING, _flat(tree.xpath("string(//article//h1)"))), *strict]
     lump = _WHITE.sub("", parts[0][1])
     return next((one for one in (strict, headed) if _WHITE.sub("", "".join(words for _, words in one)) == lump), parts)
+
+
+def _under(standfirst: str, parts: list[_Part]) -> list[_Part]:
+    """The parts under a standfirst that they lack. Alone it is no article: a page for those who pay has one too."""
+    is_lost = standfirst and parts and letters(standfirst) not in letters(" ".join(words for _, words in parts))
+    return [*_part(BlockKind.STANDFIRST, standfirst), *parts] if is_lost else parts
 
 
 def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[_Part]:

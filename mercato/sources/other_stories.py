@@ -35,6 +35,17 @@ def drop_links(tree: Any) -> None:
     for element in list(tree.iter("p", "li", "blockquote")):
         if "wp-embedded-content" in (element.get("class") or "") or _is_only_links(element):
             element.clear(keep_tail=True)
+    for link in tree.xpath("//p[br]/a[@href]"):
+        if _is_headline(link.text_content().split()) and _fills_its_line(link):
+            link.clear(keep_tail=True)
+
+
+def drop_teasers(tree: Any) -> None:
+    """Empty the small articles beside the one with the headline: under a short text they would pass for more of it."""
+    own = tree.xpath("(//h1)[1]/ancestor::article")
+    for box in list(teasers(tree)) if own else ():
+        if box.tag == "article" and own[0] not in box.iterancestors("article"):
+            box.clear(keep_tail=True)
 
 
 def teasers(tree: Any) -> Iterator[Any]:
@@ -69,9 +80,20 @@ def _box_of(heading: Any) -> Any:
 
 def _is_only_links(element: Any) -> bool:
     links = [words for link in element.iterfind(".//a[@href]") if (words := link.text_content().split())]
-    if not links or any(len(words) < _LEAST_LINK_WORDS or words[-1].endswith(".") for words in links):
+    if not links or not all(map(_is_headline, links)):
         return False
     return _letters(element.text_content()) <= sum(_letters("".join(words)) for words in links)
+
+
+def _is_headline(words: list[str]) -> bool:
+    return len(words) >= _LEAST_LINK_WORDS and not words[-1].endswith(".")
+
+
+def _fills_its_line(link: Any) -> bool:
+    before, after = link.getprevious(), link.getnext()
+    ahead = link.getparent().text if before is None else before.tail
+    is_bare = not _letters(ahead or "") and not (link.tail or "").strip()
+    return is_bare and all(one is None or one.tag == "br" for one in (before, after))
 
 
 def _letters(text: str) -> int:

@@ -19,6 +19,10 @@ _MARK = re.compile(
     "|(?:block|field)-content|clock|calendar|fecha|parution",
     re.IGNORECASE,
 )
+_BAR = re.compile("top[-_]?(?:bar|menu|head|nav)|header[-_]top|masthead|(?:today|current)s?[-_]?date", re.IGNORECASE)
+# The library reads the day first. Sites in these languages may mean either: "en-US" is also WordPress's default.
+_MONTH_FIRST = ("en", "en-us")
+_EITHER_WAY = re.compile(r"(?<![\d/])0?(1[0-2]|[1-9])/(?!0?\1/)0?(?:1[0-2]|[1-9])/\d{2,4}")
 _TELLING = re.compile("image|description|title|keywords", re.IGNORECASE)
 _BOXES = ("div", "p", "span", "li", "ul", "h2", "h3", "h4")
 _OWN_TAGS = ("title", "h1", "time", "abbr", "small", "footer")
@@ -41,10 +45,11 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
     if len(details) == 1 and (moment := believed(moment_of(details.pop()[:MAX_LINE]))):
         return moment
     page = tree.makeelement("html")
+    may_be_american = tree.get("lang", "").lower() in _MONTH_FIRST
     for tag, attributes, text in _marked(tree):
         try:
             page.append(tree.makeelement(tag, attributes))
-            page[-1].text = text
+            page[-1].text = _EITHER_WAY.sub("", text) if may_be_american else text
         except ValueError:  # parsers take names and characters that no element can be made of
             continue
     return parse_moment(extract_metadata(page, address, dict(DATE_OPTIONS)).date or "")
@@ -52,7 +57,10 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
 
 def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:
     """Tag, attributes and text of what may hold the page's own day."""
+    of_today = {inner for bar in _bars(tree) for inner in bar.iter("*") if inner.tag not in ("meta", "script")}
     for element in tree.iter("*"):
+        if element in of_today:
+            continue
         tag, attributes = element.tag, {name: value for name, value in element.items() if name.isalpha()}
         called = " ".join(attributes.get(name, "") for name in ("id", "class", "itemprop", "name", "property"))
         if tag == "meta" and not _TELLING.search(called):
@@ -64,6 +72,13 @@ def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:
         elif tag in _BOXES and _MARK.search(called) and len(line := _line(element)) <= 2 * MAX_LINE:
             yield tag, {"class": "date", "title": attributes.get("title", "")}, line
         yield from (("data", {"value": value}, "") for value in element.values() if _STAMPED.match(value))
+
+
+def _bars(tree: Any) -> Iterator[Any]:
+    """The site's own boxes above the article, where today's date stands."""
+    for box in tree.xpath("(//h1)[1]/preceding::*[not(ancestor::article or ancestor::main)]"):
+        if box.tag == "header" or _BAR.search(f"{box.get('id', '')} {box.get('class', '')}"):
+            yield box
 
 
 def day_at_headline(tree: Any) -> Moment | None:

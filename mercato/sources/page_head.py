@@ -27,6 +27,8 @@ _OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
 _SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publisher")
 _TITLES = ("//title", "//meta[@property='og:title']/@content", "//h1")
 _LONGEST_NAME, _LONGEST_TITLE = 200, 1_000
+_SECTIONS = re.compile(r"(?: (?:[-–—|·»]|::)(?: [^\s|·»–—:-]\S*){1,3})+")
+_LEAST_SPACES = 3  # in a headline; a shorter `h1` may be a section or a club
 _AROUND_JSON = "/* \t\r\n"
 # What tells an article in its address: three words or more, or a number longer than a year.
 _MARKS = re.compile(r"(?<![a-z])[a-z]+(?:-[a-z]+){2,}|\d{5,}")
@@ -64,7 +66,7 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     title = _without_site(_clean(found.title), _site_name(_clean(found.sitename), found.hostname))
     published = _published(tree, own)
     return PageHead(
-        title=_without_site(title, outlet),
+        title=_as_shown(_without_site(title, outlet), tree),
         author=_authors(own, nodes) or _clean(found.author),
         address=_clean(found.url),
         outlet=outlet,
@@ -106,6 +108,14 @@ def _without_site(title: str | None, site: str | None) -> str | None:
     if not title or not site:
         return title
     return re.sub(rf" (?:[-–—|·»]|::) {re.escape(site)}$", "", title, flags=re.IGNORECASE)
+
+
+def _as_shown(title: str | None, tree: Any) -> str | None:
+    """The headline, where the title only hangs sections on it: "Sport" behind a bar would be read as a source."""
+    headline = _clean(tree.xpath("string(//h1)")[:_LONGEST_TITLE]) or ""
+    if not title or headline.count(" ") < _LEAST_SPACES or not title.startswith(headline):
+        return title
+    return headline if _SECTIONS.fullmatch(title, len(headline)) else title
 
 
 def _outlet(tree: Any, own: list[_Node], nodes: list[_Node], host: str | None) -> str | None:

@@ -3,6 +3,7 @@
 import pytest
 
 from mercato.sources.html import document_from_html
+from mercato.sources.plain import document_from_text
 from tests.sources.test_html import MORE, PROSE, built, linked
 
 
@@ -71,3 +72,34 @@ def test_joomlas_details_date_the_page(line: str) -> None:
     assert under(details) == "2025-06-10"
     assert under(details.replace("published", "birth-date")) == "None"
     assert under(details + details.replace("10", "11")) == "None"
+
+
+def dated(line: str, bar: str = "", language: str = "en") -> str:
+    article = (
+        f'<article><h1>Milan want Perin</h1>{line}<div class="entry-content"><p>{PROSE} {MORE}</p></div></article>'
+    )
+    page = f'<html lang="{language}"><body>{bar}<main>{article}</main></body></html>'
+    return str(document_from_html(page.encode(), key="/saved.html").published)
+
+
+@pytest.mark.parametrize("bar", ['<div class="topbar-date">{}</div>', '<header><span class="date">{}</span></header>'])
+@pytest.mark.parametrize("line", ['<span class="posted-on">June 10, 2025</span>', "<p>By Ann Lee | 10 June 2025</p>"])
+def test_todays_date_in_the_sites_bar_is_not_the_articles(bar: str, line: str) -> None:
+    assert dated(line, bar.format("Monday, July 7, 2025")) == "2025-06-10"
+
+
+@pytest.mark.parametrize(
+    ("language", "written", "day"),
+    [("en-US", "06/10/2025", "None"), ("en-US", "06/06/2025", "2025-06-06"), ("it", "10/06/2025", "2025-06-10")],
+)
+def test_a_day_with_slashes_is_not_guessed_where_the_month_may_stand_first(
+    language: str, written: str, day: str
+) -> None:
+    assert dated(f'<span class="posted-on">{written}</span>', language=language) == day
+
+
+@pytest.mark.parametrize("above", ["Home\nNews\nFootball\nTransfers\nFixtures\nVideo", "7 July 2025\nHome\nNews\nShop"])
+def test_a_copied_page_is_dated_below_its_menu(above: str) -> None:
+    text = f"{above}\n\nMilan want Mattia Perin\n\nBy Ann Lee\n\n10 June 2025\n\n{PROSE}\n\n{MORE}"
+    document = document_from_text(text, key="copied")
+    assert (str(document.published), document.author) == ("2025-06-10", "Ann Lee")

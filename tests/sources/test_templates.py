@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from mercato.sources.html import document_from_html
+from mercato.sources.plain import document_from_text
 from tests.sources.test_blocks import MORE, PROSE
 from tests.sources.test_html import parts
 
@@ -147,3 +148,65 @@ def test_a_text_widget_is_read_among_paragraphs_only() -> None:
 )
 def test_a_name_in_a_sentence_stays_whatever_its_class(words: str, form: str) -> None:
     assert told(f"<p>{NEWS.replace(words, form.format(words))}</p>") == [("paragraph", NEWS)]
+
+
+def around(
+    top: str = "", text: str = f"<p>{PROSE} {MORE}</p><p>{MORE} {PROSE}</p>", below: str = "", head: str = ""
+) -> list[tuple[str, str]]:
+    """The blocks on Varenga of a page whose text has a box of its own, with something above and below it."""
+    article = f'<article><h1>A keeper</h1>{top}<div class="entry-content">{text}</div></article>'
+    page = f"<html><head>{head}</head><body><main>{article}{below}</main></body></html>"
+    return [part for part in parts(document_from_html(page.encode(), key="test")) if "Varenga" in part[1]]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<p class="standfirst">{}</p>',
+        '<p>By Ann Lee</p><h2 class="td-post-sub-title">{}</h2>',
+        '<div class="article__chapo"><p>{}</p></div>',
+    ],
+)
+def test_a_standfirst_above_the_box_of_the_text_is_read(form: str) -> None:
+    assert around(form.format(NEWS)) == [("standfirst", NEWS)]
+
+
+def test_an_unmarked_one_is_told_by_the_pages_description() -> None:
+    assert around(f"<p>{NEWS}</p>", head=f'<meta name="description" content="{NEWS}">') == [("standfirst", NEWS)]
+
+
+@pytest.mark.parametrize("form", ['<div class="lead"><img><p>{}</p></div>', '<p class="leaderboard">{}</p>'])
+def test_a_picture_or_an_advert_there_is_none(form: str) -> None:
+    assert ("standfirst", NEWS) not in around(form.format(NEWS))
+
+
+def test_a_standfirst_that_the_text_repeats_is_there_once() -> None:
+    assert len(around(f'<p class="lead">{NEWS}</p>', f"<p>{NEWS} {PROSE}</p><p>{MORE} {PROSE}</p>")) == 1
+
+
+def test_a_news_flash_does_not_go_on_into_the_teasers_below_it() -> None:
+    teaser = f'<section><article><h3><a href="/varenga">A deal in Rome</a></h3><p>{NEWS}</p></article></section>'
+    assert around(text=f"<p>{PROSE}</p>", below=teaser) == []
+
+
+def test_a_link_on_a_line_of_its_own_is_another_story() -> None:
+    link = f'<a href="/varenga">{NEWS[:-1]}</a>'
+    assert told(f'<p><b>More on Roma</b><br>{link}<br><a href="/b">Lazio look for a keeper</a></p>') == []
+    assert told(f"<p>{PROSE}<br>{link}, a paper writes.</p>")
+
+
+def test_a_caption_copied_with_its_label_is_no_paragraph() -> None:
+    for between in (" ", "\n", "\n\n"):
+        document = document_from_text(f"A keeper\n\nImage caption,{between}{NEWS}\n\n{PROSE}", key="test")
+        assert [kind for kind, words in parts(document) if "Varenga" in words] == ["caption"]
+
+
+@pytest.mark.parametrize(
+    ("behind", "kept"),
+    [(" | Football | Sport", False), (" - AS.com", False), (" - but Juve will not let him go", True)],
+)
+def test_sections_behind_the_headline_are_no_part_of_the_title(behind: str, kept: bool) -> None:
+    headline = "Milan want Mattia Perin"
+    head = f'<head><meta property="og:title" content="{headline}{behind}"></head>'
+    page = f"<html>{head}<body><article><h1>{headline}</h1><p>{PROSE} {MORE}</p></article></body></html>"
+    assert document_from_html(page.encode(), key="test").title == headline + behind * kept

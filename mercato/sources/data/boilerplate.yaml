@@ -29,6 +29,8 @@
 #   date_joiners small words between day, month and year
 #   pages        words before the number of an article's further page, in its address ("/seite-2")
 #   captions     what templates call a caption in its class, other than by HTML's own word
+#   standfirsts  what they call the lines under a headline
+#   caption_labels  words that stand before a caption in a text that was copied from a page
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
 also_outlets: ["Bild:"]
 platforms: [Twitter, X.com, on X, su X, en X, auf X, sur X, no X, op X, Facebook, Instagram, TikTok, WhatsApp, Telegram, YouTube, Threads, Bluesky, Google, Twitch, social media]
@@ -38,6 +40,8 @@ ordinals: [st, nd, rd, th, er, º]
 date_joiners: [de, of]
 pages: [page, comment-page, pagina, seite]
 captions: [cutline, didascalia, bildunterschrift, bildtext, pie-de-foto, pie-foto, piefoto, legende, legenda, bijschrift, onderschrift, spip_doc_titre, spip_doc_descriptif]
+standfirsts: [standfirst, subtitle, sub-title, subhead, subheading, subheadline, sub-headline, subline, lead, lede, dek, deck, excerpt, summary, intro, sommario, sottotitolo, catenaccio, entradilla, subtitulo, bajada, vorspann, dachtext, chapo, chapeau, linha-fina]
+caption_labels: ["Image caption,", "Media caption,", "Figure caption,", "Pie de foto,", "Légende image,", "Legenda da foto,"]
 agencies:
   - Getty Images
   - Getty
@@ -76,6 +80,7 @@ languages:
       - Read more
       - Read also
       - Read next
+      - Go deeper
       - Also read
       - More on this
       - See also
@@ -152,7 +157,7 @@ languages:
     walls: [for subscribers only, only available to subscribers, exclusive to subscribers, subscriber-only article, subscribe to continue reading, subscribe to read, subscribe to unlock, already a subscriber]
     notices: [undergoing maintenance, under maintenance, down for maintenance, scheduled maintenance, maintenance mode, request is being verified, checking your browser, verify you are human, verifying you are human, are not a robot, enable JavaScript and cookies, we and our partners, we value your privacy, error establishing a database connection, page not found]
     bylines: [By, Written by, Words by, Story by]
-    photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Image caption,", "Pictures:", "Photos:"]
+    photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Pictures:", "Photos:"]
     date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
     weekdays: [Monday, Tuesday, Wednesday, Thursday, Friday, Saturday, Sunday, Mon, Tue, Tues, Wed, Thu, Thur, Thurs, Fri, Sat, Sun]
     towns: [London, Manchester, Liverpool, Birmingham, Leeds, Newcastle, Nottingham, Sheffield, Glasgow, Edinburgh, Cardiff, Belfast, Dublin, Milan, Rome, Turin, Naples, Munich, Lisbon, Istanbul, Riyadh, New York]
