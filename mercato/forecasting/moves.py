@@ -119,13 +119,14 @@ _SHOWN = 12
 _FOR_SUMMER = range(4, 11)  # months; what is signed in spring is for the summer
 _NOBODY = frozenset({
     "", "without club", "unknown", "retired", "career break", "ban", "disqualification", "vereinslos",
-    "released", "free agent", "unattached",
+    "released", "free agent", "unattached", "-", "–", "—", "?", "n/a", "tbd", "tbc",
 })  # fmt: skip
 _KINDS = {
     "free transfer": MoveKind.FREE, "loan transfer": MoveKind.LOAN, "end of loan": MoveKind.LOAN_END,
     "transfer": MoveKind.PERMANENT, "": MoveKind.UNKNOWN, "extension": MoveKind.RENEWAL,
 }  # fmt: skip
 _AGE = re.compile(r"([0-9]{1,2})(?:\.[0-9]*)?")
+_GROUPED = re.compile(r"[1-9][0-9]{0,2}([.,' \u00a0])[0-9]{3}(?:\1[0-9]{3})*")  # by thousands, as spreadsheets write
 _CENT = 0.01
 _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
@@ -330,7 +331,7 @@ def _kind(where: str, cell: str) -> MoveKind:
 
 def _fee(where: str, cell: str) -> float | None:
     try:
-        fee = float(cell or "nan")
+        fee = float(re.sub(r"\D", "", cell) if _GROUPED.fullmatch(cell) else cell or "nan")
     except ValueError:
         fee = -1.0
     if fee < 0 or 0 < fee < _CENT or math.isinf(fee):

@@ -103,8 +103,9 @@ def _import_people(path: Path, content: bytes, store: RegisterStore, licence: st
     source = _source(path, content, "people", store, licence)
     known = _known(shipped.people, store.people(but=source.number))
     clubs = _known(shipped.clubs, store.clubs())
-    rows = PeopleRows(shipped, ClubMatcher(clubs.values()).named)
-    work: _Import[Person] = _Import(source, rows, PeopleMatcher(known.values(), store.apart()), known, person_conflicts)
+    rows = PeopleRows(shipped, known.values(), clubs, ClubMatcher(clubs.values()).named)
+    conflicts = partial(person_conflicts, clubs=clubs)
+    work: _Import[Person] = _Import(source, rows, PeopleMatcher(known.values(), store.apart()), known, conflicts)
     namesakes = _namesakes(store.people_with_made_ids(source.number), known.values())
     return work.run(Sheet(path, content, rows.columns), store, step, store.person, namesakes)
 

@@ -25,6 +25,7 @@ _LONE_LETTERS = {
     "ı": "i", "ð": "d", "Ð": "d", "þ": "t", "Þ": "t", "ə": "e", "Ə": "e", "ħ": "h", "Ħ": "h", "ŋ": "n",
 }  # fmt: skip
 _UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "Ø": "Oe"})
+_DIGRAPHS = str.maketrans({"đ": "dj", "å": "aa", "Đ": "Dj", "Å": "Aa"})
 _DOUBLE_LETTERS = str.maketrans({"ß": "ss", "æ": "ae", "œ": "oe", "þ": "th", "Æ": "Ae", "Œ": "Oe", "Þ": "Th"})
 
 
@@ -69,11 +70,12 @@ def fold_name(name: str) -> bytes:
 
 
 def spellings(name: str) -> tuple[str, ...]:
-    """A name, and as it is typed in plain letters where that is not just dropping marks: Mueller, Gross, Gronbaek."""
+    """A name, and as it is typed in plain letters where that is not just dropping marks: Mueller, Gross, Djuric."""
     if name.isascii():
         return (name,)
     doubled = name.translate(_DOUBLE_LETTERS)
-    return tuple(dict.fromkeys((name, doubled, doubled.translate(_UMLAUTS))))
+    typed = (doubled, doubled.translate(_DIGRAPHS))
+    return tuple(dict.fromkeys((name, *typed, *(one.translate(_UMLAUTS) for one in typed))))
 
 
 @contextmanager

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Protocol, TypeVar
 
@@ -106,8 +106,11 @@ def _same_person(known: Person, other: Person) -> bool:
         return False
     if len(known.born) == 10 == len(other.born):
         return known.born == other.born
-    if not known.shipped or _numbered_apart(known, other):
+    if _numbered_apart(known, other):
         return False
+    if not known.shipped:  # long lists are full of namesakes
+        is_team_mate = bool(other.club_id) and (known.club_id, known.role) == (other.club_id, other.role)
+        return is_team_mate and " " in other.name and not (known.born and other.born)
     if other.born and known.born:
         return not births_differ(known.born, other.born) and bool({*known.nationality} & {*other.nationality})
     return " " in other.name and known.role == other.role and _same_life(known, other)
@@ -241,7 +244,7 @@ def merge_clubs(known: Club, other: Club) -> Club:
     )
 
 
-def person_conflicts(known: Person, other: Person) -> Iterator[tuple[str, str, str]]:
+def person_conflicts(known: Person, other: Person, clubs: Mapping[str, Club]) -> Iterator[tuple[str, str, str]]:
     """What the two records say of one person that can't both be right: field, known value, the other's value."""
     if births_differ(known.born, other.born):
         yield "born", known.born, other.born
@@ -251,6 +254,9 @@ def person_conflicts(known: Person, other: Person) -> Iterator[tuple[str, str, s
         yield "gender", known.gender, other.gender
     if known.tm_id and other.tm_id and known.tm_id != other.tm_id:
         yield "tm_id", known.tm_id, other.tm_id
+    present = [id_ for id_ in (known.club_id, *(one.club_id for one in known.spells if not one.end)) if id_ in clubs]
+    if present and not other.club_as_of and other.club_id in clubs and other.club_id not in present:
+        yield "club", clubs[present[0]].name, f"{clubs[other.club_id].name} (add club_as_of, and the later one counts)"
 
 
 def club_conflicts(known: Club, other: Club) -> Iterator[tuple[str, str, str]]:

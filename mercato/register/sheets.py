@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -18,7 +18,7 @@ from mercato.register.checks import valid_day, window_faults
 from mercato.register.delimited import Delimited, Fault, refuse_workbook
 from mercato.register.index import fold_name
 from mercato.register.matching import name_key
-from mercato.register.records import Club, Person, Window, WindowKind
+from mercato.register.records import WOMENS_SIDE, Club, Person, Window, WindowKind
 from mercato.register.register import Register
 
 R_co = TypeVar("R_co", Person, Club, covariant=True)
@@ -39,6 +39,7 @@ _CLUB_COLUMNS = frozenset(
         "nicknames", "codes",
     }
 )  # fmt: skip
+_OF_NO_CLUB = frozenset({"born", "birth_year", "age", "club"})  # a list of players may well have country and league
 _DAY_COLUMNS = frozenset({"born", "club_as_of", "opens", "closes"})
 _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
 _LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
@@ -63,6 +64,8 @@ def kind_of(path: Path, content: bytes) -> str:
     if header >= _WINDOW_COLUMNS:
         return "windows"
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
+    if "name" in header and header & _OF_NO_CLUB:
+        return "people"
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(
             f"{path}: the first line does not tell whether these are people or clubs. It has "
@@ -178,9 +181,13 @@ class PeopleRows:
 
     columns = _PEOPLE_COLUMNS
 
-    def __init__(self, shipped: Register, club_named: Callable[[str], str | None]) -> None:
+    def __init__(
+        self, shipped: Register, people: Iterable[Person], clubs: Mapping[str, Club], named: Callable[[str], str | None]
+    ) -> None:
+        """`people` and `clubs` are those known so far; `named` gives the id of the only club of a name."""
         self._words = _Words(shipped)
-        self._club_named = club_named
+        self._women = {(name_key(one.name), one.born) for one in people if one.gender == "w" and one.born}
+        self._clubs, self._club_named = clubs, named
         self.unknown_values = self._words.unknown
 
     def record(self, line: int, row: tables.Row) -> Person | Fault:
@@ -200,6 +207,13 @@ class PeopleRows:
         number = _whole(get("tm_id", "")) or _transfermarkt(get("id", "")) or _transfermarkt(get("other_ids", ""))
         nations = (words("country", nation, "nationality") for nation in tables.split(get("nationality")))
         _check_spells(get("spells"))
+        club = get("club_id") or self._club(get("club", ""))
+        role, gender = words("role", get("role", "")), words("gender", get("gender", ""))
+        is_player = role in ("", "player")
+        if not gender and ((name_key(_as_spoken(name)), born) in self._women or (is_player and self._is_womens(club))):
+            gender = "w"
+        if gender == "w" and is_player and not get("club_id") and club and not self._is_womens(club):
+            club = self._club_named(WOMENS_SIDE.format(self._clubs[club].name)) or club
         return {
             **row,
             "id": get("id") or _made_id(name, born[:4]),
@@ -209,12 +223,15 @@ class PeopleRows:
             "born_country": words("country", get("born_country", "")),
             "nationality": "|".join(nation for nation in nations if nation),
             "position": words("position", get("position", "")),
-            "role": words("role", get("role", "")),
-            "gender": words("gender", get("gender", "")),
-            "club_id": get("club_id") or self._club(get("club", "")),
+            "role": role,
+            "gender": gender,
+            "club_id": club,
             "club_as_of": _day(get("club_as_of", ""), "club_as_of", to_come=True),
             "tm_id": number,
         }
+
+    def _is_womens(self, club_id: str) -> bool:
+        return club_id in self._clubs and self._clubs[club_id].gender == "w"
 
     def _club(self, name: str) -> str:
         """The id of the only club of that name; a name of none, or of several, is counted."""

@@ -6,6 +6,7 @@ a document settles its own blocks only, and a rebuild gives the same.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -14,6 +15,7 @@ from itertools import combinations, permutations
 from mercato.model.folding import fold
 from mercato.rumours.names import PLAIN, name_words, word_rows
 
+_TYPED = re.compile("(?<=d)j|(?<=a)a|(?<=[aou])e")  # the second letter of đ, å, ä, ö, ø and ü
 _GIVEN = word_rows("given_names.txt")
 _FAMILIAR = frozenset(pair for row in _GIVEN for pair in combinations(row, 2))
 
@@ -161,8 +163,13 @@ def _join_variants(groups: _Groups, mentions: Sequence[Mention]) -> None:
 
 
 def _is_slip(one: Sequence[str], other: Sequence[str]) -> bool:
-    """Whether two full names differ by a letter at most, in the given name or in the surname."""
+    """Whether two full names differ by a letter at most, in the given name or in the surname.
+
+    Two letters that are typed for one with a mark make no difference: Djordje Djurdjevic is Đorđe Đurđević.
+    """
     given, last = (one[0], other[0]), (one[-1], other[-1])
+    if all(_TYPED.sub("", a) == _TYPED.sub("", b) for a, b in (given, last)):
+        return True
     return (given[0] == given[1] and within_edits(*last)) or (last[0] == last[1] and within_edits(*given))
 
 

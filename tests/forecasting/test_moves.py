@@ -171,3 +171,16 @@ def test_a_day_fits_its_window_by_the_calendar_that_is_given(tmp_path):
         read_moves(path)
     wide = SimpleNamespace(reach=lambda _: (date(2021, 3, 1), date(2022, 1, 31)))
     assert [move.window for move in read_moves(path, calendar=wide)] == ["2021-summer"]
+
+
+@pytest.mark.parametrize(
+    ("fee", "euros"), [("500.000", 5e5), ("4.500.000", 4.5e6), ("750,000", 7.5e5), ("500.5", 500.5)]
+)
+def test_a_fee_may_be_grouped_by_thousands(tmp_path: Path, fee: str, euros: float) -> None:
+    (move,) = read_moves(written(tmp_path, f"player;to;season;fee\nAnn;Bexley;2021;{fee}\n"))
+    assert move.fee_eur == euros
+
+
+def test_a_dash_is_no_club(tmp_path: Path) -> None:
+    (move,) = read_moves(written(tmp_path, "player,from,to,season\nAnn,Bexley,-,2021\n"))
+    assert move.to is None

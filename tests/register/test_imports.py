@@ -367,3 +367,39 @@ def test_a_surname_before_a_comma_goes_behind(store, place, write) -> None:
     report, register = read(store, write("people.csv", "id,name,date_of_birth", *rows), place)
     assert (report.merged, report.added) == (1, 3)
     assert [register.people[id_].name for id_ in "bcd"] == ["Zzyzx van Qwertz", "Yxcv Asdf, Jr.", "Hjkl Uiop Jr."]
+
+
+def test_a_list_of_women_without_genders_doubles_nobody(store, place, write, shipped) -> None:
+    (known,) = shipped.people_called("Lauren James")
+    rows = (f"Lauren James,{known.born},Chelsea", "Zelda Qwertz,2003-04-05,Arsenal Women")
+    report, register = read(store, write("women.csv", "name,date_of_birth,club", *rows), place)
+    assert (report.merged, report.added, report.conflicts) == (1, 1, ())
+    assert [one.gender for one in register.people_called("Zelda Qwertz")] == ["w"]
+
+
+@pytest.mark.parametrize("header", ["Name,Club,League,Country,Age", "Name,Club,League,Country,Position"])
+def test_players_with_country_and_league_are_no_clubs(store, write, header: str) -> None:
+    assert import_file(write("squad.csv", header, "Zzyzx Qwertz,Millwall,GB2,England,"), store).kind == "people"
+
+
+def test_another_club_without_a_day_is_a_conflict(store, place, write) -> None:
+    import_file(write("summer.csv", "name,date_of_birth,club", "Zzyzx Qwertz,2001-05-06,Millwall"), store)
+    report = import_file(write("winter.csv", "name,date_of_birth,club", "Zzyzx Qwertz,2001-05-06,Leeds United"), store)
+    (conflict,) = report.conflicts
+    assert (conflict.field, conflict.known) == ("club", "Millwall")
+    assert conflict.theirs.startswith("Leeds United (add club_as_of")
+
+
+@pytest.mark.parametrize(("club", "people"), [("Millwall", 1), ("Leeds United", 2)])
+def test_a_row_without_a_birth_is_the_team_mate_of_another_list(store, place, write, club: str, people: int) -> None:
+    import_file(write("squad.csv", "name,date_of_birth,club", "Zzyzx Qwertz,2001-05-06,Millwall"), store)
+    _, register = read(store, write("scouted.csv", "name,club", f"Zzyzx Qwertz,{club}"), place)
+    assert len(register.people_called("Zzyzx Qwertz")) == people
+
+
+@pytest.mark.parametrize(
+    ("name", "typed"), [("Zoran Đurđić", "Zoran Djurdjic"), ("Zyx Bjørnsgård", "Zyx Bjoernsgaard")]
+)
+def test_a_name_is_found_as_it_is_typed(store, place, write, name: str, typed: str) -> None:
+    _, register = read(store, write("people.csv", "name,birth_year", f"{name},2001"), place)
+    assert [one.name for one in register.people_called(typed)] == [name]

@@ -48,7 +48,7 @@ def clubs(shipped: Register) -> dict[str, Club]:
 
 @pytest.fixture(scope="module")
 def people(shipped: Register) -> dict[str, Person]:
-    return {person.id: person for person in _records("people.csv", PeopleRows(shipped, lambda name: None))}
+    return {person.id: person for person in _records("people.csv", PeopleRows(shipped, (), {}, lambda name: None))}
 
 
 def test_clubs_have_the_country_and_numbers_of_the_list(shipped: Register, clubs: dict[str, Club]) -> None:
@@ -68,7 +68,7 @@ def test_people_have_the_birth_and_nation_of_the_list(shipped: Register, people:
     wrong = {
         ("people", person.id, field): (person.name, ours, theirs)
         for person in known
-        for field, ours, theirs in person_conflicts(person, people[person.id])
+        for field, ours, theirs in person_conflicts(person, people[person.id], {})
         if field in CHECKED
     }
     assert len(known) > 1_000

@@ -10,6 +10,8 @@ from mercato.rumours.store import RumourStore
 from tests.rumours.made import book, move, say, tables
 
 ONE = [
+    ("Đorđe Đurđević", "Djordje Djurdjevic"),
+    ("Mads Bjørnsgård", "Mads Bjoernsgaard"),
     ("Ollie Harkin", "Oliver Harkin"),
     ("Ollie Harkin", "Olly Harkin", "Oliver Harkin", "O Harkin"),
     ("Ihor Zabrov", "Igor Zabrov"),
