@@ -21,7 +21,7 @@ from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable, descri
 from mercato.model import Claim, Document, claims_to_row
 from mercato.model.languages import is_foreign
 from mercato.sources import Declared
-from mercato.sources.jsonl import CutLine, body_of, document_from_row, field, with_whole_id
+from mercato.sources.jsonl import CutLine, body_of, document_from_row, field, unread_date, with_whole_id
 from mercato.sources.skips import Reason
 from mercato.sources.worker import Parse, here
 
@@ -30,20 +30,24 @@ _ID = re.compile(rb'\s*\{\s*"id"\s*:\s*("(?:[^"\\]|\\["\\/bfnrt])*"|-?[0-9]+)')
 
 
 class Trouble(StrEnum):
-    """Why a line gave no claims although it might have held some."""
+    """Why a line gave no claims, or may lack some."""
 
     NOT_JSON = "not a JSON object"
     TOO_LONG = "too long"
     NO_ID = "no id"
     NO_TEXT = "no text"
     OTHER_LANGUAGE = "in a language that is not read"
+    NO_DATE = "with a date that can't be read"
     SKIPPED = "not readable as a text"
     READER_FAILED = "the reader failed"
 
     @property
     def is_failure(self) -> bool:
-        """Whether something is wrong with the line or with us; an empty or a foreign text is nobody's fault."""
-        return self not in (Trouble.NO_TEXT, Trouble.OTHER_LANGUAGE)
+        """Whether something is wrong with the line or with us; an empty or a foreign text is nobody's fault.
+
+        One without a date is still answered.
+        """
+        return self not in (Trouble.NO_TEXT, Trouble.OTHER_LANGUAGE, Trouble.NO_DATE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,6 +80,7 @@ class _Text(NamedTuple):
     number: int
     id: str | int
     document: Document
+    written_date: str
 
 
 def confident(claims: Sequence[Claim], threshold: float) -> list[Claim]:
@@ -116,7 +121,7 @@ def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
     if not body_of(row)[0]:
         return _answered(number, row["id"], [], Trouble.NO_TEXT)
     try:
-        return _Text(number, row["id"], row_document(row, options))
+        return _Text(number, row["id"], row_document(row, options), unread_date(row))
     except _LeftToParentError:
         raise
     except Exception as fault:
@@ -130,6 +135,9 @@ def _reading(text: _Text, read: Read, threshold: float) -> Reading:
         return _failed(text.number, text.id, read)
     if not read and is_foreign(text.document.language):
         return _answered(text.number, text.id, [], Trouble.OTHER_LANGUAGE, str(text.document.language))
+    if text.written_date and text.document.published is None:
+        advice = f"{text.written_date[:40]!r}; read without one. Write it as 2025-06-09"
+        return _answered(text.number, text.id, confident(read, threshold), Trouble.NO_DATE, advice)
     return _answered(text.number, text.id, confident(read, threshold))
 
 

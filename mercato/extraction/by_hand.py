@@ -125,6 +125,10 @@ def stated(said: Statement, claim: Claim | None, document: Document, register: R
         claim = step(claim)
     _check_whole(claim)
     if said.certainty:
+        if (said.certainty is Certainty.DENIED) is not (claim.stage is Stage.DENIED):
+            raise Misused(
+                "A denial is a stage: set it, or another in its place, with --stage; strike a false price or contract."
+            )
         return _set(claim, _R.HEDGE, certainty=said.certainty, confidence=None)
     certainty = held(claim.certainty, claim.kind, claim.stage, cited=bool(claim.attribution.sources))
     return replace(claim, certainty=certainty if said.stage or said.kind else claim.certainty, confidence=None)

@@ -25,6 +25,7 @@ class Ingested:
 
     `not_kept` is what it came with this time, by field, where the ledger has it with something else from before.
     `seen_later`: it was to count as seen on its date, but the ledger saw the article later, and that stands.
+    `read_otherwise`: the same reader has found other claims this time; `claims` are those that the ledger keeps.
     """
 
     document: Document
@@ -32,6 +33,7 @@ class Ingested:
     appended: Appended
     not_kept: dict[str, str] = field(default_factory=dict)
     seen_later: bool = False
+    read_otherwise: bool = False
 
     @property
     def is_left(self) -> bool:
@@ -58,6 +60,7 @@ class Report:
     undated: int = 0
     not_corrected: int = 0
     seen_later: int = 0
+    read_otherwise: int = 0
     other_languages: Counter[str] = field(default_factory=Counter)
     skipped: Counter[str] = field(default_factory=Counter)
     unusable: list[str] = field(default_factory=list)
@@ -80,6 +83,7 @@ class Report:
                 self.undated += event.document.published is None
                 self.not_corrected += bool(event.not_kept)
                 self.seen_later += event.seen_later
+                self.read_otherwise += event.read_otherwise
                 if event.is_left:
                     self.other_languages[str(event.document.language)] += 1
                 self.claims += len(event.claims)
@@ -214,10 +218,16 @@ def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) ->
         return skip
     kept = document if appended.document_new else shelf.ledger.document(document.id).document
     not_kept = _not_kept(document, kept)
-    if not_kept or appended.amended:  # by another date or language it may read otherwise than it is stored
+    found = _stories(claims)
+    if appended.amended or not appended.document_new:  # it may read otherwise than it is stored
         claims = [stored.claim for stored in shelf.ledger.claims_of(document.id)]
+    read_otherwise = not (not_kept or appended.amended) and found != _stories(claims)
     is_first = appended.document_new and appended.version == 1
-    return Ingested(kept, claims, appended, not_kept, not is_first and shelf.seen_later(document))
+    return Ingested(kept, claims, appended, not_kept, not is_first and shelf.seen_later(document), read_otherwise)
+
+
+def _stories(claims: list[Claim]) -> set[tuple[object, ...]]:
+    return {(claim.kind, claim.person.name, claim.goal and claim.goal.name, claim.stage) for claim in claims}
 
 
 def _not_kept(given: Document, kept: Document) -> dict[str, str]:

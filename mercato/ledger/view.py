@@ -97,8 +97,15 @@ class LedgerView:
         return self.claims_in([int(str(number))], ClaimFilter(versions="all"))
 
     def is_superseded(self, stored: StoredClaim) -> bool:
-        """Whether a claim no longer counts, as its text was amended or read again; its id finds it for ever."""
-        return stored.claim not in (one.claim for one in self.claims_of(stored.source.id))
+        """Whether a claim no longer counts: its text was changed, amended or read again. Its id still finds it."""
+        counting = (one.claim for one in self.claims_of(stored.source.id))
+        return self.later_text(stored) is not None or stored.claim not in counting
+
+    def later_text(self, stored: StoredClaim) -> StoredDocument | None:
+        """The text that the article of a claim has now, where that is another."""
+        return next(
+            (one for one in self.documents(stored.source.key, "latest") if one.document.id != stored.source.id), None
+        )
 
     def claims_in(self, numbers: Sequence[int], asked: ClaimFilter) -> list[StoredClaim]:
         """The claims asked for in the documents of some numbers, newest publication first, whatever the limit."""

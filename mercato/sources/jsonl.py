@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import datetime
 import json
 import math
@@ -12,7 +13,7 @@ from urllib.parse import urlsplit
 
 import msgspec
 
-from mercato.errors import DocumentSkipped
+from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import Document, document_id
 from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address, host_of, original_of
@@ -69,12 +70,15 @@ def looks_like_records(line: bytes) -> bool:
     return isinstance(fields, dict)
 
 
-def bounded_lines(stream: IO[bytes], limit: int, first: bytes | None = None) -> Iterator[bytes]:
+def bounded_lines(stream: IO[bytes], name: str, limit: int, first: bytes | None = None) -> Iterator[bytes]:
     """The lines of a stream, none held beyond `limit` bytes: a longer one comes as a CutLine, its rest is dropped.
 
-    `first` is a line that was taken from the stream already.
+    `first` is a line that was taken from the stream already. Raises SourceUnusable, under `name`, for UTF-16.
     """
     line = first or stream.readline(limit + 1)
+    if line.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        advice = "Save it as UTF-8; in PowerShell, write it with Out-File -Encoding utf8 and not with >."
+        raise SourceUnusable(f"{name}: is in UTF-16, which JSON Lines never are. {advice}")
     while line:
         if len(line) <= limit or line.endswith(b"\n"):
             yield line
@@ -93,7 +97,7 @@ def read_lines(
     `limit` is the greatest length of one line in bytes; `first` is a line that was taken from the stream already. Only
     one line is held at a time.
     """
-    for number, line in enumerate(bounded_lines(stream, limit, first), 1):
+    for number, line in enumerate(bounded_lines(stream, name, limit, first), 1):
         where = f"{name}:{number}"
         if isinstance(line, CutLine):
             yield skipped(where, Reason.TOO_LARGE, f"The line is longer than {limit:,} bytes")

@@ -208,3 +208,23 @@ def test_claims_of_one_language(capsys: pytest.CaptureFixture[str]) -> None:
     assert {"field": "cost", "value": "no amount named", "words": ["a costo zero"]} in row["in_english"]
     assert main(["claims", "--language", "tlh"]) == 2
     assert "it" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("command", ["explain", "show"])
+def test_a_claim_of_an_article_that_has_changed_says_so(
+    command: str, filled: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    main([command, "bbbb3333"])
+    assert "no longer counts" not in capsys.readouterr().err
+    with Ledger.open(filled) as ledger:
+        ledger.append(later := document("We were wrong.", key="b"), [], seen_at=at("2025-07-03T00:00"))
+    main([command, "bbbb3333"])
+    assert f"the article has changed since. See mercato show {later.id}" in capsys.readouterr().err
+
+
+def test_the_table_tells_a_question_from_a_report(filled: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    with Ledger.open(filled) as ledger:
+        asked = document(key="c", published=day("2025-08-01"))
+        ledger.append(asked, [claim(asked, certainty=Certainty.ASKED)])
+    main(["claims"])
+    assert "interest, asked" in lines(capsys)[1]

@@ -311,3 +311,9 @@ def test_a_row_of_news_please_is_answered_under_its_address(tmp_path: Path) -> N
     """It has no id, and its text under another name."""
     row = {"url": "https://news.example/a?utm_source=x", "text": None, "maintext": "A to B."}
     assert [(r["id"], len(r["claims"])) for r in rows(run(lines_file(tmp_path, row)))] == [(row["url"], 1)]
+
+
+def test_a_date_that_is_none_is_told_of_and_the_line_answered(tmp_path: Path) -> None:
+    result = run(lines_file(tmp_path, {"id": "a", "text": "Perin to Milan.", "date": "05/12/2026", "language": "en"}))
+    assert (result.exit_code, len(rows(result)[0]["claims"])) == (0, 1)
+    assert "with a date that can't be read: id a: '05/12/2026'" in result.stderr

@@ -249,3 +249,25 @@ def test_rows_that_take_the_place_of_another_files_are_counted(
         (tmp_path / f"{month}.jsonl").write_text(json.dumps({"id": 1, "text": words}))
         main(["read", str(tmp_path / f"{month}.jsonl"), "--json"])
         assert ("1 with the id, path or address of an earlier text" in capsys.readouterr().err) == (month == "july")
+
+
+def test_a_second_reading_that_is_not_kept_is_not_shown_as_if_it_were(
+    article: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with monkeypatch.context() as first:
+        first.setattr(WordReader, "read", lambda *_: [])
+        main(["read", article])
+    capsys.readouterr()
+    main(["read", article])
+    out, err = capsys.readouterr()
+    assert "no claim found" in out
+    assert "1 read otherwise than before" in err
+
+
+def test_json_lines_in_utf16_are_refused_once_with_the_remedy(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    path = tmp_path / "texts.jsonl"
+    path.write_text('{"id": "a", "text": "Milan would take Mattia Perin."}\n', encoding="utf-16")
+    assert main(["read", str(path)]) == 1
+    assert capsys.readouterr().err.count("Save it as UTF-8") == 1

@@ -263,3 +263,40 @@ def test_add_ons_may_be_in_the_unit_of_the_fee_before_them() -> None:
     )
     (claim,) = ModelReader(Model([claims(row)]), "tester", load_register(user=False)).read(text)
     assert [one.low for one in claim.terms.amounts] == [1.5e6]
+
+
+@pytest.mark.parametrize(
+    ("words", "window"), [("in the summer", "2025-summer"), ("in the summer of 2024", "2024-summer")]
+)
+def test_a_model_that_lives_in_an_earlier_year_dates_nothing(words: str, window: str) -> None:
+    row = bare(window={"value": "2024-summer", "words": words}, stage={"value": "interest", "words": "want to sign"})
+    (claim, *_), _ = reading(Model([claims(row)]), f"Napoli want to sign Alejandro Garnacho {words}.")
+    assert claim.when is not None
+    assert claim.when.window == window
+
+
+def test_an_exit_needs_no_club() -> None:
+    row = bare(kind="exit", to=None, stage={"value": "interest", "words": "is wanted"}) | {"from": None}
+    (claim,), _ = reading(Model([claims(row)]), "Alejandro Garnacho is wanted by several Saudi clubs.")
+    assert (claim.kind, claim.from_) == ("exit", None)
+
+
+def test_bare_names_and_quoted_numbers_are_borne_with_and_other_bare_values_counted() -> None:
+    told = {"low": "40000000", "currency": "GBP", "words": "£40m"}
+    row = bare(fee=told, deal="permanent", sources=["Sky Italia"]) | {"from": "Manchester United"}
+    (claim, *_), reader = reading(Model([claims(row)]))
+    assert (claim.fee and claim.fee.low, claim.from_ and claim.from_.name) == (40e6, "Manchester United")
+    assert (claim.attribution.sources, dict(reader.tally.dropped)) == (("Sky Sport Italia",), {"deal": 1})
+
+
+def test_stages_without_words_are_asked_for_again() -> None:
+    found, reader = reading(Model([claims(bare(stage="bid")), claims(bare())]))
+    assert (found[0].stage, reader.tally.broken) == ("bid", 1)
+
+
+def test_a_signing_holds_against_the_refusal_before_it() -> None:
+    rows = (
+        bare(stage={"value": stage, "words": words}) for stage, words in (("rejected", "refused"), ("done", "signed"))
+    )
+    (claim,), _ = reading(Model([claims(*rows)]), OFFER + "It was refused. Today they have signed him.")
+    assert claim.stage == "done"

@@ -84,6 +84,7 @@ def test_a_post_goes_with_its_words(bid, values):
         ({"clear": ("person",)}, "can't be cleared"),
         ({"kind": "contract", "words": "until"}, "needs --until"),
         ({"fee": "much"}, "no sum"),
+        ({"certainty": "denied"}, "--stage"),
         ({"until": "June"}, "2027-06"),
         ({"window": "summer", "words": "season"}, "no window"),
         ({"person": " "}, "no word"),

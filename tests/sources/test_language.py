@@ -98,7 +98,12 @@ def test_names_make_no_other_language(code: str, text: str) -> None:
 
 @pytest.mark.parametrize(
     ("code", "text"),
-    [("it", "Milan, fatta per Modric"), ("de", "BVB holt Jobe Bellingham"), ("fr", "Le PSG veut Zabarnyi")],
+    [
+        ("it", "Milan, fatta per Modric"),
+        ("de", "BVB holt Jobe Bellingham"),
+        ("fr", "Le PSG veut Zabarnyi"),
+        ("es", "El Betis ficha a Joshua Zirkzee"),
+    ],
 )
 def test_a_headline_is_told_by_its_few_small_words(code: str, text: str) -> None:
     assert find_language(text) == code

@@ -90,6 +90,8 @@ def _rows_at(text: str, start: int) -> list[Mapping[str, Any]]:
     rows = _rows(told)
     if any(told) and not any(isinstance(row.get("person"), dict) for row in rows):
         raise BrokenAnswer("its values come without their words")
+    if any(_is_bare(row.get("stage")) for row in rows) and not any(isinstance(row.get("stage"), dict) for row in rows):
+        raise BrokenAnswer("its stages come without their words")
     return rows
 
 
@@ -146,7 +148,8 @@ class AnswerReader:
             del found["from"]
         clubs = {part: club[0] for part, club in found.items() if club}
         goal = clubs.get(CLUBS_OF[kind][0])
-        if goal is None and kind is not ClaimKind.PRICE:
+        needs_none = kind is ClaimKind.PRICE or (kind is ClaimKind.EXIT and not row.get("from"))
+        if goal is None and not needs_none:
             raise _Unfounded("club")
         words = {"person": person, "trigger": stage, "stage": stage, **found}
         return Claim(
@@ -170,6 +173,8 @@ class AnswerReader:
     def _fee(self, claim: Claim, row: Mapping[str, Any]) -> Claim:
         """The lower end must stand in the words; add-ons or a total may be told further on."""
         told = row.get("fee")
+        if _is_bare(told):
+            raise _Unfounded("fee")
         if claim.kind is ClaimKind.CONTRACT or not isinstance(told, Mapping):
             return claim
         if not (low := _number(told.get("low")) or _number(told.get("high"))):  # "up to £60m" has no lower end
@@ -247,7 +252,7 @@ class AnswerReader:
     def _sources(self, claim: Claim, row: Mapping[str, Any]) -> Claim:
         """The chain as the rules would write it, a journalist and his outlet as one link; and so how it is held."""
         found = []
-        for told in _rows(row.get("sources")):
+        for told in sources if isinstance(sources := row.get("sources"), list) else ():
             with self._or_dropped():
                 found.append(self._named(told, "source", _near(claim), self.names.source))
         chain = tuple(self.names.trace.attribution.chains.of([one[0] for one in found if one]))
@@ -271,6 +276,8 @@ class AnswerReader:
         self, told: object, what: str, near: int | None, settle: Callable[[str, Span], _T | None]
     ) -> tuple[_T, Span] | None:
         """What a value stands for, with its words; None where none is given."""
+        if _is_bare(told):
+            raise _Unfounded(what)
         if not isinstance(told, Mapping) or told.get("value") in (None, ""):
             return None
         words = self.names.placer.place(told.get("words"), near)
@@ -281,7 +288,8 @@ class AnswerReader:
     def _named(
         self, told: object, what: str, near: int | None, settle: Callable[[str, Span], _T | None]
     ) -> tuple[_T, Span] | None:
-        """Who a name stands for, with its words; None where none is given."""
+        """Who a name stands for, with its words; None where none is given. A bare name is its own words."""
+        told = {"name": told, "words": told} if isinstance(told, str) else told
         if not isinstance(told, Mapping) or not (name := " ".join(str(told.get("name") or "").split())):
             return None
         words = self.names.placer.place(told.get("words"), near) or self.names.place(name)
@@ -315,8 +323,16 @@ def _rows(told: object) -> list[Mapping[str, Any]]:
     return [row for row in told if isinstance(row, Mapping)] if isinstance(told, list) else []
 
 
+def _is_bare(told: object) -> bool:
+    """Whether a value comes without its words, as from a server that does not hold its model to the schema."""
+    return bool(told) and isinstance(told, str | int | float)
+
+
 def _number(told: object) -> float:
     """Zero for what is no number of ours: JSON has integers beyond any float."""
+    if isinstance(told, str):
+        with suppress(ValueError):
+            told = float(told)
     return float(told) if isinstance(told, int | float) and 0 < told < _VAST else 0.0
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from threading import Condition
 from typing import Any, Protocol
 
@@ -24,7 +25,7 @@ from mercato.extraction.mentions.capitals import as_written
 from mercato.extraction.posts import with_posts
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.returns import with_returns
-from mercato.model import Claim, ClaimKind, Document, ReaderVersion
+from mercato.model import Claim, ClaimKind, Document, ReaderVersion, Stage
 from mercato.register import Register
 
 PART_CHARACTERS = 8_000
@@ -154,7 +155,13 @@ class ModelReader:
             found += answer.read(rows)
         claims = with_returns(with_clubs(merged(found)), document, trace.language, trace.sentences)
         claims = with_posts(claims, document, trace.language, trace.sentences)
-        return with_windows(claims, document, trace.language, trace.sentences, trace.seasons)
+        dated = partial(
+            with_windows, document=document, language=trace.language, read=trace.sentences, seasons=trace.seasons
+        )
+        by_rules = dated([replace(claim, when=None) for claim in claims])
+        return [
+            ruled if _is_misdated(claim, ruled) else claim for claim, ruled in zip(dated(claims), by_rules, strict=True)
+        ]
 
     def _answers(self, document: Document, part: Offsets, sentences: Sequence[Offsets]) -> Iterator[_Answer]:
         """Those about a part; where it is too much for the model, those about each half of it."""
@@ -213,6 +220,16 @@ class ModelReader:
             with self._turn:
                 self._under_way -= 1
                 self._turn.notify_all()
+
+
+def _is_misdated(claim: Claim, ruled: Claim) -> bool:
+    """Whether the model puts a step into an earlier year than the rules do by the same words: it lives in its own."""
+    told, read = claim.when, ruled.when
+    if not (told and read and told.window and read.window and told.span and read.span) or claim.stage is Stage.DONE:
+        return False
+    (year, _, season), (ruled_year, _, ruled_season) = told.window.partition("-"), read.window.partition("-")
+    is_same_words = told.span.start < read.span.end and read.span.start < told.span.end
+    return is_same_words and season == ruled_season and year < ruled_year and year not in told.span.text
 
 
 def _halves(document: Document, part: Offsets, sentences: Sequence[Offsets], reply: Reply) -> tuple[Offsets, Offsets]:

@@ -202,7 +202,7 @@ def claims(
 def claim(claim_id: Part, desk: AtDesk, as_of: AsOf) -> Response:
     """One claim with its words, by its id or the beginning of it.
 
-    `superseded` is true where it no longer counts, as its text was amended or read again.
+    `superseded` is true where it no longer counts, as its text was changed, amended or read again.
     """
     with desk.book(as_of) as book:
         stored = book.view.claim_alone(claim_id)

@@ -12,7 +12,7 @@ from mercato.errors import Misused
 from mercato.interfaces.cli.book_options import AS_PUBLISHED, catch_up, open_book
 from mercato.interfaces.cli.options import WholeNumber, day, json_option, language, ledger_option, moment
 from mercato.interfaces.cli.output import print_json, print_table, say
-from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, form, money
+from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, form, hedge, money
 from mercato.model import ClaimKind, Stage
 
 if TYPE_CHECKING:
@@ -30,7 +30,11 @@ COLUMNS = ("id", "published", "kind", "person", "clubs", "stage", "terms", "outl
     "--person", metavar="NAME", help="Whole words of the name (perin), or an id (Q1234). Accents don't matter."
 )
 @click.option("--club", metavar="NAME", help="A club in any role, by any of its names (PSG), its id, or whole words.")
-@click.option("--outlet", metavar="NAME", help="An outlet or journalist, as publisher or as cited: a name or a domain.")
+@click.option(
+    "--outlet",
+    metavar="NAME",
+    help="An outlet or journalist, as publisher or as cited, not in a byline: a name or a domain.",
+)
 @click.option("--stage", "stages", multiple=True, type=click.Choice([s.value for s in Stage]), help="May be repeated.")
 @click.option(
     "--kind", "kinds", multiple=True, type=click.Choice([k.value for k in ClaimKind]), help="May be repeated."
@@ -91,7 +95,7 @@ def _row(stored: StoredClaim) -> tuple[object, ...]:
         claim.kind.value,
         claim.person.name,
         clubs(claim),
-        claim.stage.value if claim.stage else "",
+        ", ".join(word for word in (claim.stage, hedge(claim), "on a condition" if claim.condition else "") if word),
         ", ".join(term for term in terms if term),
         stored.source.outlet,
         cited(claim),

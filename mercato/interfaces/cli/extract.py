@@ -81,7 +81,8 @@ def extract(
 
     FILE is a text, an HTML page or JSON Lines ("id" and "text" on each line; "date", "url", "outlet", "language" and
     "title" where known); URL the address of a page; "-" is standard input. JSON Lines give one line
-    {"id": ..., "claims": [...]} for each line. So does CSV with such columns for each row, with --json.
+    {"id": ..., "claims": [...]} for each line (on standard input: with --jsonl). So does CSV with such columns for
+    each row, with --json.
     """
     from mercato.sources.dates import check_date
 
@@ -130,7 +131,7 @@ def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
     output = sys.stdout.buffer
     sys.stdout.flush()  # what went there as text comes first
     with _open(name) as stream, progress(name, prints_meanwhile=True) as step:
-        lines = bounded_lines(stream, max_bytes())
+        lines = bounded_lines(stream, name, max_bytes())
         for reading in read_lines(lines, reader, options.lines, pace_for(name, reader, options.workers)):
             if reading.row is not None:
                 output.write(reading.row + b"\n")
@@ -217,7 +218,9 @@ def _opened(name: str, options: Options) -> Iterator[Document | DocumentSkipped 
     declared = Declared(date=options.lines.date, language=options.lines.language)
     try:
         for opened in open_source(name, declared, parse=parse_apart):
-            yield opened.document if isinstance(opened, DateUnreadable) else opened  # nothing is kept here
+            if isinstance(opened, DateUnreadable):  # nothing is kept here, so it is read all the same
+                say(f"mercato extract: {opened}")
+            yield opened.document if isinstance(opened, DateUnreadable) else opened
     except SourceUnusable as unusable:
         yield unusable
 

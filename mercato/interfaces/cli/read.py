@@ -134,6 +134,11 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
             f"  {report.not_corrected:,} read before with another date, outlet or language: the ledger keeps the old "
             "ones. Only a changed text is stored anew"
         )
+    if report.read_otherwise:
+        yield (
+            f"  {report.read_otherwise:,} read otherwise than before by the same reader (another threshold, "
+            "register or answer): the ledger keeps the first reading. Amend it, or read into a new ledger (--ledger)"
+        )
     if report.seen_later:
         yield (
             f"  {report.seen_later:,} seen after their date already, and --as-published does not undo that: "

@@ -82,7 +82,9 @@ def find(ledger: Ledger, what: str) -> Found:
 
 def say_if_superseded(ledger: Ledger, claims: list[StoredClaim]) -> None:
     """Says where claims of one reading no longer count."""
-    if claims and ledger.is_superseded(claims[0]):
+    if claims and (later := ledger.later_text(claims[0])):
+        say(f"This claim no longer counts: the article has changed since. See mercato show {later.document.id}")
+    elif claims and ledger.is_superseded(claims[0]):
         say(f"This claim no longer counts: its text was amended or read again. See mercato show {claims[0].source.id}")
 
 

@@ -19,6 +19,7 @@ from mercato.model import (
     Money,
     MoneyKind,
     Spell,
+    Stage,
     Timing,
     Wage,
     claim_to_schema,
@@ -95,12 +96,18 @@ def headline(claim: Claim) -> str:
         money(claim.fee) if claim.fee else "",
         f"until {claim.until}" if claim.until else "",
         _spell(claim.spell) if claim.spell and claim.kind is ClaimKind.SPELL else "",
-        claim.certainty.value if claim.certainty in (Certainty.SPECULATED, Certainty.ASKED) else "",
+        hedge(claim),
         f"condition: {claim.condition.text}" if claim.condition else "",
         f"quoted: {voices(claim)}" if voices(claim) else "",
         f"source: {cited(claim)}" if cited(claim) else "",
     ]
     return " · ".join(part for part in parts if part)
+
+
+def hedge(claim: Claim) -> str:
+    """Its certainty, where that is less than a report and the stage does not say so."""
+    is_plain = claim.certainty in (Certainty.FACT, Certainty.REPORTED) or claim.stage is Stage.DENIED
+    return "" if is_plain else claim.certainty.value
 
 
 def money(amount: Money) -> str:

@@ -4,6 +4,7 @@
 # Elsewhere they need company: Dutch "want" opens a clause, Spanish "su" and German "quer" go with a noun or a verb.
 lone:
   en: [want]
+  es: [ficha a, ata a]
   it: [su]
   pt: [quer]
 # Behind a given name these are part of the name, and tell nothing. Not so "do": "Gerson do Flamengo".
