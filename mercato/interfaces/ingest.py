@@ -177,7 +177,7 @@ def _checked(item: Opened) -> Opened:
 
 
 def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -> Generator[Event]:
-    held = (_with_kept_date(_unless_walled_off(item, shelf.ledger), shelf.ledger) for item in items)
+    held = (_with_kept_date(item, shelf.ledger) for item in items)
     try:
         with closing(read_ahead(reader, held, pace)) as done:
             for item, read in done:
@@ -187,17 +187,6 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
                 yield event
     except SourceUnusable as unusable:
         yield unusable
-
-
-def _unless_walled_off(item: Opened, ledger: Ledger) -> Opened:
-    """A paywall that has gone up since would be the article's last text, and take back what that said."""
-    from mercato.sources.skips import Reason, skipped
-    from mercato.sources.walls import ends_in_wall, is_walled_off
-
-    if not isinstance(item, Document) or not ends_in_wall(item):
-        return item
-    is_walled = any(is_walled_off(item, last.document) for last in ledger.documents(item.key, "latest"))
-    return skipped(item.key, Reason.WALLED) if is_walled else item
 
 
 def _with_kept_date(item: Opened, ledger: Ledger) -> Opened:
@@ -210,7 +199,10 @@ def _with_kept_date(item: Opened, ledger: Ledger) -> Opened:
 
 def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) -> Ingested | DocumentSkipped:
     """Store a document with its claims."""
+    from mercato.sources.walls import check_not_walled_off
+
     try:
+        check_not_walled_off(document, (last.document for last in shelf.ledger.documents(document.key, "latest")))
         claims = claims_of(read)
         version = getattr(reader, "version", None)
         appended = shelf.append(document, claims, version if isinstance(version, ReaderVersion) else None)

@@ -56,12 +56,14 @@ class Listing:
     """What one look at a source gave: its entries in its order, and further lists that it names.
 
     `pause` is the time in seconds that the source asks to be left alone for, 0 where it asks for nothing.
+    `left_out` counts the items of a feed that have no address of their own: none, or that of another.
     """
 
     entries: tuple[Entry, ...]
     more: tuple[str, ...] = ()
     title: str | None = None
     pause: float = 0.0
+    left_out: int = 0
 
 
 def entry_address(link: str | None, base: str) -> str | None:

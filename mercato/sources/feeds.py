@@ -11,7 +11,7 @@ from mercato.errors import described
 from mercato.model import Moment
 from mercato.sources.canonical import is_search_service, target_of
 from mercato.sources.dates import parse_moment
-from mercato.sources.entries import Entry, Listing, entry_address, once
+from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, once
 from mercato.sources.skips import Reason, skipped
 
 _TAG = re.compile(r"<[^<>]{0,2000}>")
@@ -46,11 +46,12 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
         raise skipped(address, Reason.BROKEN_FEED)
     head = parsed.feed
     language = _text(head.get("language"))
-    entries = (_entry(one, address, language, whole) for one in parsed.entries)
+    entries = once(filter(None, (_entry(one, address, language, whole) for one in parsed.entries)))
     return Listing(
-        entries=once(entry for entry in entries if entry),
+        entries=entries,
         title=plain(head.get("title")),
         pause=_pause(head.get("ttl")),
+        left_out=len(parsed.entries) - len(entries) if len(entries) < MAX_ENTRIES else 0,
     )
 
 

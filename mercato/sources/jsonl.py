@@ -35,7 +35,7 @@ FIELDS = {
     "source": ("domain", "source"),
     "language": ("language", "lang"),
     "author": ("author", "authors"),
-    "fetched": ("fetched", "date_download", "crawled"),
+    "fetched": ("fetched", "date_download", "crawled", "timestamp"),
 }
 """What collections call the fields of a row. `source` is the outlet where no other is given."""
 _PAGES = ("html", "raw_html")

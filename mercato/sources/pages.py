@@ -13,7 +13,8 @@ from mercato.sources.skips import Reason, skipped
 # A headline has more words than an entry of a menu, and an article's address says more than a section's.
 _LEAST_WORDS, _LEAST_LETTERS = 4, 20
 _ARTICLE_NUMBER = re.compile(r"\d{4}")
-_NO_ARTICLES = ("nav", "footer", "aside", "form")
+# A form with the page's headline or its articles in it is the whole page, as ASP.NET writes it.
+_MARGINS = "//nav | //footer | //aside | //form[not(.//h1 or .//main or .//article)]"
 _MAX_LINKS = 300
 
 
@@ -31,16 +32,16 @@ def read_section(data: bytes, address: str, under: str = "") -> Listing:
     except (etree.LxmlError, ValueError) as error:
         raise skipped(address, Reason.BROKEN_PAGE, str(error)) from error
     base = _base(tree, address)
-    site = _site(address)
+    site, margins = _site(address), set(tree.xpath(_MARGINS))
     entries: list[Entry] = []
     for link in tree.iter("a"):
-        entry = _entry(link, base, site, under)
+        entry = _entry(link, base, site, under, margins)
         if entry:
             entries.append(entry)
     return Listing(once(entries, _MAX_LINKS), title=tree.findtext(".//title"))
 
 
-def _entry(link: Any, base: str, site: str, under: str) -> Entry | None:
+def _entry(link: Any, base: str, site: str, under: str, margins: set[Any]) -> Entry | None:
     words = " ".join("".join(link.itertext()).split()) or " ".join((link.get("title") or "").split())
     if len(words) < _LEAST_LETTERS or words.count(" ") < _LEAST_WORDS - 1:
         return None
@@ -50,7 +51,7 @@ def _entry(link: Any, base: str, site: str, under: str) -> Entry | None:
     path = urlsplit(address).path
     if not path.startswith(under) or not is_article(path):
         return None
-    if any(parent.tag in _NO_ARTICLES for parent in link.iterancestors()):
+    if any(parent in margins for parent in link.iterancestors()):
         return None
     return Entry(address, title=words[:400])
 

@@ -13,6 +13,8 @@ from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, 
 from mercato.sources.skips import Reason, skipped
 
 _MAX_MORE = 500
+_ADDRESS = re.compile(rb"<loc>[^<&]*&[^<]*")
+_BARE_AMPERSAND = re.compile(rb"&(?!#?\w{1,10};)")
 _NUMBER = re.compile(r"\d{1,18}")
 _YEAR = re.compile(r"(?<!\d)20[0-3]\d(?:\d\d){0,2}(?!\d)")
 # As WordPress and its plugins name the sitemaps of tags, categories and authors, which change with every post.
@@ -27,6 +29,8 @@ def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
 
     if data.startswith(b"\x1f\x8b"):
         data = _unpacked(data, address, limit)
+    # At the first bare ampersand the parser gives up all entities, those of the later addresses too.
+    data = _ADDRESS.sub(lambda address: _BARE_AMPERSAND.sub(b"&amp;", address[0]), data)
     parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False, huge_tree=False, recover=True)
     try:
         root = etree.fromstring(data, parser)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from urllib.parse import unquote, urlsplit
 
 from mercato.model import BlockKind, Document
 from mercato.model.documents import ELLIPSIS_MARKS
 from mercato.model.folding import fold
 from mercato.sources.cues import cues
+from mercato.sources.skips import Reason, skipped
 
 # Characters that a wall spends on its notice and its offers; behind a longer one the article goes on.
 _MAX_WALL = 1_000
@@ -37,6 +39,15 @@ def is_notice(document: Document, address: str, title: str | None = None) -> boo
 def ends_in_wall(document: Document) -> bool:
     """Whether a text says near its end that it is for those who pay: no other can be walled off."""
     return cues().wall.search(document.text[-_MAX_WALL:]) is not None
+
+
+def check_not_walled_off(document: Document, earlier: Iterable[Document]) -> None:
+    """Raise DocumentSkipped where a paywall has gone up since: as the article's last text it would take all back.
+
+    `earlier` is looked at only for a text that ends in a wall.
+    """
+    if ends_in_wall(document) and any(is_walled_off(document, one) for one in earlier):
+        raise skipped(document.key, Reason.WALLED)
 
 
 def is_walled_off(document: Document, earlier: Document) -> bool:

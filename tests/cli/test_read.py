@@ -271,3 +271,14 @@ def test_json_lines_in_utf16_are_refused_once_with_the_remedy(
     path.write_text('{"id": "a", "text": "Milan would take Mattia Perin."}\n', encoding="utf-16")
     assert main(["read", str(path)]) == 1
     assert capsys.readouterr().err.count("Save it as UTF-8") == 1
+
+
+def test_a_paywall_takes_back_nothing_of_an_earlier_line_of_the_same_file(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    texts = (ARTICLE, ARTICLE.replace("Rain is forecast.", "This article is for subscribers only."))
+    (path := tmp_path / "crawls.jsonl").write_text(
+        "".join(json.dumps({"id": "a", "text": one}) + "\n" for one in texts)
+    )
+    main(["read", str(path)])
+    assert "skipped 1: has gone behind a paywall" in capsys.readouterr().err

@@ -53,3 +53,19 @@ def test_sorting_shows_its_progress_and_tells_how_much_is_to_import(tmp_path: Pa
         import_results(results(tmp_path, [2, 1]), ledger, progress)
     assert progress.call_args_list == [call("rows sorted", None), call("rows imported", 3)]
     assert sorting.call_count == importing.call_count == 3
+
+
+def imported(folder: Path, *rows: dict[str, str]) -> str:
+    run_job([put(folder, "rows.jsonl", jsonl([*rows]))], str(folder / "out"), here, word_tools())
+    return str(mercato("archive", "import", folder / "out", home=folder).stderr)
+
+
+def test_a_later_crawl_of_a_paywall_takes_nothing_back(tmp_path: Path) -> None:
+    whole = {"id": "a", "text": f"{CLAIM}\n\nJuventus have yet to answer.", "fetched": "2025-06-01"}
+    walled = {"id": "a", "text": f"{CLAIM}\n\nThis article is for subscribers only.", "fetched": "2025-06-02"}
+    assert "skipped 1: has gone behind a paywall" in imported(tmp_path, whole, walled)
+
+
+def test_rows_that_become_todays_news_are_counted(tmp_path: Path) -> None:
+    rows = {"id": "a", "text": CLAIM}, {"id": "b", "text": CLAIM, "timestamp": "2019-04-25T12:57:54Z"}
+    assert "1 without a date" in imported(tmp_path, *rows)

@@ -398,3 +398,17 @@ def test_a_section_gives_its_own_feed_and_an_article_the_sites(path: str, named:
     }
     ask, _ = site({HOME + one: (200, data) for one, data in pages.items()})
     assert find_source(HOME + path, ask, LIMIT).source.address == HOME + taken
+
+
+def test_a_bare_ampersand_in_a_sitemap_spoils_no_address() -> None:
+    urls = "".join(f"<url><loc>https://desk.example/a?cat=3{one}</loc></url>" for one in ("&id=1", "&amp;id=2"))
+    listing = read_sitemap(f"<urlset>{urls}</urlset>".encode(), "https://desk.example/sitemap.xml", 10_000)
+    assert [entry.address.rpartition("&")[2] for entry in listing.entries] == ["id=1", "id=2"]
+
+
+@pytest.mark.parametrize(("heading", "count"), [("<h1>Transfers</h1>", 1), ("", 0)])
+def test_a_form_around_the_whole_page_hides_no_article(heading: str, count: int) -> None:
+    page = (
+        f'<html><body><form>{heading}<a href="/milan-want-a-keeper">Milan want a second keeper</a></form></body></html>'
+    )
+    assert len(read_section(page.encode(), "https://desk.example/news").entries) == count

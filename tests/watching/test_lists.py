@@ -156,6 +156,8 @@ def test_the_commands_end_to_end(user: Path, capsys: pytest.CaptureFixture[str])
         assert main(["watch", "--once", "--json", "--list", str(listed)]) == 0
         again = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
         assert [event["event"] for event in again] == ["unchanged"]
+        assert main(["watch", "--once", "--list", str(listed), "--ledger", str(user / "second.sqlite")]) == 0
+        assert "the last watch read into" in capsys.readouterr().err
     assert main(["sources", "health", "--json", "--list", str(listed)]) == 0
     (row,) = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert (row["items"], row["read"], row["share_read"], row["failures"]) == (count, count, 1.0, 0)

@@ -367,3 +367,39 @@ def test_an_article_that_goes_live_after_its_feed_names_it_is_read(world: World,
     world.sites[A] = live
     world.run(seconds=HOUR)
     assert keys(world) == [A, B]
+
+
+OTHER = "https://other.example/feed"
+WHOLE = f"<description>{'Milan want Mattia Perin of Juventus, the paper reports. ' * 3}</description></item>".encode()
+
+
+def test_a_source_whose_options_are_corrected_is_taken_anew(world: World) -> None:
+    world.run(Source(FEED, under="/soccer"), once=True)
+    assert keys(world) == []
+    world.run(Source(FEED, under="/football"), once=True)
+    assert keys(world) == [A, B]
+
+
+@pytest.mark.parametrize("whole", [FEED, OTHER], ids=["the same source", "another"])
+def test_a_closed_article_is_read_from_the_source_that_gives_it_whole(world: World, whole: str) -> None:
+    world.sites[A] = Site(status=401)
+    world.sites[FEED] = world.sites[OTHER] = Site(rss((A, "Perin to Milan")).replace(b"</item>", WHOLE))
+    world.run(once=True)
+    assert keys(world) == []
+    world.run(Source(whole, full_text=True), once=True)
+    assert keys(world) == [A]
+
+
+def test_an_article_that_waits_takes_its_date_from_a_second_source(world: World) -> None:
+    world.sites[FEED], world.sites[A] = Site(rss((A, "Perin to Milan"))), Site(status=503)
+    world.run(once=True)
+    world.sites[OTHER] = Site(rss((A, "Perin to Milan", "Mon, 09 Jun 2025 09:13:00 GMT")))
+    world.sites[A] = Site(page("Perin to Milan"))
+    world.run(Source(FEED), Source(OTHER), seconds=HOUR)
+    assert [str(document.published) for document in world.documents] == ["2025-06-09T09:13:00Z"]
+
+
+def test_items_without_an_address_of_their_own_are_counted(world: World) -> None:
+    world.sites[FEED] = Site(rss((f"{A}#post-1", "Perin to Milan"), (f"{A}#post-2", "Perin stays"), ("", "Soon")))
+    world.run(once=True)
+    assert world.events[0].detail == "1 listed, 2 more without an address of their own"

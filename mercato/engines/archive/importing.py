@@ -20,6 +20,7 @@ from mercato.engines.archive.storage import FAULTS, list_shards, open_shard, unu
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.model import ReaderVersion, document_id
 from mercato.sources.dates import as_crawled, check_published
+from mercato.sources.walls import check_not_walled_off
 
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
@@ -39,6 +40,7 @@ class Imported:
     claims_new: int = 0
     further_versions: int = 0
     seen_later: int = 0
+    undated: int = 0
     skipped: Counter[str] = field(default_factory=Counter)
 
 
@@ -110,6 +112,7 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
             document = replace(document, fetched=None)
         document = as_crawled(document)
         check_published(document)
+        check_not_walled_off(document, (last.document for last in ledger.documents(document.key, "latest")))
         reader = ReaderVersion(row["reader"], row["reader_version"])
         # Results tell of a reading in the past: importing them once more is no wish to return to it.
         appended = ledger.append(document, claims, seen_at=document.fetched, reader=reader, go_back=False)
@@ -123,5 +126,6 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
         report.claims += len(claims)
         report.claims_new += appended.claims_new
         report.further_versions += appended.document_new and appended.version > 1
+        report.undated += not (document.published or document.fetched)
         if document.fetched and not appended.document_new:
             report.seen_later += ledger.document(document.id).seen_at > document.fetched

@@ -76,6 +76,7 @@ class SourceLooks:
         new = self._state.take_listing(due, listing.entries, self._now(), policy, source.full_text, asked, kept)
         old = sum(policy.is_old(entry, self._now()) for entry in listing.entries)
         listed = f"{len(listing.entries)} listed" + (f", {old} of them too old to be read" if old else "")
+        listed += f", {listing.left_out} more without an address of their own" if listing.left_out else ""
         self._say(EventKind.POLLED, due, new, listed)
         return self._follow(source, due, listing)
 

@@ -35,3 +35,10 @@ JOIN listed own ON own.address = g.address AND own.source = g.source
 JOIN listed was ON was.address = other.address AND was.source = g.source
 LEFT JOIN alias a ON a.item = other.address
 WHERE g.address = ? ORDER BY 2 DESC, was.at DESC LIMIT 5"""
+
+# For a source whose options have changed: it is asked as if for the first time, and what was never read is new.
+ANEW = """
+UPDATE source SET etag = NULL, last_modified = NULL, digest = NULL, ended = NULL, next_at = min(next_at, :now)
+WHERE owner = :source;
+DELETE FROM item WHERE source = :source AND readings = 0 AND state != 'due'
+"""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+import msgspec
+
 from mercato.sources.entries import Entry
 from mercato.sources.fetch import Known
 
@@ -60,3 +62,16 @@ class Health:
     def share_read(self) -> float | None:
         """The share of the listed articles that were read; None where none was listed."""
         return self.read / self.items if self.items else None
+
+
+def packed(entry: Entry, with_body: bool) -> bytes:
+    """An entry as the state keeps it."""
+    fields = msgspec.to_builtins(entry)
+    if not with_body:
+        fields["body"] = None
+    return msgspec.json.encode({name: value for name, value in fields.items() if value is not None})
+
+
+def unpacked(address: str, kept: bytes | None) -> Entry:
+    """The entry that was `packed`; its address alone where none is kept."""
+    return msgspec.json.decode(kept, type=Entry) if kept else Entry(address)

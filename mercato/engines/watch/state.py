@@ -9,11 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import apsw
-import msgspec
 
 from mercato.engines.watch import queries
 from mercato.engines.watch.policy import Policy
-from mercato.engines.watch.records import DueItem, DueSource, Health
+from mercato.engines.watch.records import DueItem, DueSource, Health, packed, unpacked
 from mercato.engines.watch.tables import ADDED, APPLICATION_ID, SCHEMA, VERSION
 from mercato.errors import LedgerError
 from mercato.sources.canonical import host_of
@@ -60,6 +59,20 @@ class WatchState:
             self._db.execute("UPDATE source SET active = 1 WHERE owner IN (SELECT address FROM source WHERE active)")
             self._db.execute(ADDED)
             self._db.execute("DELETE FROM rest WHERE until <= ?", (now,))
+
+    def go_by(self, name: str, value: str) -> str | None:
+        """Note a setting of this run; what it was before, where that was another."""
+        with self._transaction():
+            self._db.execute(ADDED)
+            before: str | None = self._value("SELECT value FROM setting WHERE name = ?", (name,))
+            self._db.execute("INSERT OR REPLACE INTO setting VALUES (?, ?)", (name, value))
+        return None if before == value else before
+
+    def take_options(self, address: str, options: str, now: float) -> None:
+        """Note how a source is read; where that has changed, what it lists is taken anew."""
+        with self._transaction():
+            if self.go_by(address, options) is not None:
+                self._db.execute(queries.ANEW, {"source": address, "now": now})
 
     def shorten_back_off(self, wait: float) -> None:
         """Have sources that fail asked again `wait` seconds after their last try, at the latest."""
@@ -187,10 +200,22 @@ class WatchState:
         self._db.execute("UPDATE item SET listed_at = ? WHERE address = ?", (now, address))
         if not self._db.changes():
             return self._add_item(source.owner, address, entry, now, policy, bodies)
-        # Another source that lists a known article brings nothing; the same one with another stamp says it changed.
-        if before in (None, entry.stamp) or policy.is_old(entry, now):
+        # The same source with another stamp says that it changed; another one counts only for what is still unread.
+        if before == entry.stamp or policy.is_old(entry, now):
             return False
+        if before is None:
+            if not self._lacks(address, entry, bodies):
+                return False
+            self._db.execute("UPDATE item SET source = ? WHERE address = ?", (source.owner, address))
         return self._change_item(address, entry, now, policy, bodies)
+
+    def _lacks(self, address: str, entry: Entry, bodies: bool) -> bool:
+        """Whether an unread article can do with an entry's text, or waits without the date that this has."""
+        for state, kept in self._rows("SELECT state, entry FROM item WHERE address = ? AND NOT readings", (address,)):
+            known = unpacked(address, kept)
+            has_date = state == "due" and entry.published is not None and known.published is None
+            return not known.body and (has_date or (bodies and bool(entry.body)))
+        return False
 
     def _add_item(self, owner: str, address: str, entry: Entry, now: float, policy: Policy, bodies: bool) -> bool:
         old = policy.is_old(entry, now)
@@ -199,7 +224,7 @@ class WatchState:
             "VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
             (
                 address, owner, host_of(address), "old" if old else "due", now, now, now,
-                None if old else _packed(entry, bodies),
+                None if old else packed(entry, bodies),
             ),
         )  # fmt: skip
         return not old
@@ -215,7 +240,7 @@ class WatchState:
             "UPDATE item SET revision = revision + 1, entry = ?, state = 'due', "
             "due_at = CASE state WHEN 'due' THEN due_at ELSE ? END, "
             "tries = CASE state WHEN 'due' THEN tries ELSE 0 END WHERE address = ?",
-            (_packed(entry, bodies), due_at, address),
+            (packed(entry, bodies), due_at, address),
         )
         return str(state) != "due"
 
@@ -228,7 +253,7 @@ class WatchState:
             (now, json.dumps(list(without_hosts)), limit),
         )
         return [
-            DueItem(row[0], row[1], Known(row[2], row[3]), row[4], _unpacked(row[0], row[5]), row[6]) for row in rows
+            DueItem(row[0], row[1], Known(row[2], row[3]), row[4], unpacked(row[0], row[5]), row[6]) for row in rows
         ]
 
     def item_read(self, item: DueItem, key: str, now: float, known: Known, claims: int | None) -> None:
@@ -368,14 +393,3 @@ class WatchState:
     def _value(self, sql: str, parameters: Sequence[object] = ()) -> Any:
         rows = self._rows(sql, parameters)
         return rows[0][0] if rows else None
-
-
-def _packed(entry: Entry, with_body: bool) -> bytes:
-    fields = msgspec.to_builtins(entry)
-    if not with_body:
-        fields["body"] = None
-    return msgspec.json.encode({name: value for name, value in fields.items() if value is not None})
-
-
-def _unpacked(address: str, packed: bytes | None) -> Entry:
-    return msgspec.json.decode(packed, type=Entry) if packed else Entry(address)

@@ -71,4 +71,7 @@ CREATE INDEX IF NOT EXISTS guid_same ON guid(source, guid);
 
 -- New addresses of articles, with the key that the ledger has them under.
 CREATE TABLE IF NOT EXISTS moved(address TEXT PRIMARY KEY, key TEXT NOT NULL) WITHOUT ROWID;
+
+-- What the last run went by: the options of each source under its address, and the ledger.
+CREATE TABLE IF NOT EXISTS setting(name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
 """

@@ -170,6 +170,8 @@ def import_(results: str, ledger_file: Path | None, as_json: bool) -> None:
             f"  {report.further_versions:,} with the id or address of another text, of which only the last counts: "
             "another article needs an id of its own, across all files"
         )
+    if report.undated:
+        say(f"  {report.undated:,} without a date or a time of crawling, taken as today's news: rows need a `date`")
     if report.seen_later:
         say(
             f"  {report.seen_later:,} seen after their crawl already, and an import does not undo that: "

@@ -109,6 +109,11 @@ def watch(
         alone_with(memory, "watch", "A second list needs a file of its own (--state)."),
         open_watch(sources, state, reader, ledger, tell, stand_in=stand_in) as running,
     ):
+        if before := state.go_by("ledger", _named(ledger.place)):
+            say(
+                f"mercato: the last watch read into {before}, and what it has read is not read again. "
+                "For all of it in this ledger too, give a state of its own (--state)."
+            )
         _stop_at_signals(running)
         until = datetime.now(UTC).timestamp() + seconds if seconds is not None else None
         totals = running.run(until, once)
@@ -116,6 +121,10 @@ def watch(
     kinds = totals.kinds
     if once and kinds[EventKind.FAILED] and not kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED]:
         raise SourceUnusable("No source could be read. `mercato sources health --failing` has the reasons.")
+
+
+def _named(place: Path | str) -> str:
+    return str(place.resolve()) if isinstance(place, Path) else place
 
 
 def summary(totals: Totals) -> str:
