@@ -8,7 +8,7 @@ from __future__ import annotations
 import threading
 from collections import OrderedDict
 from collections.abc import Sequence
-from datetime import UTC, datetime
+from datetime import UTC, datetime, time
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -118,7 +118,7 @@ class Kept:
         sql = 'SELECT body, said_at FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ?'
         rows = self._rows(f"{sql} ORDER BY moment, rowid", (filed(person), window, _until(until)))
         found = [_forecast(*row) for row in rows]
-        last = {said.moment: said for said in found if until is None or said.moment <= until}
+        last = {said.moment: said for said in found if said.moment.isoformat() <= _day_of(until)}
         return list(last.values())
 
     def latest(self, person: str, window: str, until: datetime | None = None) -> KeptForecast | None:
@@ -127,7 +127,7 @@ class Kept:
             'SELECT body, said_at FROM forecast WHERE person = ? AND "window" = ? AND said_at <= ? AND moment <= ? '
             "ORDER BY moment DESC, rowid DESC LIMIT 1"
         )
-        rows = self._rows(sql, (filed(person), window, _until(until), _until(until)))
+        rows = self._rows(sql, (filed(person), window, _until(until), _day_of(until)))
         return _forecast(*rows[0]) if rows else None
 
     def history_of(self, rumour: Rumour, people: Sequence[str], until: datetime | None) -> list[KeptForecast]:
@@ -146,7 +146,7 @@ class Kept:
         """Forecasts with their ids, the latest moment first. `people` are keys; none of them means everybody."""
         keys = [filed(key) for key in people]
         sql = "SELECT id, body, said_at FROM forecast WHERE said_at <= ? AND moment <= ?"
-        parameters: list[str | int] = [_until(until), _until(until)]
+        parameters: list[str | int] = [_until(until), _day_of(until)]
         if keys:
             one = "person = ? OR substr(person, 1, ?) = ?"  # a name without a club means it at every club
             sql += f" AND ({' OR '.join([one] * len(keys))})"
@@ -210,3 +210,8 @@ def _rank(rumour: Rumour, said: KeptForecast) -> tuple[datetime, bool, bool, str
 
 def _until(moment: datetime | None) -> str:
     return (moment or datetime.max.replace(tzinfo=UTC)).isoformat()
+
+
+def _day_of(moment: datetime | None) -> str:
+    """The end of a moment's day: a forecast is said for that, hours before it has come."""
+    return _until(moment and datetime.combine(moment.astimezone(UTC), time.max, UTC))

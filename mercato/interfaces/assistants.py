@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import wraps
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
 
 import msgspec
 
@@ -119,8 +119,8 @@ class Questions:
         to: str | None = None,
         person: str | None = None,
         window: str | None = None,
-        stage: Stage | None = None,
-        status: RumourStatus | None = None,
+        stage: Stage | Literal[""] | None = None,
+        status: RumourStatus | Literal[""] | None = None,
         min_origins: int = 0,
         as_of: str | None = None,
         limit: int = 20,

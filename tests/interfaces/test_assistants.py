@@ -125,7 +125,7 @@ def test_the_protocol_is_spoken_and_every_tool_only_reads(ledger_file: Path, tmp
         1, "initialize", protocolVersion="2025-06-18", capabilities={}, clientInfo={"name": "test", "version": "1"}
     )
     ready = json.dumps({"jsonrpc": "2.0", "method": "notifications/initialized"})
-    call = ask(3, "tools/call", name="rumours", arguments={"person": "Perin", "limit": 2})
+    call = ask(3, "tools/call", name="rumours", arguments={"person": "Perin", "limit": 2, "stage": ""})
     wrong = ask(4, "tools/call", name="rumours", arguments={"window": "soon"})
     unknown = ask(5, "tools/call", name="rumours", arguments={"player": "Perin"})
     process = subprocess.Popen(

@@ -94,3 +94,27 @@ def test_score_accounts_for_the_forecasts_that_it_leaves_out(at_home, tmp_path):
     assert "4 forecasts kept, 4 of them with their window over." in said
     assert "1 not judged" in said
     assert "--covers" in said
+
+
+def test_a_forecast_is_known_from_the_hour_at_which_it_was_said(at_home, forecast_at):
+    at_home.say("2099-07-01", "Marca", move(ADA, "Arsenal", "Roma"))
+    forecast_at("2099-07-02T09:00")
+    pages = (at_home.page(f"/api/v1/forecasts?as_of=2099-07-02T{hour}:00:00Z") for hour in ("08", "10"))
+    assert [len(json.loads(page)["data"]) for page in pages] == [0, 1]
+
+
+@pytest.mark.parametrize("how", ["merge", "amend"])
+def test_a_correction_makes_the_chances_of_its_person_old(at_home, forecast_at, how):
+    def marked():
+        return ["before the latest news" in at_home.page(f"/person/{name}") for name in (ADA, "Bo Lind")]
+
+    at_home.say("2025-07-01", "Marca", move(ADA, "Arsenal", "Roma"), move("Bo Lind", "Ajax", "Lazio"))
+    at_home.say("2025-07-01", "Bild", move("Zora Novello", "Ajax", "Roma"), move(ADA, "Chelsea", "Roma"))
+    forecast_at("2025-07-02T09:00")
+    assert marked() == [False, False]
+    if how == "merge":
+        at_home.run("merge", ADA, "Zora Novello")
+    else:
+        (claim,) = at_home.rows("claims", "--club", "Chelsea")
+        at_home.run("amend", claim["more"]["id"], "--strike")
+    assert marked() == [True, False]

@@ -25,6 +25,7 @@ from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name, is_name
 from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.corrections import Corrections
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.meant import sources_meant
 
@@ -215,9 +216,14 @@ def _keys_meant(book: RumourBook, person: str, his: Iterable[Rumour]) -> list[st
     return [person, fold(person), *(known.id for known in book.register.people_called(person)), *keys[:_NAMESAKES]]
 
 
-def is_behind(said: KeptForecast, his: Iterable[Rumour]) -> bool:
-    """Whether any rumour on a forecast's person has had news since: the chances of one window add up."""
-    return any(said.is_behind(rumour) for rumour in his if rumour.window == said.window and not rumour.loan_return)
+def is_behind(said: KeptForecast, his: Iterable[Rumour], corrections: Corrections) -> bool:
+    """Whether any rumour on a forecast's person has changed since: the chances of one window add up."""
+    heeded = (rumour for rumour in his if rumour.window == said.window and not rumour.loan_return)
+    return any(_has_changed(rumour, said, corrections) for rumour in heeded)
+
+
+def _has_changed(rumour: Rumour, said: KeptForecast, corrections: Corrections) -> bool:
+    return said.is_behind(rumour) or (said.said_at is not None and corrections.came_after(said.said_at, rumour))
 
 
 def with_old_chances(book: RumourBook, chances: Sequence[tuple[Rumour, KeptForecast]]) -> set[str]:
@@ -225,12 +231,13 @@ def with_old_chances(book: RumourBook, chances: Sequence[tuple[Rumour, KeptForec
 
     All rivals are asked for at once: on a past day each question goes through every rumour.
     """
-    old = {rumour.id for rumour, said in chances if said.is_behind(rumour)}
+    corrections = Corrections(book)
+    old = {rumour.id for rumour, said in chances if _has_changed(rumour, said, corrections)}
     in_doubt = [(rumour, said) for rumour, said in chances if rumour.rivals and rumour.id not in old]
     theirs: dict[str, list[Rumour]] = {rumour.person: [] for rumour, _ in in_doubt}
     for rumour in book.rumours(RumourFilter(people=frozenset(theirs))) if theirs else ():
         theirs[rumour.person].append(rumour)
-    return old | {rumour.id for rumour, said in in_doubt if is_behind(said, theirs[rumour.person])}
+    return old | {rumour.id for rumour, said in in_doubt if is_behind(said, theirs[rumour.person], corrections)}
 
 
 def last_chances(desk: Desk, book: RumourBook, rumours: Iterable[Rumour]) -> dict[str, dict[str, Any]]:
@@ -256,8 +263,9 @@ def latest_forecasts_of(desk: Desk, book: RumourBook, person: str, count: int) -
         if said.moment == latest.get(key, said).moment:  # of one moment, the one written down last
             latest[key] = said
     theirs = {key: book.rumours(RumourFilter(people=frozenset([key]))) for key, _ in latest}
+    corrections = Corrections(book)
     return [
-        msgspec.to_builtins(said) | {"before_latest_news": is_behind(said, theirs[key])}
+        msgspec.to_builtins(said) | {"before_latest_news": is_behind(said, theirs[key], corrections)}
         for (key, _), said in latest.items()
     ]
 

@@ -48,7 +48,7 @@ def _chance(said: KeptForecast, of: object, is_behind: bool) -> dict[str, Any]:
 def today(desk: AtDesk, as_of: AsOf, since: Day = None, limit: Limit = 50, cursor: Cursor = None) -> Response:
     """The cards of Today: rumours with news since a moment, the latest first, each with the chance last said of it.
 
-    A chance is `before_latest_news` where the rumour or a rival has had news since.
+    A chance is `before_latest_news` where the rumour or a rival has had news, or was corrected, since.
     """
     start = as_moment(since, start=True) if since else None
 

@@ -30,6 +30,7 @@ from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
+from mercato.rumours.corrections import Corrections
 from mercato.rumours.names import is_plain
 
 _SOON = timedelta(days=365)
@@ -193,7 +194,7 @@ def _one_person(
         "position": next((rumour.position for rumour in found if rumour.position), ""),
         "windows": windows,
         "forecast": said,
-        "is_behind": said and is_behind(said, found),
+        "is_behind": said and is_behind(said, found, Corrections(book)),
         "pages": {club: r.id for r in found if said and r.window == said.window for club in (r.club, filed(r.club))},
     }
 
