@@ -4,7 +4,7 @@
 
 They are in tests/extraction, a file for each of SETS. Rules are made on the parts "dev"; the errors of the parts
 "aside" are never shown. A move is "turned round" where it is on and read as refused, given up or denied, or the
-reverse.
+reverse. A last table tells who is credited with a denial, in refuted.csv.
 """
 
 from __future__ import annotations
@@ -14,9 +14,9 @@ from collections import Counter, defaultdict
 
 from labelled import REGISTER, ROOT, Label, wants_errors
 
-from mercato.evaluation.matching import same_claim
+from mercato.evaluation.matching import same_claim, same_outlet
 from mercato.extraction import RuleReader
-from mercato.model import ENDS, Stage
+from mercato.model import ENDS, Claim, Stage
 from mercato.model.schema import claim_to_schema
 from mercato.sources import document_from_text
 
@@ -25,11 +25,17 @@ SETS = ("denials", "contrasts", "stock_clauses")
 RIGHT, OTHER, TURNED, MISSED = VERDICTS = ("right", "another stage", "turned round", "not found")
 
 
+def claim_on(label: Label, reader: RuleReader) -> Claim | None:
+    """The move of a row as its text is read."""
+    text = label["text"].replace(r"\n", "\n\n")
+    claims = reader.read(document_from_text(text, key="item", date=DAY, language=label["language"]))
+    return next((one for one in claims if same_claim(label | {"kind": "move"}, claim_to_schema(one))), None)
+
+
 def verdict_on(label: Label, reader: RuleReader) -> str:
     """One of VERDICTS."""
-    text, wanted = label["text"].replace(r"\n", "\n\n"), Stage(label["stage"])
-    claims = reader.read(document_from_text(text, key="item", date=DAY, language=label["language"]))
-    stage = next((one.stage for one in claims if same_claim(label | {"kind": "move"}, claim_to_schema(one))), None)
+    claim, wanted = claim_on(label, reader), Stage(label["stage"])
+    stage = claim and claim.stage
     if stage is None:
         return MISSED
     return RIGHT if stage is wanted else OTHER if (stage in ENDS) is (wanted in ENDS) else TURNED
@@ -49,11 +55,31 @@ def print_table(name: str, reader: RuleReader, *, errors: bool) -> None:
         print(f"| {part} | {state} | {' | '.join(str(found[one]) for one in VERDICTS)} |")
 
 
+def print_sources(reader: RuleReader, *, errors: bool) -> None:
+    """Of the moves that are read at their stage, how many are credited to who is contradicted, and to who says so."""
+    counts: dict[str, Counter[str]] = defaultdict(Counter)
+    with (ROOT / "tests" / "extraction" / "refuted.csv").open(encoding="utf-8") as file:
+        for label in csv.DictReader(file):
+            claim = claim_on(label, reader)
+            for column in ("refuted", "sources") if claim and claim.stage == label["stage"] else ():
+                for name in filter(None, label[column].split(";")):
+                    is_credited = claim is not None and any(same_outlet(name, one) for one in claim.attribution.sources)
+                    counts[label["part"]].update({column: 1, f"{column} credited": is_credited})
+                    if errors and label["part"] == "dev" and is_credited is (column == "refuted"):
+                        print(column, name, label["text"], sep=" | ")
+    print(
+        "\n| part | outlets contradicted | credited all the same | true sources | credited |\n|---|---:|---:|---:|---:|"
+    )
+    for part, n in sorted(counts.items()):
+        print(f"| {part} | {n['refuted']} | {n['refuted credited']} | {n['sources']} | {n['sources credited']} |")
+
+
 def main() -> None:
     """Print a table for each set."""
     errors, reader = wants_errors(__doc__), RuleReader(REGISTER)
     for name in SETS:
         print_table(name, reader, errors=errors)
+    print_sources(reader, errors=errors)
 
 
 if __name__ == "__main__":

@@ -111,3 +111,37 @@ def test_another_arrival_does_not_date_the_move(language: str, text: str) -> Non
 def test_a_move_of_a_later_year_is_no_deal_of_this_window() -> None:
     claim = move("en", "Tom Ashby will not join Stoke until 2026.")
     assert claim.when or claim.stage not in AT_HAND
+
+
+CONTRADICTED = [
+    ("en", "Stoke have denied reports in Marca that they have agreed a deal for Tom Ashby.", ()),
+    ("en", "Contrary to reports in Bild, Stoke are not interested in Tom Ashby, Marca understands.", ("Marca",)),
+    ("en", "Claims by Bild that Stoke want Tom Ashby are untrue, according to Marca.", ("Marca",)),
+    ("it", "Il Genoa ha smentito le indiscrezioni di Tuttosport su un accordo per Tom Ashby.", ()),
+    (
+        "es",
+        "Al contrario de lo publicado por Marca, el Betis no está interesado en Tom Ashby, según Relevo.",
+        ("Relevo",),
+    ),
+    ("de", "Mainz hat einen Bericht der Bild über eine Einigung mit Tom Ashby dementiert.", ()),
+    ("fr", "Contrairement à ce qu'annonçait L'Equipe, Lens ne s'intéresse pas à Tom Ashby.", ()),
+    ("pt", "O Braga desmentiu a notícia do Record sobre um acordo por Tom Ashby.", ()),
+]
+CITED = [
+    ("en", "Stoke have denied any interest in Tom Ashby, according to a report in Marca.", ("Marca",)),
+    ("en", "Stoke have denied any interest in Tom Ashby, Marca reports.", ("Marca",)),
+    ("en", "A report in Marca says that talk of Stoke wanting Tom Ashby is untrue.", ("Marca",)),
+    ("it", "Il Genoa ha smentito l'interesse per Tom Ashby, secondo quanto riportato da Tuttosport.", ("Tuttosport",)),
+    ("es", "El Betis ha desmentido su interés por Tom Ashby, según una información de Marca.", ("Marca",)),
+    ("de", "Laut einem Bericht der Bild hat Mainz ein Interesse an Tom Ashby dementiert.", ("Bild",)),
+    ("fr", "Lens dément tout intérêt pour Tom Ashby, selon les informations de L'Equipe.", ("L'Equipe",)),
+    ("pt", "O Braga nega interesse em Tom Ashby, segundo informações do Record.", ("Record",)),
+]
+
+
+@pytest.mark.parametrize(("language", "text", "sources"), CONTRADICTED + CITED)
+def test_a_denial_is_not_credited_to_the_outlet_that_it_contradicts(
+    language: str, text: str, sources: tuple[str, ...]
+) -> None:
+    (claim,) = steps(text, "2025-07-10", language)
+    assert (claim.stage, claim.attribution.sources) == (Stage.DENIED, sources)

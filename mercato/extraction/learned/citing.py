@@ -8,9 +8,10 @@ from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.no_sources import is_title
 from mercato.extraction.learned.reach import Reach
+from mercato.extraction.learned.refuted import refuted_outlets
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
-from mercato.model import Attribution, Link
+from mercato.model import Attribution, Link, Stage
 
 CITED = 0.0  # log-odds, chosen on the texts that training keeps aside
 CITED_TOO = -1.0  # of a source in one sentence with a cited one: a chain is told as a whole
@@ -23,15 +24,22 @@ class Citing:
     def __init__(self, candidates: Candidates, likely: Sequence[Candidate]) -> None:
         self._reach = Reach(candidates, likely)
         self._candidates = candidates
+        self._refuted = refuted_outlets(candidates.wordings)
         self._chains = candidates.trace.attribution.chains
 
     def chain(
-        self, candidate: Candidate, named: Mapping[Mention, tuple[float, float]], ruled: Attribution
+        self,
+        candidate: Candidate,
+        stage: Stage | None,
+        named: Mapping[Mention, tuple[float, float]],
+        ruled: Attribution,
     ) -> Attribution:
         """Whom the text names for a claim, origin first: as the rules have them where both agree.
 
         Each source that is `named` has the log-odds that it is the claim's, and that it is the origin.
         """
+        if stage is Stage.DENIED:
+            named = {one: odds for one, odds in named.items() if not self._is_refuted(one)}
         citing = {source.sentence for source, (cited, _) in named.items() if cited >= CITED}
         sources = [one for one, (cited, _) in named.items() if one.sentence in citing and cited >= CITED_TOO]
         sources = [one for one in sources if named[one][0] >= CITED or self._is_of_chain(one, sources)]
@@ -42,6 +50,9 @@ class Citing:
         chain = self._chains.of([one.value for one in sources if isinstance(one.value, Link)])
         agreed = {link.name for link in chain} == {link.name for link in ruled.chain}
         return Attribution(ruled.chain if agreed else tuple(chain))
+
+    def _is_refuted(self, source: Mention) -> bool:
+        return isinstance(source.value, Link) and source.value.name in self._refuted
 
     def _is_of_chain(self, source: Mention, beside: Sequence[Mention]) -> bool:
         """Whether a doubtful name belongs to the cited ones: a stranger near an outlet has mostly just spoken to it."""

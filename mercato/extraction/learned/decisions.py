@@ -271,7 +271,7 @@ class Decisions:
             fee=fee and or_usual(fee, kind, deal),
             terms=without_doubted_fee(base, fee),
             until=until,
-            attribution=self._sources(candidate, terms, sum_, base.attribution),
+            attribution=self._sources(candidate, stage, terms, sum_, base.attribution),
             confidence=self._confidence(at),
         )
         evidence = grounds.evidence(claim, base, home, sum_, date, purchase) + add_ons
@@ -370,7 +370,12 @@ class Decisions:
         return fee, (Evidence(EvidenceRole.FEE, self.document.span(told.start, told.end)),) if told else ()
 
     def _sources(
-        self, candidate: Candidate, terms: dict[int, Mention], sum_: Mention | None, ruled: Attribution
+        self,
+        candidate: Candidate,
+        stage: Stage | None,
+        terms: dict[int, Mention],
+        sum_: Mention | None,
+        ruled: Attribution,
     ) -> Attribution:
         spans = {link.span for link in ruled.chain}
         named = {
@@ -378,7 +383,7 @@ class Decisions:
             for tie, term in terms.items()
             if isinstance(term.value, Link) and not self._vetoes.only_values(term, sum_)
         }
-        return self._citing.chain(candidate, named, ruled)
+        return self._citing.chain(candidate, stage, named, ruled)
 
 
 def _unknown_clubs(claims: Iterable[Claim]) -> dict[str, float]:

@@ -1,0 +1,26 @@
+# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+lists:
+  notizia: ["notizia", "notizie", "indiscrezione", "indiscrezioni", "voce", "voci", "articolo", "titolo", "scoop", "ricostruzione", "anticipazione", "invenzione"]
+  detto: ["scritto", "riportato", "riportata", "riportate", "pubblicato", "pubblicata", "pubblicate", "affermato", "sostenuto", "riferito", "lanciata", "lanciate", "diffusa", "diffuse"]
+  di: ["di", "de", "del", "della", "dell'", "dello"]
+  da: ["da", "dal", "dalla", "dall'", "dallo", "su", "sul", "sulla"]
+refuted:
+  stories:
+    - "[notizia] [di] <outlet>"
+    - "[detto] ieri|oggi|stamattina? [da] <outlet>"
+    - "smentisce|smentiscono|smentito <outlet>"
+  citations:
+    - "secondo|stando|come|base .. [detto] ieri|oggi|stamattina? [da] <outlet>"
+    - "secondo|stando|base|in|nell' .. [notizia] [di] <outlet>"
+    - "secondo|stando|base .. [notizia] [detto] [da] <outlet>"
+    - "è quanto [detto] [da] <outlet>"
+    - "smentita|smentite [detto] [da] <outlet>"
+  refuting:
+    - "smentisce|smentiscono|smentito|smentita|smentite|smentire|nega|negano|negato|bolla|bollato|infondato|infondata|infondate|falsa|false"
+    - "contrariamente|nonostante"
+    - "a differenza|dispetto"
+    - "al contrario di"
+  untrue:
+    - "è|sono .. infondato|infondata|infondate|falso|falsa|false|smentito|smentita|smentite"
+    - "non trova|trovano conferme|conferma|riscontri|riscontro"
+    - "priva|prive|privo di fondamento"

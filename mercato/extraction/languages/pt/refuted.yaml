@@ -1,0 +1,26 @@
+# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+lists:
+  notícia: ["notícia", "notícias", "informação", "informações", "manchete", "reportagem", "matéria", "versão"]
+  de: ["de", "do", "da"]
+  dito: ["noticiado", "noticiada", "avançado", "avançada", "publicado", "publicada", "veiculado", "veiculada", "divulgado", "divulgada"]
+  por: ["por", "pelo", "pela", "no", "na"]
+  disse: ["noticiou", "avançou", "publicou", "escreveu", "informou", "divulgou"]
+refuted:
+  stories:
+    - "[notícia] [de] <outlet>"
+    - "[dito] ontem|hoje? [por] <outlet>"
+    - "que [disse] <outlet>"
+    - "desmente|desmentem|desmentiu|desmentiram <outlet>"
+  citations:
+    - "segundo|acordo|conforme|com|em|à .. [notícia] [de] <outlet>"
+    - "segundo|acordo|conforme|como|entrevista|comunicado|nota .. [dito] ontem|hoje? [por] <outlet>"
+    - "segundo|acordo|conforme .. que [disse] <outlet>"
+    - "a|as [notícia] foi .. [dito] [por] <outlet>"
+  refuting:
+    - "desmente|desmentem|desmentiu|desmentiram|desmentir|nega|negam|negou|negaram|arrasa|rebate|rebateu|contrariamente|apesar"
+    - "ao contrário"
+    - "diferentemente"
+    - "não tem fundamento"
+  untrue:
+    - "é|são|foi|foram .. falsa|falsas|falso|infundada|infundadas|desmentida|desmentidas"
+    - "não procede|procedem"
