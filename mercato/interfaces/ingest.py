@@ -177,7 +177,7 @@ def _checked(item: Opened) -> Opened:
 
 
 def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -> Generator[Event]:
-    held = (_with_kept_date(item, shelf.ledger) for item in items)
+    held = (_with_kept_date(_unless_walled_off(item, shelf.ledger), shelf.ledger) for item in items)
     try:
         with closing(read_ahead(reader, held, pace)) as done:
             for item, read in done:
@@ -187,6 +187,17 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
                 yield event
     except SourceUnusable as unusable:
         yield unusable
+
+
+def _unless_walled_off(item: Opened, ledger: Ledger) -> Opened:
+    from mercato.sources.walls import check_not_walled_off
+
+    try:
+        if isinstance(item, Document):
+            check_not_walled_off(item, (last.document for last in ledger.documents(item.key, "latest")))
+    except DocumentSkipped as skip:
+        return skip
+    return item
 
 
 def _with_kept_date(item: Opened, ledger: Ledger) -> Opened:
@@ -199,10 +210,9 @@ def _with_kept_date(item: Opened, ledger: Ledger) -> Opened:
 
 def _ingest_one(document: Document, read: Read, reader: Reader, shelf: Shelf) -> Ingested | DocumentSkipped:
     """Store a document with its claims."""
-    from mercato.sources.walls import check_not_walled_off
-
+    if isinstance(walled := _unless_walled_off(document, shelf.ledger), DocumentSkipped):
+        return walled  # by a text that was stored while this one was being read
     try:
-        check_not_walled_off(document, (last.document for last in shelf.ledger.documents(document.key, "latest")))
         claims = claims_of(read)
         version = getattr(reader, "version", None)
         appended = shelf.append(document, claims, version if isinstance(version, ReaderVersion) else None)

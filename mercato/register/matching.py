@@ -110,7 +110,8 @@ def _same_person(known: Person, other: Person) -> bool:
         return False
     if not known.shipped:  # long lists are full of namesakes
         is_team_mate = bool(other.club_id) and (known.club_id, known.role) == (other.club_id, other.role)
-        return is_team_mate and " " in other.name and not (known.born and other.born)
+        has_own_id = not other.id.startswith("n:")  # whoever gives ids tells namesakes apart by them
+        return is_team_mate and " " in other.name and not (has_own_id or (known.born and other.born))
     if other.born and known.born:
         return not births_differ(known.born, other.born) and bool({*known.nationality} & {*other.nationality})
     return " " in other.name and known.role == other.role and _same_life(known, other)

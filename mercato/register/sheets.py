@@ -39,7 +39,8 @@ _CLUB_COLUMNS = frozenset(
         "nicknames", "codes",
     }
 )  # fmt: skip
-_OF_NO_CLUB = frozenset({"born", "birth_year", "age", "club"})  # a list of players may well have country and league
+_OF_NO_CLUB = frozenset({"born", "birth_year", "club"})  # a list of players may well have country and league
+_OF_NO_PERSON = frozenset({"city", "ground", "training_ground", "official", "codes"})
 _DAY_COLUMNS = frozenset({"born", "club_as_of", "opens", "closes"})
 _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
 _LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
@@ -64,7 +65,7 @@ def kind_of(path: Path, content: bytes) -> str:
     if header >= _WINDOW_COLUMNS:
         return "windows"
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
-    if "name" in header and header & _OF_NO_CLUB:
+    if "name" in header and header & _OF_NO_CLUB and not header & _OF_NO_PERSON:
         return "people"
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(

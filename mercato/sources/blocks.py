@@ -123,11 +123,11 @@ def _mark_date_lines(text: str, pieces: Sequence[Piece], kinds: list[BlockKind |
 
 
 def _mark_labelled_captions(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:
-    """What follows a label such as "Image caption,", on its line or on the next."""
+    """What follows a label such as "Image caption,", on its line, or on the next if that has no full stop."""
     is_announced = False
     for at, piece in enumerate(pieces):
         label = words.caption_label.match(text, piece.start, piece.end)
-        if (label or is_announced) and piece.end - piece.start <= MAX_CAPTION:
+        if (label and may_be_caption(text, piece)) or (is_announced and _is_open_line(text, piece, _MAX_HEADLINE)):
             kinds[at] = BlockKind.CAPTION
         is_announced = label is not None and label.end() == piece.end
 

@@ -28,8 +28,9 @@ from mercato.sources.page_head import PageHead, letters, read_head
 from mercato.sources.pieces import Piece, cut
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
-from mercato.sources.standfirsts import standfirst_of
+from mercato.sources.standfirsts import top_lines
 from mercato.sources.tables import lines_of, repeat_spanning_cells
+from mercato.sources.text_boxes import join_text_boxes
 
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
 _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
@@ -105,8 +106,9 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         keep_text_widgets(tree)
         untag_sentences(tree)
         repeat_spanning_cells(tree)
-        standfirst = _flat(standfirst_of(tree, head.description))
-        return head, _under(standfirst, _main_parts(tree, address)), tree.get("lang")
+        join_text_boxes(tree)
+        top = [_flat(line) for line in top_lines(tree, head.description)]
+        return head, _under(top, head.title or "", _main_parts(tree, address)), tree.get("lang")
     except DocumentSkipped:
         raise
     except Exception as error:
@@ -124,10 +126,11 @@ def _main_parts(tree: Any, address: str | None) -> list[_Part]:
     return next((one for one in (strict, headed) if _WHITE.sub("", "".join(words for _, words in one)) == lump), parts)
 
 
-def _under(standfirst: str, parts: list[_Part]) -> list[_Part]:
-    """The parts under a standfirst that they lack. Alone it is no article: a page for those who pay has one too."""
-    is_lost = standfirst and parts and letters(standfirst) not in letters(" ".join(words for _, words in parts))
-    return [*_part(BlockKind.STANDFIRST, standfirst), *parts] if is_lost else parts
+def _under(top: list[str], title: str, parts: list[_Part]) -> list[_Part]:
+    """The parts under those top lines that they and the title lack. Alone these are no article, but a paywall."""
+    known = letters(" ".join([title, *(words for _, words in parts)]))
+    lost = (line for line in top if parts and letters(line) not in known)
+    return [*(part for line in lost for part in _part(BlockKind.STANDFIRST, line)), *parts]
 
 
 def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[_Part]:
@@ -145,7 +148,15 @@ def _drop_unmeant(tree: Any) -> None:
     """Take out what is struck through, and hints for screen readers: "Rice(opens in a new tab)" is no name."""
     for element in list(tree.iter("del", "s", "span")):
         if element.tag != "span" or _FOR_SCREEN_READERS.search(element.get("class") or ""):
+            _show_twin(element)
             element.clear(keep_tail=True)
+
+
+def _show_twin(hint: Any) -> None:
+    """A drop cap is hidden from screen readers, and spelt out for them behind: one of the two must stay."""
+    twin = hint.getprevious()
+    if twin is not None and twin.get("aria-hidden") and twin.text_content() == hint.text_content():
+        del twin.attrib["aria-hidden"]
 
 
 def _drop_hidden(tree: Any) -> None:
@@ -205,7 +216,7 @@ def _texts(element: Any, without: str = "") -> Iterator[str]:
     for child in element:
         if child.tag == "lb":
             yield "\n"
-        elif child.tag == "p":
+        elif child.tag in ("p", "head"):
             yield from ("\n", *_texts(child, without), "\n")
         elif child.tag != without and isinstance(child.tag, str):
             yield from _texts(child, without)

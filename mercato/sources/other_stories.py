@@ -31,12 +31,14 @@ def drop_next_articles(tree: Any) -> None:
 
 
 def drop_links(tree: Any) -> None:
-    """Empty the paragraphs that are links and no sentence, and WordPress's embedded articles."""
+    """Empty the paragraphs that are links and no sentence, such lines, cards, and WordPress's embedded articles."""
     for element in list(tree.iter("p", "li", "blockquote")):
         if "wp-embedded-content" in (element.get("class") or "") or _is_only_links(element):
             element.clear(keep_tail=True)
-    for link in tree.xpath("//p[br]/a[@href]"):
-        if _is_headline(link.text_content().split()) and _fills_its_line(link):
+        elif element.tag == "p" and (name := _linked_heading(element)) is not None:
+            name.tag = "span"  # a paragraph that is all link is not taken for text
+    for link in list(tree.iterfind(".//a[@href]")):
+        if _is_card(link) or (_fills_its_line(link) and _is_headline(link.text_content().split())):
             link.clear(keep_tail=True)
 
 
@@ -86,14 +88,36 @@ def _is_only_links(element: Any) -> bool:
 
 
 def _is_headline(words: list[str]) -> bool:
-    return len(words) >= _LEAST_LINK_WORDS and not words[-1].endswith(".")
+    """Not what ends in brackets: that is a name with its club, or short news with its source."""
+    return len(words) >= _LEAST_LINK_WORDS and not words[-1].endswith((".", ")"))
+
+
+def _linked_heading(paragraph: Any) -> Any:
+    """The link that is all of a bold line and ends in brackets: "Morgan Rogers (Aston Villa)"; else None."""
+    link = paragraph.find("*/a")
+    words = "" if link is None or link.getparent().tag not in ("b", "strong") else link.text_content().strip()
+    return link if words.endswith(")") and words == paragraph.text_content().strip() else None
+
+
+def _is_card(link: Any) -> bool:
+    """Whether a link holds a heading and a few words on another story."""
+    has_both = link.find(".//p") is not None and next(link.iter("h2", "h3", "h4"), None) is not None
+    return has_both and "#" not in link.get("href") and len(_words(link.text_content())) <= _MAX_TEASER
 
 
 def _fills_its_line(link: Any) -> bool:
-    before, after = link.getprevious(), link.getnext()
-    ahead = link.getparent().text if before is None else before.tail
-    is_bare = not _letters(ahead or "") and not (link.tail or "").strip()
-    return is_bare and all(one is None or one.tag == "br" for one in (before, after))
+    """Whether it stands between breaks of a paragraph, and no sentence goes on behind it.
+
+    Under a label with a colon it may be news ("Done deals:"); there the label's words decide later.
+    """
+    paragraph, before, after = link.getparent(), link.getprevious(), link.getnext()
+    beside = [one.tag for one in (before, after) if one is not None]
+    if paragraph.tag != "p" or set(beside) != {"br"} or (link.tail or "").strip():
+        return False
+    if next(paragraph.itertext(), "").rstrip().endswith(":"):
+        return False
+    goes_on = after is not None and (after.tail or "").lstrip()[:1].islower()
+    return not goes_on and not _letters((paragraph.text if before is None else before.tail) or "")
 
 
 def _letters(text: str) -> int:

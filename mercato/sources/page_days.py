@@ -20,6 +20,8 @@ _MARK = re.compile(
     re.IGNORECASE,
 )
 _BAR = re.compile("top[-_]?(?:bar|menu|head|nav)|header[-_]top|masthead|(?:today|current)s?[-_]?date", re.IGNORECASE)
+_OF_ARTICLE = re.compile("article|entry|post|story", re.IGNORECASE)
+_FIXTURE = re.compile(r"(?:next|last|previous|upcoming)[-_]?(?:match|game|fixture)", re.IGNORECASE)
 # The library reads the day first. Sites in these languages may mean either: "en-US" is also WordPress's default.
 _MONTH_FIRST = ("en", "en-us")
 _EITHER_WAY = re.compile(r"(?<![\d/])0?(1[0-2]|[1-9])/(?!0?\1/)0?(?:1[0-2]|[1-9])/\d{2,4}")
@@ -47,9 +49,11 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
     page = tree.makeelement("html")
     may_be_american = tree.get("lang", "").lower() in _MONTH_FIRST
     for tag, attributes, text in _marked(tree):
+        if may_be_american and _EITHER_WAY.search(text) and not attributes.get("datetime"):
+            break  # what follows is not the article's date either
         try:
             page.append(tree.makeelement(tag, attributes))
-            page[-1].text = _EITHER_WAY.sub("", text) if may_be_american else text
+            page[-1].text = text
         except ValueError:  # parsers take names and characters that no element can be made of
             continue
     return parse_moment(extract_metadata(page, address, dict(DATE_OPTIONS)).date or "")
@@ -57,9 +61,9 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
 
 def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:
     """Tag, attributes and text of what may hold the page's own day."""
-    of_today = {inner for bar in _bars(tree) for inner in bar.iter("*") if inner.tag not in ("meta", "script")}
+    others = _of_other_days(tree)
     for element in tree.iter("*"):
-        if element in of_today:
+        if element in others:
             continue
         tag, attributes = element.tag, {name: value for name, value in element.items() if name.isalpha()}
         called = " ".join(attributes.get(name, "") for name in ("id", "class", "itemprop", "name", "property"))
@@ -74,11 +78,22 @@ def _marked(tree: Any) -> Iterator[tuple[str, dict[str, str], str]]:
         yield from (("data", {"value": value}, "") for value in element.values() if _STAMPED.match(value))
 
 
-def _bars(tree: Any) -> Iterator[Any]:
-    """The site's own boxes above the article, where today's date stands."""
-    for box in tree.xpath("(//h1)[1]/preceding::*[not(ancestor::article or ancestor::main)]"):
-        if box.tag == "header" or _BAR.search(f"{box.get('id', '')} {box.get('class', '')}"):
-            yield box
+def _of_other_days(tree: Any) -> set[Any]:
+    """All in the site's bars above the article, where today's date stands, and in its boxes on matches."""
+    headline = tree.find(".//h1")
+    around = set() if headline is None else set(headline.iterancestors())
+    frames = [] if headline is None else list(headline.iterancestors("article", "main"))
+    inside = set(frames[-1].iter("*")) if frames else set()
+    is_above, found = headline is not None, set[Any]()
+    for box in tree.iter("*"):
+        is_above = is_above and box is not headline
+        if box in around or box in found:
+            continue
+        called = f"{box.get('id', '')} {box.get('class', '')}"
+        is_bar = is_above and box not in inside and (box.tag == "header" or _BAR.search(called))
+        if _FIXTURE.search(called) or (is_bar and not _OF_ARTICLE.search(called)):
+            found.update(one for one in box.iter("*") if one.tag not in ("meta", "script"))
+    return found
 
 
 def day_at_headline(tree: Any) -> Moment | None:

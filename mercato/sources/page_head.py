@@ -28,6 +28,7 @@ _SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publish
 _TITLES = ("//title", "//meta[@property='og:title']/@content", "//h1")
 _LONGEST_NAME, _LONGEST_TITLE = 200, 1_000
 _SECTIONS = re.compile(r"(?: (?:[-–—|·»]|::)(?: [^\s|·»–—:-]\S*){1,3})+")
+_CITED = re.compile(r" [-–—](?: [^\s.|·»–—:-]+){1,3}")  # "... - Fabrizio Romano"
 _LEAST_SPACES = 3  # in a headline; a shorter `h1` may be a section or a club
 _AROUND_JSON = "/* \t\r\n"
 # What tells an article in its address: three words or more, or a number longer than a year.
@@ -115,7 +116,8 @@ def _as_shown(title: str | None, tree: Any) -> str | None:
     headline = _clean(tree.xpath("string(//h1)")[:_LONGEST_TITLE]) or ""
     if not title or headline.count(" ") < _LEAST_SPACES or not title.startswith(headline):
         return title
-    return headline if _SECTIONS.fullmatch(title, len(headline)) else title
+    rest = title[len(headline) :]
+    return headline if _SECTIONS.fullmatch(rest) and not _CITED.fullmatch(rest) else title
 
 
 def _outlet(tree: Any, own: list[_Node], nodes: list[_Node], host: str | None) -> str | None:

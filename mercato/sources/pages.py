@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import islice
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -13,8 +14,7 @@ from mercato.sources.skips import Reason, skipped
 # A headline has more words than an entry of a menu, and an article's address says more than a section's.
 _LEAST_WORDS, _LEAST_LETTERS = 4, 20
 _ARTICLE_NUMBER = re.compile(r"\d{4}")
-# A form with the page's headline or its articles in it is the whole page, as ASP.NET writes it.
-_MARGINS = "//nav | //footer | //aside | //form[not(.//h1 or .//main or .//article)]"
+_NO_ARTICLES = ("nav", "footer", "aside", "form")
 _MAX_LINKS = 300
 
 
@@ -32,7 +32,11 @@ def read_section(data: bytes, address: str, under: str = "") -> Listing:
     except (etree.LxmlError, ValueError) as error:
         raise skipped(address, Reason.BROKEN_PAGE, str(error)) from error
     base = _base(tree, address)
-    site, margins = _site(address), set(tree.xpath(_MARGINS))
+    site, margins = _site(address), set(tree.iter(*_NO_ARTICLES))
+    # A form with the headline or the articles in it is the whole page, as ASP.NET writes it.
+    margins -= {
+        form for one in islice(tree.iter("h1", "main", "article"), _MAX_LINKS) for form in one.iterancestors("form")
+    }
     entries: list[Entry] = []
     for link in tree.iter("a"):
         entry = _entry(link, base, site, under, margins)

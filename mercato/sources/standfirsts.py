@@ -1,32 +1,61 @@
-"""The lines between a headline and the box of the article's text, which the main text comes without."""
+"""The headline and the lines between it and the box of the article's text, which the main text comes without."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
+from mercato.sources.blocks import blocks_of
 from mercato.sources.cues import cues
 from mercato.sources.page_head import letters
 
 _BELOW = 3  # elements under a headline: byline, picture, standfirst
+_WRAPPERS = 4  # boxes that hold nothing but the headline
 _LEAST_WORDS = 4  # fewer are a section's name
 _LONGEST = 500  # characters; a box called "lead" may hold the whole article
-_NOT_IN_A_LINE = ("figure", "figcaption", "img", "time", "ul", "br", "script", "style")
+_NOT_IN_A_LINE = ("figure", "figcaption", "img", "time", "ul", "br", "script", "style", "h2", "h3", "h4")
+_OF_OTHERS = re.compile(
+    r"author|related|credit|media|image|paywall|newsletter|hidden|display\s*:\s*none", re.IGNORECASE
+)
 
 
-def standfirst_of(tree: Any, description: str | None) -> str:
-    """The words just under the headline that the template calls a standfirst, or that describe the page; or none."""
+def top_lines(tree: Any, description: str | None) -> Iterator[str]:
+    """An article's own headline, and the words under it that are called a standfirst or describe the page."""
     headline = tree.find(".//h1")
     if headline is None:
-        return ""
-    box = headline if headline.getnext() is not None else headline.getparent()
+        return
+    if headline.xpath("ancestor::article") and _is_news(words := _words(headline)):
+        yield words
+    around = islice((headline, *headline.iterancestors()), _WRAPPERS)
+    box = next((one for one in around if one.getnext() is not None), headline)
     for element in islice(box.itersiblings("*"), _BELOW):
-        is_box = next(element.iter(*_NOT_IN_A_LINE), None) is not None or len(element.findall(".//p")) > 1
-        if is_box or element.tag not in ("p", "div", "h2", "h3"):
+        called = " ".join(element.get(name, "") for name in ("class", "itemprop", "style"))
+        if not _is_line(element) or _OF_OTHERS.search(called) or not _is_news(words := _words(element)):
             continue
-        words = " ".join(element.text_content().split())
-        is_called_so = cues().standfirst_class.search(f"{element.get('class', '')} {element.get('itemprop', '')}")
-        is_line = len(words.split()) >= _LEAST_WORDS and len(words) <= _LONGEST
-        if is_line and (is_called_so or letters(words) == letters(description or "")):
-            return words
-    return ""
+        if cues().standfirst_class.search(called) or letters(words) == letters(description or ""):
+            yield words
+            return
+
+
+def _is_line(element: Any) -> bool:
+    """Whether it is one paragraph of its own words, and no link to another story."""
+    if element.tag not in ("p", "div", "h2", "h3") or len(element.findall(".//p")) > 1:
+        return False
+    linked = sum(len(link.text_content()) for link in element.iterfind(".//a[@href]"))
+    is_plain = next(element.iterdescendants(*_NOT_IN_A_LINE), None) is None
+    return is_plain and 2 * linked < len(element.text_content())
+
+
+def _is_news(words: str) -> bool:
+    """Whether a line is none of those that stand there too: a byline, a path, a credit, a request."""
+    if len(words.split()) < _LEAST_WORDS or len(words) > _LONGEST or " | " in words:
+        return False
+    if cues().byline.match(words) or cues().wall.search(words):
+        return False
+    return all(block.kind.is_read for block in blocks_of(words))
+
+
+def _words(element: Any) -> str:
+    return " ".join(element.text_content().split())

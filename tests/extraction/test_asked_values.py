@@ -283,20 +283,12 @@ def test_an_exit_needs_no_club() -> None:
 
 def test_bare_names_and_quoted_numbers_are_borne_with_and_other_bare_values_counted() -> None:
     told = {"low": "40000000", "currency": "GBP", "words": "£40m"}
-    row = bare(fee=told, deal="permanent", sources=["Sky Italia"]) | {"from": "Manchester United"}
+    row = bare(fee=told, deal="permanent", sources=["Sky Italia", "reports"]) | {"from": "Manchester United"}
     (claim, *_), reader = reading(Model([claims(row)]))
     assert (claim.fee and claim.fee.low, claim.from_ and claim.from_.name) == (40e6, "Manchester United")
-    assert (claim.attribution.sources, dict(reader.tally.dropped)) == (("Sky Sport Italia",), {"deal": 1})
+    assert (claim.attribution.sources, dict(reader.tally.dropped)) == (("Sky Sport Italia",), {"deal": 1, "source": 1})
 
 
 def test_stages_without_words_are_asked_for_again() -> None:
     found, reader = reading(Model([claims(bare(stage="bid")), claims(bare())]))
     assert (found[0].stage, reader.tally.broken) == ("bid", 1)
-
-
-def test_a_signing_holds_against_the_refusal_before_it() -> None:
-    rows = (
-        bare(stage={"value": stage, "words": words}) for stage, words in (("rejected", "refused"), ("done", "signed"))
-    )
-    (claim,), _ = reading(Model([claims(*rows)]), OFFER + "It was refused. Today they have signed him.")
-    assert claim.stage == "done"

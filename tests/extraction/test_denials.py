@@ -130,6 +130,8 @@ CONTRADICTED = [
 CITED = [
     ("en", "Stoke have denied any interest in Tom Ashby, according to a report in Marca.", ("Marca",)),
     ("en", "Stoke have denied any interest in Tom Ashby, Marca reports.", ("Marca",)),
+    ("en", "Marca reports that rumours linking Stoke with Tom Ashby are wide of the mark.", ("Marca",)),
+    ("es", "El Betis niega su interés por Tom Ashby, una información publicada por Marca.", ("Marca",)),
     ("en", "A report in Marca says that talk of Stoke wanting Tom Ashby is untrue.", ("Marca",)),
     ("it", "Il Genoa ha smentito l'interesse per Tom Ashby, secondo quanto riportato da Tuttosport.", ("Tuttosport",)),
     ("es", "El Betis ha desmentido su interés por Tom Ashby, según una información de Marca.", ("Marca",)),

@@ -403,3 +403,8 @@ def test_a_row_without_a_birth_is_the_team_mate_of_another_list(store, place, wr
 def test_a_name_is_found_as_it_is_typed(store, place, write, name: str, typed: str) -> None:
     _, register = read(store, write("people.csv", "name,birth_year", f"{name},2001"), place)
     assert [one.name for one in register.people_called(typed)] == [name]
+
+
+def test_namesakes_with_ids_of_their_own_stay_two(store, write) -> None:
+    rows = ("my:1,Zzyzx Qwertz,Benfica", "my:2,Zzyzx Qwertz,Benfica")
+    assert import_file(write("squad.csv", "id,name,club", *rows), store).added == 2

@@ -103,3 +103,16 @@ def test_a_copied_page_is_dated_below_its_menu(above: str) -> None:
     text = f"{above}\n\nMilan want Mattia Perin\n\nBy Ann Lee\n\n10 June 2025\n\n{PROSE}\n\n{MORE}"
     document = document_from_text(text, key="copied")
     assert (str(document.published), document.author) == ("2025-06-10", "Ann Lee")
+
+
+def test_the_day_of_a_match_is_not_the_articles() -> None:
+    match = '<div class="last-match"><span class="date">1 June 2025</span></div>'
+    assert dated('<span class="date">10 June 2025</span>', match) == "2025-06-10"
+
+
+def test_the_articles_own_bar_above_its_headline_dates_it() -> None:
+    assert dated("", '<div class="article-top-bar"><span class="date">10 June 2025</span></div>') == "2025-06-10"
+
+
+def test_a_day_that_may_be_either_does_not_give_way_to_a_later_one() -> None:
+    assert dated('<span class="date">04/07/2025</span><footer>Last updated 28/06/2025</footer>') == "None"

@@ -175,9 +175,18 @@ def test_an_unmarked_one_is_told_by_the_pages_description() -> None:
     assert around(f"<p>{NEWS}</p>", head=f'<meta name="description" content="{NEWS}">') == [("standfirst", NEWS)]
 
 
-@pytest.mark.parametrize("form", ['<div class="lead"><img><p>{}</p></div>', '<p class="leaderboard">{}</p>'])
-def test_a_picture_or_an_advert_there_is_none(form: str) -> None:
-    assert ("standfirst", NEWS) not in around(form.format(NEWS))
+@pytest.mark.parametrize(
+    "form",
+    [
+        '<div class="lead"><img><p>{}</p></div>',
+        '<p class="leaderboard">{}</p>',
+        '<div class="lead">More: <a href="/other">{}</a></div>',
+        '<div class="author-summary">{}</div>',
+        '<div class="summary" style="display: none">{}</div>',
+    ],
+)
+def test_what_else_stands_there_is_none(form: str) -> None:
+    assert "standfirst" not in dict(around(form.format(NEWS)))
 
 
 def test_a_standfirst_that_the_text_repeats_is_there_once() -> None:
@@ -197,16 +206,54 @@ def test_a_link_on_a_line_of_its_own_is_another_story() -> None:
 
 def test_a_caption_copied_with_its_label_is_no_paragraph() -> None:
     for between in (" ", "\n", "\n\n"):
-        document = document_from_text(f"A keeper\n\nImage caption,{between}{NEWS}\n\n{PROSE}", key="test")
+        document = document_from_text(f"A keeper\n\nImage caption,{between}{NEWS[:-1]}\n\n{PROSE}", key="test")
         assert [kind for kind, words in parts(document) if "Varenga" in words] == ["caption"]
 
 
 @pytest.mark.parametrize(
     ("behind", "kept"),
-    [(" | Football | Sport", False), (" - AS.com", False), (" - but Juve will not let him go", True)],
+    [(" | Football | Sport", False), (" - AS.com", False), (" - Fabrizio Romano", True)],
 )
 def test_sections_behind_the_headline_are_no_part_of_the_title(behind: str, kept: bool) -> None:
     headline = "Milan want Mattia Perin"
     head = f'<head><meta property="og:title" content="{headline}{behind}"></head>'
     page = f"<html>{head}<body><article><h1>{headline}</h1><p>{PROSE} {MORE}</p></article></body></html>"
     assert document_from_html(page.encode(), key="test").title == headline + behind * kept
+
+
+@pytest.mark.parametrize("box", ['class="article-body"', 'itemprop="articleBody"'])
+def test_a_text_goes_on_in_the_box_behind_an_advertisement(box: str) -> None:
+    first, second = (f"<div {box}>{inside}</div>" for inside in (f"<p>{PROSE} {MORE}</p>" * 3, f"<p>{NEWS}</p>"))
+    article = f'<article><h1>A keeper</h1>{first}<div class="ad"></div><h2>In Rome</h2>{second}</article>'
+    page = f"<html><body>{article}</body></html>"
+    assert parts(document_from_html(page.encode(), key="test"))[-2:] == [("heading", "In Rome"), ("paragraph", NEWS)]
+
+
+def test_a_headline_that_the_title_does_not_have_is_read() -> None:
+    top = f"<header><h1>{NEWS[:-1]}</h1></header>"
+    article = f'<article>{top}<div class="article-body"><p>{PROSE} {MORE}</p><p>{MORE} {PROSE}</p></div></article>'
+    page = f'<html><head><meta property="og:title" content="The latest news"></head><body>{article}</body></html>'
+    assert parts(document_from_html(page.encode(), key="test"))[1] == ("standfirst", NEWS[:-1])
+
+
+@pytest.mark.parametrize(
+    ("inside", "read"),
+    [
+        (f'<a href="/other"><div><h3>A deal in Rome</h3><p>{NEWS}</p></div></a>', []),
+        (f'<p><span aria-hidden="true">R</span><span class="sr-only">R</span>{NEWS[1:]}</p>', [NEWS]),
+        (f'<p>{PROSE}<br><a href="/v">{NEWS[:-1]}</a><br>but he is not sure.</p>', [NEWS[:-1]]),
+    ],
+    ids=["a card", "a drop cap", "a link in mid-sentence"],
+)
+def test_what_is_read_of_links_and_ornaments(inside: str, read: list[str]) -> None:
+    assert [words for _, words in told(inside)] == read
+
+
+def test_a_linked_name_with_its_club_heads_a_section() -> None:
+    name = "Nico Varenga (SS Lazio)"
+    text = f'<p>{PROSE} {MORE}</p><p><strong><a href="/v">{name}</a></strong></p><p>{MORE} {PROSE}</p>'
+    assert around(text=text) == [("heading", name)]
+
+
+def test_links_under_a_label_that_announces_none_are_news() -> None:
+    assert told(f'<p>Done deals:<br><a href="/v">{NEWS[:-1]}</a><br>More to follow, as the day goes on.</p>')

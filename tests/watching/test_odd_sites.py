@@ -395,8 +395,8 @@ def test_an_article_that_waits_takes_its_date_from_a_second_source(world: World)
     world.run(once=True)
     world.sites[OTHER] = Site(rss((A, "Perin to Milan", "Mon, 09 Jun 2025 09:13:00 GMT")))
     world.sites[A] = Site(page("Perin to Milan"))
-    world.run(Source(FEED), Source(OTHER), seconds=HOUR)
-    assert [str(document.published) for document in world.documents] == ["2025-06-09T09:13:00Z"]
+    world.run(Source(FEED, outlet="Desk"), Source(OTHER, outlet="Other"), seconds=HOUR)
+    assert [(str(one.published), one.outlet) for one in world.documents] == [("2025-06-09T09:13:00Z", "Desk")]
 
 
 def test_items_without_an_address_of_their_own_are_counted(world: World) -> None:

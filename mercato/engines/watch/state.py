@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -204,17 +205,17 @@ class WatchState:
         if before == entry.stamp or policy.is_old(entry, now):
             return False
         if before is None:
-            if not self._lacks(address, entry, bodies):
-                return False
-            self._db.execute("UPDATE item SET source = ? WHERE address = ?", (source.owner, address))
+            return self._fill_in(address, entry, now, policy, bodies)
         return self._change_item(address, entry, now, policy, bodies)
 
-    def _lacks(self, address: str, entry: Entry, bodies: bool) -> bool:
-        """Whether an unread article can do with an entry's text, or waits without the date that this has."""
+    def _fill_in(self, address: str, entry: Entry, now: float, policy: Policy, bodies: bool) -> bool:
+        """Give a waiting article the date it lacks, one whose page has failed its text; whether it is due anew."""
         for state, kept in self._rows("SELECT state, entry FROM item WHERE address = ? AND NOT readings", (address,)):
-            known = unpacked(address, kept)
-            has_date = state == "due" and entry.published is not None and known.published is None
-            return not known.body and (has_date or (bodies and bool(entry.body)))
+            if state in ("skipped", "given_up") and bodies and entry.body:
+                return self._change_item(address, entry, now, policy, bodies)
+            if state == "due" and (known := unpacked(address, kept)).published is None:
+                dated = packed(replace(known, published=entry.published), with_body=True)
+                self._db.execute("UPDATE item SET entry = ? WHERE address = ?", (dated, address))
         return False
 
     def _add_item(self, owner: str, address: str, entry: Entry, now: float, policy: Policy, bodies: bool) -> bool:

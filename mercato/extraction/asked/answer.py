@@ -90,7 +90,8 @@ def _rows_at(text: str, start: int) -> list[Mapping[str, Any]]:
     rows = _rows(told)
     if any(told) and not any(isinstance(row.get("person"), dict) for row in rows):
         raise BrokenAnswer("its values come without their words")
-    if any(_is_bare(row.get("stage")) for row in rows) and not any(isinstance(row.get("stage"), dict) for row in rows):
+    stages = [row.get("stage") for row in rows if row.get("kind") not in _STAGELESS]
+    if stages and all(map(_is_bare, stages)):
         raise BrokenAnswer("its stages come without their words")
     return rows
 
@@ -254,6 +255,8 @@ class AnswerReader:
         found = []
         for told in sources if isinstance(sources := row.get("sources"), list) else ():
             with self._or_dropped():
+                if isinstance(told, str) and not told[:1].isupper():  # "reports in Italy"
+                    raise _Unfounded("source")
                 found.append(self._named(told, "source", _near(claim), self.names.source))
         chain = tuple(self.names.trace.attribution.chains.of([one[0] for one in found if one]))
         for words in filter(None, (link.span for link in chain)):

@@ -40,8 +40,6 @@ def _goes_beyond(later: Claim, earlier: Claim) -> bool:
     """Whether the later telling has the news. That mostly stands first, and what follows is how it came about."""
     if earlier.stage is Stage.INTEREST and later.stage in ENDS:
         return True
-    if earlier.stage is Stage.REJECTED and later.stage is Stage.DONE:  # nobody refuses a bid for one he has sold
-        return True
     return 0 <= rung(earlier.stage) < rung(later.stage)
 
 

@@ -64,7 +64,7 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
-_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks", "denials", "oppositions", "eves", "refuted")
+_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks", "denials", "oppositions", "eves", "credits")
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -149,10 +149,11 @@ MEANINGS = {
     "races_lost": _EVE,
     "trials": _EVE,
     "farewells": _EVE,
-    "stories": Meaning("refuted"),
-    "citations": Meaning("refuted"),
-    "refuting": Meaning("refuted", Trait.AFFIRMS),
-    "untrue": Meaning("refuted", Trait.AFFIRMS),
+    "stories": Meaning("credits"),
+    "citations": Meaning("credits"),
+    "refuting": Meaning("credits", Trait.AFFIRMS),
+    "untrue": Meaning("credits", Trait.AFFIRMS),
+    "origins": Meaning("credits", Trait.AFFIRMS),
     "likewise": Meaning("ellipses", Trait.HAPPENS | Trait.AFFIRMS),
     "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 
 from mercato.extraction.citations.attribution import ends_in_brackets
 from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.credits import first_outlets, refuted_outlets
 from mercato.extraction.learned.no_sources import is_title
 from mercato.extraction.learned.reach import Reach
-from mercato.extraction.learned.refuted import refuted_outlets
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.model import Attribution, Link, Stage
@@ -24,7 +24,8 @@ class Citing:
     def __init__(self, candidates: Candidates, likely: Sequence[Candidate]) -> None:
         self._reach = Reach(candidates, likely)
         self._candidates = candidates
-        self._refuted = refuted_outlets(candidates.wordings)
+        self._refuted = refuted_outlets(candidates.wordings, candidates.trace.text)
+        self._first = first_outlets(candidates.wordings)
         self._chains = candidates.trace.attribution.chains
 
     def chain(
@@ -39,20 +40,19 @@ class Citing:
         Each source that is `named` has the log-odds that it is the claim's, and that it is the origin.
         """
         if stage is Stage.DENIED:
-            named = {one: odds for one, odds in named.items() if not self._is_refuted(one)}
+            named = {one: odds for one, odds in named.items() if one not in self._refuted}
         citing = {source.sentence for source, (cited, _) in named.items() if cited >= CITED}
         sources = [one for one, (cited, _) in named.items() if one.sentence in citing and cited >= CITED_TOO]
         sources = [one for one in sources if named[one][0] >= CITED or self._is_of_chain(one, sources)]
         sources = [one for one in sources if not self._is_for_others(candidate.being, one)] or sources
         possible = [one for one, (cited, _) in named.items() if cited >= _POSSIBLE and self._is_plain(one)]
         sources = self._reach.within(candidate, sources, possible)
-        sources.sort(key=lambda one: (self._chains.said_ranks.get(one.start, 0), -named[one][1]))
+        first = {one.start: -1 for one in sources if one in self._first}
+        ranks = self._chains.said_ranks | first
+        sources.sort(key=lambda one: (ranks.get(one.start, 0), -named[one][1]))
         chain = self._chains.of([one.value for one in sources if isinstance(one.value, Link)])
         agreed = {link.name for link in chain} == {link.name for link in ruled.chain}
-        return Attribution(ruled.chain if agreed else tuple(chain))
-
-    def _is_refuted(self, source: Mention) -> bool:
-        return isinstance(source.value, Link) and source.value.name in self._refuted
+        return Attribution(ruled.chain if agreed and not first else tuple(chain))
 
     def _is_of_chain(self, source: Mention, beside: Sequence[Mention]) -> bool:
         """Whether a doubtful name belongs to the cited ones: a stranger near an outlet has mostly just spoken to it."""

@@ -80,7 +80,7 @@ languages:
       - Read more
       - Read also
       - Read next
-      - Go deeper
+      - "Go deeper:"
       - Also read
       - More on this
       - See also

@@ -1,11 +1,11 @@
-# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+# Outlets beside a report: that which a text contradicts, and that which had it first. Written as the wordings of wordings.yaml.
 lists:
-  notícia: ["notícia", "notícias", "informação", "informações", "manchete", "reportagem", "matéria", "versão"]
+  notícia: ["notícia", "notícias", "informação", "informações", "manchete", "matéria", "versão"]
   de: ["de", "do", "da"]
   dito: ["noticiado", "noticiada", "avançado", "avançada", "publicado", "publicada", "veiculado", "veiculada", "divulgado", "divulgada"]
   por: ["por", "pelo", "pela", "no", "na"]
   disse: ["noticiou", "avançou", "publicou", "escreveu", "informou", "divulgou"]
-refuted:
+credits:
   stories:
     - "[notícia] [de] <outlet>"
     - "[dito] ontem|hoje? [por] <outlet>"
@@ -24,3 +24,8 @@ refuted:
   untrue:
     - "é|são|foi|foram .. falsa|falsas|falso|infundada|infundadas|desmentida|desmentidas"
     - "não procede|procedem"
+  origins:
+    - "cita|citando|confirma|confirmando|base|repercute|repercutindo .. [notícia]|reportagem [de] <outlet>"
+    - "[dito] primeiro|primeiramente|inicialmente|em_primeira_mão [por] <outlet>"
+    - "primeiramente|inicialmente [dito] [por] <outlet>"
+    - "antecipado|antecipada [por] <outlet>"

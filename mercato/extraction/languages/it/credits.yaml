@@ -1,16 +1,16 @@
-# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+# Outlets beside a report: that which a text contradicts, and that which had it first. Written as the wordings of wordings.yaml.
 lists:
   notizia: ["notizia", "notizie", "indiscrezione", "indiscrezioni", "voce", "voci", "articolo", "titolo", "scoop", "ricostruzione", "anticipazione", "invenzione"]
   detto: ["scritto", "riportato", "riportata", "riportate", "pubblicato", "pubblicata", "pubblicate", "affermato", "sostenuto", "riferito", "lanciata", "lanciate", "diffusa", "diffuse"]
   di: ["di", "de", "del", "della", "dell'", "dello"]
   da: ["da", "dal", "dalla", "dall'", "dallo", "su", "sul", "sulla"]
-refuted:
+credits:
   stories:
     - "[notizia] [di] <outlet>"
     - "[detto] ieri|oggi|stamattina? [da] <outlet>"
     - "smentisce|smentiscono|smentito <outlet>"
   citations:
-    - "secondo|stando|come|base .. [detto] ieri|oggi|stamattina? [da] <outlet>"
+    - "secondo|stando|come|base|da|questo|è .. [detto] ieri|oggi|stamattina? [da] <outlet>"
     - "secondo|stando|base|in|nell' .. [notizia] [di] <outlet>"
     - "secondo|stando|base .. [notizia] [detto] [da] <outlet>"
     - "è quanto [detto] [da] <outlet>"
@@ -24,3 +24,9 @@ refuted:
     - "è|sono .. infondato|infondata|infondate|falso|falsa|false|smentito|smentita|smentite"
     - "non trova|trovano conferme|conferma|riscontri|riscontro"
     - "priva|prive|privo di fondamento"
+  origins:
+    - "conferma|confermando|rilancia|rilanciando|riprende|riprendendo|cita|citando .. [notizia] [di] <outlet>"
+    - "conferma|confermando|rilancia|rilanciando|riprende|riprendendo .. [detto]|anticipato|anticipata [da] <outlet>"
+    - "<outlet> cita|rilancia|riprende <outlet>"
+    - "anticipato|anticipata ieri? da|dal|dalla|dall'|dallo <outlet>"
+    - "[detto] per primo|prima [da] <outlet>"

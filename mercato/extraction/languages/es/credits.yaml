@@ -1,15 +1,15 @@
-# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+# Outlets beside a report: that which a text contradicts, and that which had it first. Written as the wordings of wordings.yaml.
 lists:
   noticia: ["noticia", "noticias", "información", "informaciones", "versión", "exclusiva", "portada", "rumor", "rumores"]
   dicho: ["publicado", "publicada", "publicadas", "informado", "afirmado", "adelantado", "adelantada", "difundida", "difundidas", "aparecida", "aparecidas"]
   dijo: ["publicó", "contó", "afirmó", "aseguró", "informó", "adelantó", "publicaba", "afirmaba", "aseguraba", "apuntaba", "hablaba", "había publicado", "había informado"]
-refuted:
+credits:
   stories:
     - "[noticia] de|del <outlet>"
     - "[dicho] ayer|hoy? por|en <outlet>"
     - "que [dijo] <outlet>"
   citations:
-    - "según|acuerdo|citando .. [noticia] de|del <outlet>"
+    - "según|acuerdo .. [noticia] de|del <outlet>"
     - "según|acuerdo|como .. [dicho] ayer|hoy? por|en <outlet>"
     - "según|acuerdo lo|con_lo que [dijo] <outlet>"
     - "entrevista|declaraciones|comunicado .. [dicho] ayer|hoy? por|en <outlet>"
@@ -22,3 +22,9 @@ refuted:
   untrue:
     - "es|son|fue|fueron|sido .. falsa|falsas|falso|falsos|infundada|infundadas|desmentida|desmentidas|desmentido"
     - "no es|son cierta|ciertas|cierto|ciertos"
+  origins:
+    - "cita|citando|confirma|confirmando|recoge|recogiendo|eco .. [noticia] [dicho]? de|del|por <outlet>"
+    - "hace|haciéndose eco de|del <outlet>"
+    - "recoge <outlet> de|del <outlet>"
+    - "adelantado|adelantada|avanzado|avanzada|destapada ayer? por <outlet>"
+    - "[dicho] primero|en_primicia|inicialmente por <outlet>"

@@ -1,20 +1,26 @@
-# Reports that a text contradicts: their outlet is no source of the denial. Written as the wordings of wordings.yaml.
+# Outlets beside a report: that which a text contradicts, and that which had it first. Written as the wordings of wordings.yaml.
 lists:
   info: ["information", "informations", "info", "infos", "scoop", "article", "rumeur", "rumeurs", "affirmations", "allégations", "révélations"]
   de: ["de", "du", "d'", "des"]
   dit: ["annoncé", "annoncée", "avancé", "avancée", "publié", "publiée", "publiées", "évoqué", "évoquée", "affirmé", "écrit", "parue", "parues"]
   disait: ["annonçait", "affirmait", "avançait", "écrivait", "indiquait", "a annoncé", "a affirmé", "a écrit", "avait annoncé", "annonce", "affirme"]
-refuted:
+credits:
   stories:
     - "[info] [de] <outlet>"
     - "[dit] hier|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche? par|dans <outlet>"
     - "ce qu'|que [disait] <outlet>"
   citations:
     - "selon|après|croit|croire|dans .. [info] [de] <outlet>"
-    - "comme|entretien|interview|propos|communiqué|démenti .. [dit] hier|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche? par|dans <outlet>"
+    - "selon|après|comme|entretien|interview|propos|communiqué|démenti .. [dit] hier|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche? par|dans <outlet>"
     - "est|selon|après .. ce qu'|que [disait] <outlet>"
   refuting:
     - "dément|démentent|démenti|démentir|nie|nient|nié|réfute|réfuté|balaye|balaie|balayé|contredit|contrairement|malgré"
   untrue:
     - "est|sont|été|serait|seraient .. fausse|fausses|faux|erronée|erronées|infondée|infondées|démentie|démenties"
     - "sans fondement"
+  origins:
+    - "relaie|relayant|reprend|reprenant|cite|citant|confirme|confirmant|confirment .. [info] [de] <outlet>"
+    - "appuie|appuyant|base|basant sur .. [info] [de] <outlet>"
+    - "fait|faisant l'? écho [de] <outlet>"
+    - "abord|initialement été? [dit]|révélé|révélée|dévoilée par <outlet>"
+    - "[dit]|révélé|révélée|dévoilée en premier|primeur par <outlet>"
