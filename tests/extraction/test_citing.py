@@ -40,3 +40,50 @@ def test_the_chain_of_a_claim(language: str, text: str, chain: list[str]) -> Non
 def test_each_side_of_a_contrast_has_its_own_source() -> None:
     text = "Marca say Fulham want Tom Harkin, while Bild report that Leeds want Joe Brindle."
     assert chains("en", text) == [["Marca"], ["Bild"]]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Stoke are in talks to sign Tom Ashby, according to Bild, citing a report from Marca."),
+        ("en", "Bild reports that Stoke have made a bid for Tom Ashby. The news was first reported by Marca."),
+        ("en", "Stoke are in talks to sign Tom Ashby, according to Bild. Marca broke the story."),
+        ("it", "Il Genoa tratta Tom Ashby. Lo riporta Bild, che conferma quanto anticipato da Marca."),
+        ("es", "Según Bild, que se hace eco de una información de Marca, el Betis negocia el fichaje de Tom Ashby."),
+        ("de", "Mainz verhandelt mit Tom Ashby. Das berichtet Bild. Zuerst hatte Marca darüber berichtet."),
+        ("fr", "Lens négocie le transfert de Tom Ashby, indique Bild, confirmant une information de Marca."),
+        ("pt", "O Braga negocia a contratação de Tom Ashby, segundo o Bild, com base em informações do Marca."),
+    ],
+)
+def test_who_had_it_first_heads_the_chain_though_named_second(language: str, text: str) -> None:
+    (claim,) = steps(text, "2025-07-10", language)
+    assert claim.attribution.sources == ("Marca", "Bild")
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "outlet"),
+    [
+        ("en", "Stoke want Tom Ashby, according to Germany's Sky Sports.", "sky-germany"),
+        ("en", "Stoke want Tom Ashby, according to Italian broadcaster Sky Sports.", "sky-italia"),
+        ("en", "Stoke want Tom Ashby of Germany, according to Sky Sports.", "sky-sports"),
+        ("en", "Stoke want Tom Ashby, Sky Sports understands.", "sky-sports"),
+        ("de", "Mainz will Tom Ashby verpflichten, berichtet der englische Express.", "daily-express"),
+        ("de", "Mainz will Tom Ashby verpflichten, berichtet der englische Sender Sky.", "sky-sports"),
+    ],
+)
+def test_the_country_that_is_told_decides_between_namesakes(language: str, text: str, outlet: str) -> None:
+    (claim,) = steps(text, "2025-07-10", language)
+    assert [link.id for link in claim.attribution.chain] == [outlet]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Stoke want Tom Ashby. In an interview with Marca in 2023, Ashby spoke about his childhood."),
+        ("it", "Il Genoa vuole Tom Ashby. In un'intervista a Marca nel 2023, Ashby ha parlato della sua infanzia."),
+        ("es", "El Betis quiere a Tom Ashby. En una entrevista con Marca en 2023, Ashby habló de su infancia."),
+    ],
+)
+def test_an_interview_of_years_ago_is_no_source_of_todays_news(language: str, text: str) -> None:
+    assert chains(language, text) == [[]]
+    assert chains(language, text.replace("2023", "2025")) == [["Marca"]]

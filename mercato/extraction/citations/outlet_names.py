@@ -17,6 +17,7 @@ from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.nodes import Mark
 from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
+from mercato.register.matching import same_nation
 from mercato.register.titles import outlet_articles
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
@@ -76,8 +77,10 @@ class OutletNamer:
         of_clubs: set[object] = {name.club.country for name in names if name.club}
         for row in rows:
             for at, item in enumerate(row.items):
-                if isinstance(item.value, Outlet) and fold_name(word := text[item.start : item.end]) in self._longer:
-                    item.value = self._meant(item.value, word, self._nations_beside(row.items, at), of_clubs)
+                if isinstance(item.value, Outlet):
+                    word, nations = text[item.start : item.end], self._nations_beside(row.items, at)
+                    meant = self._meant(item.value, word, nations, of_clubs)
+                    item.value = self._abroad(meant, word, nations) if nations else meant
 
     def _namesakes(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
         """ "the Ipswich Star", "Folha do Guajará": a word that many outlets have is not the one known by it alone."""
@@ -234,7 +237,8 @@ class OutletNamer:
 
     def _nations_beside(self, items: list[Item], at: int) -> set[object]:
         """The countries told with a name: "the Mexican paper Record", "Sky in Italy"."""
-        before = (i for i in reversed(items[:at]) if i.key not in self.language.words["outlet_nouns"] | QUOTES)
+        between = self.language.words["outlet_nouns"] | {"'s"} | QUOTES
+        before = (items[place] for place in reversed(range(at)) if items[place].key not in between)
         beside = [next(before, items[at])]
         if at + 2 < len(items) and self.language.preposition_roles.get(items[at + 1].key) in ("of", "place"):
             beside.append(items[at + 2])
@@ -242,7 +246,7 @@ class OutletNamer:
 
     def _meant(self, outlet: Outlet, word: str, nations: set[object], of_clubs: set[object]) -> Outlet:
         """Of outlets called alike, that of the country told; else one in the text's language, by clubs or accents."""
-        if word.lower() in name_words()["outlet_kinds"]:
+        if word.lower() in name_words()["outlet_kinds"] or fold_name(word) not in self._longer:
             return outlet
         others = list(self._longer[fold_name(word)].values())
         if not nations and outlet.language != self.language.code:
@@ -250,3 +254,12 @@ class OutletNamer:
             nations = of_clubs | {other.country for other in others if word in other.name and not word.isascii()}
         there = [other for other in others if other.country in nations]
         return there[0] if len(there) == 1 and outlet.country not in nations else outlet
+
+    def _abroad(self, outlet: Outlet, name: str, nations: set[object]) -> Outlet:
+        """ "Germany's Sky Sports", "der englische Express": the outlet that is called so in the country told."""
+        first, *rest = name.lower().split()
+        kinds = name_words()["outlet_kinds"]
+        ids = self.register.index.ids(first, NameKind.OUTLET) if first not in kinds and kinds.issuperset(rest) else ()
+        called = {outlet.id: outlet} | {id_: self.register.outlets[id_] for id_ in ids}
+        there = [one for one in called.values() if any(same_nation(one.country, str(nation)) for nation in nations)]
+        return there[0] if len(there) == 1 else outlet

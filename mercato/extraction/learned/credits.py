@@ -16,7 +16,7 @@ _PARTING = frozenset(",:;")
 
 def refuted_outlets(wordings: Sequence[Wording], text: str) -> set[Mention]:
     """Where an outlet's story has a word of refuting before it in its clause, or is called untrue there."""
-    citations = [one for one in wordings if one.name in ("citations", "origins")]
+    citations = [one for one in wordings if one.name == "citations"]
     found: set[Mention] = set()
     for story in (one for one in wordings if one.name == "stories" and not meets(one.start, one.end, citations)):
         beside = [one for one in wordings if one.sentence == story.sentence]

@@ -5,6 +5,8 @@ The network is offered every capital near a word of citing, and takes some. Each
 
 from __future__ import annotations
 
+import re
+from datetime import timedelta
 from itertools import pairwise
 
 from mercato.extraction.grammar.speech import Act
@@ -18,13 +20,17 @@ from mercato.model import Link, LinkKind
 from mercato.model.languages import common_words
 
 _NAMELESS = (Act.PRESS, Act.INSIDERS, Act.OWN)
+_YEAR_BEHIND = re.compile(r" (\w+) (20[0-9]{2})(?![\w/-])")
+_STILL_NEWS = timedelta(days=31)
 _SEAT = 3  # tokens from an outlet to its town: ", de Sevilha"
 _BEHIND = 30  # characters: room for "news site"
 
 
 def is_no_source(source: Mention, candidates: Candidates) -> bool:
-    """Whether the words of a possible source are something else. An outlet of the register is always one."""
+    """Whether the words of a possible source are something else. An outlet of the register is one, unless of old."""
     link, trace = source.value, candidates.trace
+    if _is_of_old(source, trace):
+        return True
     if not isinstance(link, Link) or link.id is not None:
         return False
     if _holds_a_post(source, trace):
@@ -40,6 +46,14 @@ def is_no_source(source: Mention, candidates: Candidates) -> bool:
         return True
     is_plain = not is_title(link.name)
     return is_plain and (_names_somebody(source, trace) or _is_place(source, trace) or is_seat(source, candidates))
+
+
+def _is_of_old(source: Mention, trace: Trace) -> bool:
+    """ "told The Athletic in 2023": a year that is over stands just behind it. In January the last is still news."""
+    day, dated = trace.resolver.day, _YEAR_BEHIND.match(trace.text, source.end)
+    if day is None or dated is None:
+        return False
+    return trace.language.preposition_roles.get(dated[1]) == "place" and int(dated[2]) < (day - _STILL_NEWS).year
 
 
 def _is_nameless(source: Mention, trace: Trace) -> bool:

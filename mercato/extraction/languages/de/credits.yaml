@@ -3,6 +3,8 @@ lists:
   bericht: ["bericht", "berichte", "berichten", "berichts", "meldung", "meldungen", "darstellung", "artikel", "berichterstattung", "behauptung"]
   von: ["von", "vom", "der", "des", "in der", "im", "von der"]
   gesagt: ["berichtet", "berichteten", "berichtete", "behauptet", "behauptete", "gemeldet", "vermeldet", "vermeldeten", "vermeldete", "dargestellt"]
+  stützt: ["beruft sich", "berufen sich", "bezieht sich", "beziehen sich", "stützt sich", "unter berufung", "mit verweis", "unter verweis", "mit bezug", "unter bezug"]
+  erstes: ["zuerst", "zunächst", "als erstes", "als erste", "als erster"]
 credits:
   stories:
     - "[bericht] [von]? <outlet>"
@@ -20,10 +22,10 @@ credits:
   untrue:
     - "dementiert|widersprochen|zurückgewiesen|unzutreffend|falsch|haltlos|ente|erfunden"
   origins:
-    - "berufung|verweis|bezug auf .. [bericht]|informationen [von]? <outlet>"
-    - "beruft|berufen|bezieht sich dabei|hierbei? auf .. <outlet>"
-    - "beruft|berufen|bezieht sich dabei|hierbei? auf <outlet>"
-    - "bestätigt|bestätigte|bestätigen damit .. [bericht]|informationen [von]? <outlet>"
-    - "zuerst|zunächst hatte|hatten|berichtete|berichteten <outlet>"
-    - "<outlet> hatte|hatten|berichtete zuerst|als_erstes"
-    - "<outlet> zuerst berichtete|berichtet"
+    - "[stützt] dabei|hierbei? auf .. [bericht]|informationen|angaben [von]? <outlet>"
+    - "[stützt] dabei|hierbei? auf .. <outlet>"
+    - "sich dabei|hierbei? auf .. <outlet> bezieht|beruft|stützt"
+    - "bestätigt|bestätigte|bestätigen|zitiert .. einen_entsprechenden? [bericht]|informationen [von]? <outlet>"
+    - "[erstes]|zuvor hatte|hatten|berichtete|berichteten <outlet>"
+    - "<outlet> hatte|hatten|berichtete|berichteten [erstes]"
+    - "<outlet> [erstes]|exklusiv berichtete|berichtet|enthüllte"

@@ -3,6 +3,8 @@ lists:
   story: ["report", "reports", "story", "claim", "claims", "suggestion", "suggestions", "article", "exclusive", "rumour", "rumours", "speculation"]
   told: ["reported", "claimed", "published", "suggested", "written"]
   citing: ["according to", "per", "via", "said in", "revealed in"]
+  passes: ["citing", "cites", "cite", "cited", "quoting", "quotes", "relaying", "relays", "relay", "echoing", "echoes", "echoed", "picks up", "picked up", "picking up", "picked up on", "picking up on", "based on", "following up", "following up on"]
+  confirms: ["confirming", "confirms", "confirm", "confirmed", "corroborating", "corroborates", "corroborated", "backs up", "backed up", "backing up"]
 credits:
   stories:
     - "[story]|[told] in|by|from the? <outlet>"
@@ -28,13 +30,14 @@ credits:
     - "wide of the mark"
     - "has|have been .. denied|dismissed|refuted|rubbished"
   origins:
-    - "citing|cites|cite|cited|quoting|quotes|relaying|relays|relay|confirming|confirms|confirm|confirmed|echoing|echoes|corroborating|corroborates .. [story]|information [told]|broken? in|by|from|of <outlet>"
-    - "citing|cites|cite|quoting|relaying|confirming|confirms|confirmed|echoing|corroborating .. <outlet> 's? [story]|information"
-    - "pick|picks|picked|picking up on? .. [story] in|by|from <outlet>"
-    - "<outlet> cite|cites <outlet>"
-    - "first|originally|initially [told]|broken|revealed|broke|appeared in|by <outlet>"
+    - "[passes]|[confirms] .. [story]|information|reporting [told]|broken? in|by|from|of <outlet>"
+    - "[passes]|[confirms] .. <outlet> 's? [story]|information|reporting"
+    - "<outlet> cite|cites|credit|credits <outlet>"
+    - "first|originally|initially|exclusively [told]|broken|revealed|broke|appeared in|by <outlet>"
     - "[told]|revealed first in|by <outlet>"
     - "story|news was? broken by <outlet>"
-    - "<outlet> first|originally reported|revealed|broke"
-    - "<outlet> broke the story|news"
-    - "<outlet> was|were the? first to report|reveal|break"
+    - "originated|originates|originating in|with|from <outlet>"
+    - "<outlet> ,_who|,_which? first|originally|initially reported|revealed|broke"
+    - "<outlet> ,_who|,_which? broke the story|news"
+    - "<outlet> was|were the? first to|with"
+    - "<outlet> had it first"

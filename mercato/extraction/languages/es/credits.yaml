@@ -3,6 +3,9 @@ lists:
   noticia: ["noticia", "noticias", "información", "informaciones", "versión", "exclusiva", "portada", "rumor", "rumores"]
   dicho: ["publicado", "publicada", "publicadas", "informado", "afirmado", "adelantado", "adelantada", "difundida", "difundidas", "aparecida", "aparecidas"]
   dijo: ["publicó", "contó", "afirmó", "aseguró", "informó", "adelantó", "publicaba", "afirmaba", "aseguraba", "apuntaba", "hablaba", "había publicado", "había informado"]
+  recoge: ["cita", "citando", "confirma", "confirmó", "confirmando", "ratifica", "recoge", "recogiendo", "retoma", "retomó", "reproduce", "eco de", "a partir de", "basa en", "basándose en"]
+  adelantado: ["adelantado", "adelantada", "avanzado", "avanzada", "destapado", "destapada", "desvelado", "desvelada"]
+  adelantó: ["adelantó", "adelantaba", "adelantara", "avanzó", "avanzaba", "avanzara", "destapó", "destapara", "había adelantado", "había avanzado"]
 credits:
   stories:
     - "[noticia] de|del <outlet>"
@@ -23,8 +26,11 @@ credits:
     - "es|son|fue|fueron|sido .. falsa|falsas|falso|falsos|infundada|infundadas|desmentida|desmentidas|desmentido"
     - "no es|son cierta|ciertas|cierto|ciertos"
   origins:
-    - "cita|citando|confirma|confirmando|recoge|recogiendo|eco .. [noticia] [dicho]? de|del|por <outlet>"
-    - "hace|haciéndose eco de|del <outlet>"
+    - "[recoge] .. [noticia]|adelanto|lo [dicho]? de|del|por <outlet>"
+    - "[recoge] .. [noticia] que [dijo] en_exclusiva? <outlet>"
+    - "hace|hizo|haciéndose eco de|del <outlet>"
     - "recoge <outlet> de|del <outlet>"
-    - "adelantado|adelantada|avanzado|avanzada|destapada ayer? por <outlet>"
-    - "[dicho] primero|en_primicia|inicialmente por <outlet>"
+    - "[adelantado] .. por <outlet>"
+    - "[adelantó] ayer|en_exclusiva? <outlet>"
+    - "[dicho]|[dijo]|conocer primero|en_primicia|inicialmente|en_primera_instancia por? <outlet>"
+    - "<outlet> fue el|la primero|primera en"

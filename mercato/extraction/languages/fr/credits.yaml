@@ -4,6 +4,8 @@ lists:
   de: ["de", "du", "d'", "des"]
   dit: ["annoncé", "annoncée", "avancé", "avancée", "publié", "publiée", "publiées", "évoqué", "évoquée", "affirmé", "écrit", "parue", "parues"]
   disait: ["annonçait", "affirmait", "avançait", "écrivait", "indiquait", "a annoncé", "a affirmé", "a écrit", "avait annoncé", "annonce", "affirme"]
+  relaie: ["relaie", "relaient", "relayant", "reprend", "reprennent", "reprenant", "cite", "citant", "confirme", "confirmant", "confirment", "confirmé", "appuie sur", "appuyant sur", "basant sur", "sur la base", "écho"]
+  révélé: ["révélé", "révélée", "révélés", "dévoilé", "dévoilée", "sorti", "sortie"]
 credits:
   stories:
     - "[info] [de] <outlet>"
@@ -19,8 +21,10 @@ credits:
     - "est|sont|été|serait|seraient .. fausse|fausses|faux|erronée|erronées|infondée|infondées|démentie|démenties"
     - "sans fondement"
   origins:
-    - "relaie|relayant|reprend|reprenant|cite|citant|confirme|confirmant|confirment .. [info] [de] <outlet>"
-    - "appuie|appuyant|base|basant sur .. [info] [de] <outlet>"
+    - "[relaie] .. [info] [de] journaliste|quotidien? <outlet>"
     - "fait|faisant l'? écho [de] <outlet>"
-    - "abord|initialement été? [dit]|révélé|révélée|dévoilée par <outlet>"
-    - "[dit]|révélé|révélée|dévoilée en premier|primeur par <outlet>"
+    - "appuie|appuyant sur .. <outlet>"
+    - "[révélé] .. par <outlet>"
+    - "abord|initialement été? [dit]|donnée par <outlet>"
+    - "abord annoncé|indiqué|révélé <outlet>"
+    - "[dit] en premier|primeur|exclusivité par <outlet>"

@@ -4,6 +4,8 @@ lists:
   detto: ["scritto", "riportato", "riportata", "riportate", "pubblicato", "pubblicata", "pubblicate", "affermato", "sostenuto", "riferito", "lanciata", "lanciate", "diffusa", "diffuse"]
   di: ["di", "de", "del", "della", "dell'", "dello"]
   da: ["da", "dal", "dalla", "dall'", "dallo", "su", "sul", "sulla"]
+  riprende: ["conferma", "confermano", "confermando", "rilancia", "rilanciando", "riprende", "riprendendo", "cita", "citando", "riporta", "sulla base di", "sulla scorta di", "basandosi su", "rifacendosi a"]
+  svelato: ["anticipato", "anticipata", "svelato", "svelata", "rivelato", "rivelata", "lanciato", "lanciata"]
 credits:
   stories:
     - "[notizia] [di] <outlet>"
@@ -25,8 +27,11 @@ credits:
     - "non trova|trovano conferme|conferma|riscontri|riscontro"
     - "priva|prive|privo di fondamento"
   origins:
-    - "conferma|confermando|rilancia|rilanciando|riprende|riprendendo|cita|citando .. [notizia] [di] <outlet>"
-    - "conferma|confermando|rilancia|rilanciando|riprende|riprendendo .. [detto]|anticipato|anticipata [da] <outlet>"
+    - "[riprende] .. [notizia] [di] <outlet>"
+    - "[riprende] .. [detto]|data .. da|dal|dalla|dall'|dallo <outlet>"
+    - "[riprende] .. [detto]|data da|dal|dalla|dall'|dallo <outlet>"
     - "<outlet> cita|rilancia|riprende <outlet>"
-    - "anticipato|anticipata ieri? da|dal|dalla|dall'|dallo <outlet>"
-    - "[detto] per primo|prima [da] <outlet>"
+    - "[svelato] .. da|dal|dalla|dall'|dallo <outlet>"
+    - "[detto]|parlato|data per primo|prima|primi [da]? <outlet>"
+    - "primo|prima|primi a .. stato|stata|stati <outlet>"
+    - "<outlet> aveva|ha anticipato"

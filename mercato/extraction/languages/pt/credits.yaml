@@ -5,6 +5,8 @@ lists:
   dito: ["noticiado", "noticiada", "avançado", "avançada", "publicado", "publicada", "veiculado", "veiculada", "divulgado", "divulgada"]
   por: ["por", "pelo", "pela", "no", "na"]
   disse: ["noticiou", "avançou", "publicou", "escreveu", "informou", "divulgou"]
+  repercute: ["cita", "citando", "confirma", "confirmou", "confirmando", "com base em", "com base na", "com base numa", "repercute", "repercutiu", "repercutindo"]
+  primeiro: ["primeiro", "primeiramente", "inicialmente", "originalmente", "em primeira mão"]
 credits:
   stories:
     - "[notícia] [de] <outlet>"
@@ -25,7 +27,11 @@ credits:
     - "é|são|foi|foram .. falsa|falsas|falso|infundada|infundadas|desmentida|desmentidas"
     - "não procede|procedem"
   origins:
-    - "cita|citando|confirma|confirmando|base|repercute|repercutindo .. [notícia]|reportagem [de] <outlet>"
-    - "[dito] primeiro|primeiramente|inicialmente|em_primeira_mão [por] <outlet>"
-    - "primeiramente|inicialmente [dito] [por] <outlet>"
-    - "antecipado|antecipada [por] <outlet>"
+    - "[repercute] .. [notícia]|reportagem|publicação|furo [de]|[dito] [por]? jornalista|jornal? <outlet>"
+    - "[dito]|dada|trazida [primeiro] [por] jornalista|jornal? <outlet>"
+    - "[primeiro] [dito] [por] jornalista|jornal? <outlet>"
+    - "antecipado|antecipada|revelado|revelada [por] <outlet>"
+    - "havia|tinha revelado|antecipado|adiantado|avançado <outlet>"
+    - "como|que antecipou|adiantou <outlet>"
+    - "<outlet> ter revelado|noticiado|avançado"
+    - "<outlet> .. em primeira mão"
