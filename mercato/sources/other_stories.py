@@ -10,6 +10,7 @@ from typing import Any
 _LEAST_LINK_WORDS = 4
 # A headline, a sentence or two, a name and a date: in characters.
 _MAX_TEASER = 500
+_NAME_AT_CLUB = re.compile(r"(?:[^\W\da-z]\S* ){2,3}\([^()]{2,40}\)")
 _COMMENT = re.compile(r"comment(?!ary|at)")
 # Classes that speak of comments and yet are a post's, or its byline's: "has-comments", "date-comments".
 _OF_POST = re.compile(r"^(?:has|no|tag|category)|with|open|closed|abled|date|meta|byline|author|head")
@@ -33,10 +34,10 @@ def drop_next_articles(tree: Any) -> None:
 def drop_links(tree: Any) -> None:
     """Empty the paragraphs that are links and no sentence, such lines, cards, and WordPress's embedded articles."""
     for element in list(tree.iter("p", "li", "blockquote")):
-        if "wp-embedded-content" in (element.get("class") or "") or _is_only_links(element):
-            element.clear(keep_tail=True)
-        elif element.tag == "p" and (name := _linked_heading(element)) is not None:
+        if element.tag == "p" and (name := _linked_heading(element)) is not None:
             name.tag = "span"  # a paragraph that is all link is not taken for text
+        elif "wp-embedded-content" in (element.get("class") or "") or _is_only_links(element):
+            element.clear(keep_tail=True)
     for link in list(tree.iterfind(".//a[@href]")):
         if _is_card(link) or (_fills_its_line(link) and _is_headline(link.text_content().split())):
             link.clear(keep_tail=True)
@@ -88,15 +89,14 @@ def _is_only_links(element: Any) -> bool:
 
 
 def _is_headline(words: list[str]) -> bool:
-    """Not what ends in brackets: that is a name with its club, or short news with its source."""
-    return len(words) >= _LEAST_LINK_WORDS and not words[-1].endswith((".", ")"))
+    return len(words) >= _LEAST_LINK_WORDS and not words[-1].endswith(".")
 
 
 def _linked_heading(paragraph: Any) -> Any:
-    """The link that is all of a bold line and ends in brackets: "Morgan Rogers (Aston Villa)"; else None."""
+    """The link that is all of a bold line, and a name with its club: "Morgan Rogers (Aston Villa)"; else None."""
     link = paragraph.find("*/a")
     words = "" if link is None or link.getparent().tag not in ("b", "strong") else link.text_content().strip()
-    return link if words.endswith(")") and words == paragraph.text_content().strip() else None
+    return link if _NAME_AT_CLUB.fullmatch(words) and words == paragraph.text_content().strip() else None
 
 
 def _is_card(link: Any) -> bool:

@@ -253,6 +253,7 @@ def test_a_linked_name_with_its_club_heads_a_section() -> None:
     name = "Nico Varenga (SS Lazio)"
     text = f'<p>{PROSE} {MORE}</p><p><strong><a href="/v">{name}</a></strong></p><p>{MORE} {PROSE}</p>'
     assert around(text=text) == [("heading", name)]
+    assert around(text=text.replace(name, "Roma sign Nico Varenga (Video)")) == []
 
 
 def test_links_under_a_label_that_announces_none_are_news() -> None:

@@ -253,7 +253,8 @@ class AnswerReader:
     def _sources(self, claim: Claim, row: Mapping[str, Any]) -> Claim:
         """The chain as the rules would write it, a journalist and his outlet as one link; and so how it is held."""
         found = []
-        for told in sources if isinstance(sources := row.get("sources"), list) else ():
+        sources = row.get("sources")
+        for told in sources if isinstance(sources, list) else ():
             with self._or_dropped():
                 if isinstance(told, str) and not told[:1].isupper():  # "reports in Italy"
                     raise _Unfounded("source")
