@@ -8,7 +8,7 @@ from __future__ import annotations
 import threading
 from collections import OrderedDict
 from collections.abc import Sequence
-from datetime import UTC, datetime, time
+from datetime import UTC, datetime
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -17,6 +17,7 @@ import msgspec
 
 from mercato.forecasting.chances import ON_LOAN, Chance
 from mercato.forecasting.moves import from_json
+from mercato.forecasting.outcomes import end_of
 from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
 from mercato.model import ClaimKind
 from mercato.model.folding import fold
@@ -214,4 +215,4 @@ def _until(moment: datetime | None) -> str:
 
 def _day_of(moment: datetime | None) -> str:
     """The end of a moment's day: a forecast is said for that, hours before it has come."""
-    return _until(moment and datetime.combine(moment.astimezone(UTC), time.max, UTC))
+    return _until(moment and end_of(moment.astimezone(UTC).date()))

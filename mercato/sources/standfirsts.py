@@ -32,9 +32,11 @@ def top_lines(tree: Any, description: str | None) -> Iterator[str]:
     box = next((one for one in around if one.getnext() is not None), headline)
     for element in islice(box.itersiblings("*"), _BELOW):
         called = " ".join(element.get(name, "") for name in ("class", "itemprop", "style"))
-        if not _is_line(element) or _OF_OTHERS.search(called) or not _is_news(words := _words(element)):
+        if not _is_line(element) or _OF_OTHERS.search(called):
             continue
-        if cues().standfirst_class.search(called) or letters(words) == letters(description or ""):
+        words = _words(element)
+        is_meant = cues().standfirst_class.search(called) or letters(words) == letters(description or "")
+        if is_meant and _is_news(words):
             yield words
             return
 

@@ -12,11 +12,14 @@ from tests.sources.test_html import parts
 NEWS = "Roma have agreed to sign Nico Varenga from Lazio."
 
 
+def on_varenga(page: str) -> list[tuple[str, str]]:
+    return [part for part in parts(document_from_html(page.encode(), key="test")) if "Varenga" in part[1]]
+
+
 def told(inside: str = "", below: str = "") -> list[tuple[str, str]]:
     """The blocks on Varenga of a page with this in the middle of its article, and below it."""
     article = f"<article><h1>A keeper</h1><p>{PROSE} {MORE}</p>{inside}<p>{MORE} {PROSE}</p></article>"
-    document = document_from_html(f"<html><body>{article}{below}</body></html>".encode(), key="test")
-    return [part for part in parts(document) if "Varenga" in part[1]]
+    return on_varenga(f"<html><body>{article}{below}</body></html>")
 
 
 @pytest.mark.parametrize(
@@ -155,8 +158,7 @@ def around(
 ) -> list[tuple[str, str]]:
     """The blocks on Varenga of a page whose text has a box of its own, with something above and below it."""
     article = f'<article><h1>A keeper</h1>{top}<div class="entry-content">{text}</div></article>'
-    page = f"<html><head>{head}</head><body><main>{article}{below}</main></body></html>"
-    return [part for part in parts(document_from_html(page.encode(), key="test")) if "Varenga" in part[1]]
+    return on_varenga(f"<html><head>{head}</head><body><main>{article}{below}</main></body></html>")
 
 
 @pytest.mark.parametrize(

@@ -130,8 +130,10 @@ class Watch:
         """
         clock = self._tools.clock
         self._state.start(self._sources, clock.now())
-        for one in self._sources.values():
-            self._state.take_options(one.address, f"{one.kind} {one.under} {one.fields} {one.full_text}", clock.now())
+        options = {
+            one.address: f"{one.kind} {one.under} {one.fields} {one.full_text}" for one in self._sources.values()
+        }
+        self._state.take_options(options, clock.now())
         self._state.shorten_back_off(self._policy.retry)  # the fault may have been ours, and be mended now
         for host, rests_until in self._state.rests().items():
             self._hosts.rest(host, rests_until)

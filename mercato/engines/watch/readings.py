@@ -19,7 +19,7 @@ from mercato.sources.fetch import Answer, Known
 from mercato.sources.listing import read_article, read_entry
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason
-from mercato.sources.walls import ends_in_wall, is_notice, is_walled_off
+from mercato.sources.walls import check_not_walled_off, is_notice
 from mercato.sources.watchlist import Source
 
 if TYPE_CHECKING:
@@ -105,11 +105,8 @@ class ItemReadings:
 
     def _hand_in(self, item: DueItem, document: Document, known: Known) -> None:
         address, document = document.key, self._under_first_key(item, _dated(document, item, self._now()))
-        earlier = self._tools.last_version(document.key) if ends_in_wall(document) else None
-        if earlier is not None and is_walled_off(document, earlier):
-            self._leave(item, "skipped", Reason.WALLED.value)
-            return
         try:
+            check_not_walled_off(document, filter(None, map(self._tools.last_version, [document.key])))
             new, claims = self._tools.ingest(document)
         except DocumentSkipped as skip:
             self._leave(item, "skipped", skip.reason)

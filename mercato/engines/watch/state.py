@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -64,16 +64,19 @@ class WatchState:
     def go_by(self, name: str, value: str) -> str | None:
         """Note a setting of this run; what it was before, where that was another."""
         with self._transaction():
-            self._db.execute(ADDED)
-            before: str | None = self._value("SELECT value FROM setting WHERE name = ?", (name,))
-            self._db.execute("INSERT OR REPLACE INTO setting VALUES (?, ?)", (name, value))
-        return None if before == value else before
+            self._db.execute(ADDED)  # it is asked before `start`
+            return self._noted(name, value)
 
-    def take_options(self, address: str, options: str, now: float) -> None:
-        """Note how a source is read; where that has changed, what it lists is taken anew."""
+    def take_options(self, options: Mapping[str, str], now: float) -> None:
+        """Note how each source is read, after `start`; where that has changed, what it lists is taken anew."""
         with self._transaction():
-            if self.go_by(address, options) is not None:
+            for address in (one for one in options if self._noted(one, options[one]) is not None):
                 self._db.execute(queries.ANEW, {"source": address, "now": now})
+
+    def _noted(self, name: str, value: str) -> str | None:
+        before: str | None = self._value("SELECT value FROM setting WHERE name = ?", (name,))
+        self._db.execute("INSERT OR REPLACE INTO setting VALUES (?, ?)", (name, value))
+        return None if before == value else before
 
     def shorten_back_off(self, wait: float) -> None:
         """Have sources that fail asked again `wait` seconds after their last try, at the latest."""

@@ -35,6 +35,7 @@ class OutletNamer:
         self._parts = parts
         self._joined = language.words.get("joined_articles", frozenset())
         self._articles = language.articles | self._joined
+        self._behind_nation = language.words["outlet_nouns"] | {"'s"} | QUOTES
         self._bent: dict[bytes, Outlet] = {}
         # By a name of one word, the outlets that have it with one word more: "Record" for "Daily Record".
         self._longer: dict[bytes, dict[str, Outlet]] = defaultdict(dict)
@@ -237,8 +238,7 @@ class OutletNamer:
 
     def _nations_beside(self, items: list[Item], at: int) -> set[object]:
         """The countries told with a name: "the Mexican paper Record", "Sky in Italy"."""
-        between = self.language.words["outlet_nouns"] | {"'s"} | QUOTES
-        before = (items[place] for place in reversed(range(at)) if items[place].key not in between)
+        before = (items[place] for place in reversed(range(at)) if items[place].key not in self._behind_nation)
         beside = [next(before, items[at])]
         if at + 2 < len(items) and self.language.preposition_roles.get(items[at + 1].key) in ("of", "place"):
             beside.append(items[at + 2])

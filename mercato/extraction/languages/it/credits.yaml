@@ -1,6 +1,6 @@
 # Outlets beside a report: that which a text contradicts, and that which had it first. Written as the wordings of wordings.yaml.
 lists:
-  notizia: ["notizia", "notizie", "indiscrezione", "indiscrezioni", "voce", "voci", "articolo", "titolo", "scoop", "ricostruzione", "anticipazione", "invenzione"]
+  notizia: ["notizia", "notizie", "indiscrezione", "indiscrezioni", "voce", "voci", "articolo", "titolo", "scoop", "ricostruzione", "anticipazione"]
   detto: ["scritto", "riportato", "riportata", "riportate", "pubblicato", "pubblicata", "pubblicate", "affermato", "sostenuto", "riferito", "lanciata", "lanciate", "diffusa", "diffuse"]
   di: ["di", "de", "del", "della", "dell'", "dello"]
   da: ["da", "dal", "dalla", "dall'", "dallo", "su", "sul", "sulla"]
@@ -15,7 +15,6 @@ credits:
     - "secondo|stando|come|base|da|questo|è .. [detto] ieri|oggi|stamattina? [da] <outlet>"
     - "secondo|stando|base|in|nell' .. [notizia] [di] <outlet>"
     - "secondo|stando|base .. [notizia] [detto] [da] <outlet>"
-    - "è quanto [detto] [da] <outlet>"
     - "smentita|smentite [detto] [da] <outlet>"
   refuting:
     - "smentisce|smentiscono|smentito|smentita|smentite|smentire|nega|negano|negato|bolla|bollato|infondato|infondata|infondate|falsa|false"
@@ -29,7 +28,6 @@ credits:
   origins:
     - "[riprende] .. [notizia] [di] <outlet>"
     - "[riprende] .. [detto]|data .. da|dal|dalla|dall'|dallo <outlet>"
-    - "[riprende] .. [detto]|data da|dal|dalla|dall'|dallo <outlet>"
     - "<outlet> cita|rilancia|riprende <outlet>"
     - "[svelato] .. da|dal|dalla|dall'|dallo <outlet>"
     - "[detto]|parlato|data per primo|prima|primi [da]? <outlet>"
