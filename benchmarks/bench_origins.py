@@ -34,7 +34,7 @@ def verdict_on(label: Label, reader: RuleReader) -> str:
     )
     if origin is None or relay is None:
         return NONE if origin is relay else ONE
-    return RIGHT if origin <= relay else TURNED
+    return ONE if origin == relay else RIGHT if origin < relay else TURNED
 
 
 def main() -> None:
