@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from mercato.ledger.search import publications
+from mercato.ledger.search import document_at, publications
 from mercato.rumours.entries import named_outlet
 from mercato.rumours.names import Names
 from mercato.rumours.spellings import Spellings
@@ -68,6 +68,7 @@ class Publishers:
         self._lock = threading.Lock()
         self._now: dict[str, Publisher] = {}
         self._counted = 0
+        self._last: str | None = None  # the id of the document that was counted last
         self._days: OrderedDict[tuple[datetime, int], Found] = OrderedDict()
 
     def key(self, name: str) -> str:
@@ -83,7 +84,11 @@ class Publishers:
     def of(self, database: Database, moment: datetime | None = None) -> Found:
         """All of them, as things are or as they stood at a moment. What is given out is not to be changed."""
         with self._lock:
+            if document_at(database, self._counted) != self._last:  # a backup has taken the ledger's place
+                self._now, self._counted = {}, 0
+                self._days.clear()
             self._counted = self._count(database, self._now, None, self._counted)
+            self._last = document_at(database, self._counted)
             if moment is None:
                 return dict(self._now)
             day = (moment, self._counted)

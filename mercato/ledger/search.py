@@ -68,6 +68,11 @@ def document_numbers(database: Database, ids: Sequence[str]) -> list[int]:
     return [int(str(number)) for (number,) in rows]
 
 
+def document_at(database: Database, number: int) -> str | None:
+    """The id of the document of a number; None where there is none."""
+    return next((str(id_) for (id_,) in database.execute("SELECT id FROM document WHERE number = ?", (number,))), None)
+
+
 def publications(
     database: Database, after: int, moment: datetime | None
 ) -> Iterator[tuple[int, str | None, str | None, str]]:

@@ -11,6 +11,7 @@ from mercato.interfaces.cli.main import main
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.readers import RenewedReader
 from mercato.ledger import Ledger
+from mercato.ledger.transfer import restore
 from mercato.register import load_register
 from mercato.register.renewal import Renewal
 from mercato.rumours.rates import load_rates
@@ -77,3 +78,20 @@ def test_the_reader_of_the_watch_takes_up_a_changed_register(place: Path) -> Non
     assert [claim.person.id for claim in reader.read(document)] == ["Q99999901"]
     place.write_bytes(b"no register" * 100)
     assert [claim.person.id for claim in reader.read(document)] == ["Q99999901"]
+
+
+def test_the_desk_lists_the_publishers_of_a_restored_ledger(tmp_path: Path) -> None:
+    for name, outlets in (("live", ["Marca", "Bild"]), ("backup", ["Kicker"])):
+        with Ledger.open(tmp_path / f"{name}.sqlite") as ledger:
+            for outlet in outlets:
+                say(ledger, "2024-07-01", outlet, move(WHO, "Arsenal"))
+    desk = Desk(tmp_path / "live.sqlite", load_register(), load_rates())
+
+    def listed() -> set[str]:
+        with desk.book() as book:
+            return {one.name.lower() for one in desk.publishers.of(book.ledger.database).values()}
+
+    assert listed() == {"marca", "bild"}
+    restore(tmp_path / "backup.sqlite", tmp_path / "live.sqlite", replace=True)
+    assert listed() == {"kicker"}
+    desk.close()
