@@ -11,6 +11,7 @@ from mercato.sources.dates import parse_moment
 
 MAX_LINE = 120
 _PARTS = re.compile(r" [|·•] ")
+_CLOCK_FIRST = re.compile(r"^(\d\d?:\d\d(?: [AaPp]\.? ?[Mm]\.?)?) · ([^·]+?)(?= ·|$)")  # as under a post
 _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
 
@@ -60,6 +61,7 @@ def moment_of(line: str) -> Moment | None:
         return None
     if dated := cues().dated.fullmatch(line):
         return parse_moment(dated[1])
+    line = _CLOCK_FIRST.sub(r"\2 \1", line)
     first = _PARTS.split(cues().byline.sub("", line).strip(_BETWEEN))[0]
     label = cues().date_label.match(first)
     written = first[label.end() :] if label else first

@@ -19,7 +19,8 @@ from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address, host_of, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import is_date
-from mercato.sources.markup import as_page, is_html
+from mercato.sources.language import is_belied
+from mercato.sources.markup import as_page, is_html, unescaped
 from mercato.sources.normalise import normalise
 from mercato.sources.pages import is_article
 from mercato.sources.plain import Declared, document_from_text
@@ -151,6 +152,7 @@ def body_of(row: Mapping[str, Any]) -> tuple[Any, bool]:
     """The first of a row's BODIES that is not blank, and whether it is HTML. It is text, or in Parquet maybe bytes."""
     for name in BODIES:
         if isinstance(body := row.get(name), str | bytes) and body and not body.isspace():
+            body = unescaped(body) if isinstance(body, str) else body
             return body, name in _PAGES or (isinstance(body, str) and is_html(body))
     return "", False
 
@@ -179,10 +181,16 @@ def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
         date=date if date and is_date(date) else declared.date,
         address=address or article,
         outlet=outlet or source.removeprefix("www.") or None,
-        language=field(row, "language") or declared.language,
+        language=_language(row) or declared.language,
         author=field(row, "author") or declared.author,
         fetched=declared.fetched,
     )
+
+
+def _language(row: Mapping[str, Any]) -> str | None:
+    """The language that a row states, unless that is only what its site's template calls everything."""
+    said, (text, is_page) = field(row, "language"), body_of(row)
+    return None if isinstance(text, str) and not is_page and is_belied(said, text) else said
 
 
 def _behind_copy(source: str, address: str) -> str:

@@ -18,11 +18,14 @@ KNOWN = language_codes()
 _LOOKED_AT = 600
 # How far those are looked for outside quotations: an article may open with a long one.
 _SEARCHED = 3_000
-# Under this many letters the answer is a guess: "Perin to Milan" is every language.
+# Under this many letters the model alone would guess.
 _LEAST_LETTERS = 20
 _HEADLINE = 80  # letters
 # Words in lower case outside quotations: a post that is a quotation leaves nothing but names there.
 _LEAST_OWN = 3
+_SMALL_IN_TITLES = 4  # letters
+_WORTH_OF_A_WORD = 10.0  # in the model's scores; 5 and 1,000 each did a little worse on the headlines of the corpus
+_WORD = re.compile(r"[^\W\d_]+")
 _LOWER = re.compile(r"(?<![\w@#/.:])[a-zß-öø-ÿ]{2,}(?![\w/.:])")
 # No quotation is sought past the next opening mark, which keeps the time linear; one of several paragraphs opens anew.
 _QUOTED = re.compile(
@@ -40,6 +43,8 @@ _POOR_FIT = -4.5
 # By how much another language must then outscore ours: no sentence of the corpus comes to 20.
 _CLEAR_LEAD = 25.0
 _NO_LANGUAGE = "zxx"
+_OF_TEMPLATES = "en"
+_LEAST_AGAINST = 5  # words that English lacks: a name or a tag brings one or two
 
 
 def find_language(text: str) -> str | None:
@@ -52,8 +57,10 @@ def find_language(text: str) -> str | None:
             text = head = bare
         if code := _by_small_words(head):
             return code
+    if _is_loud(head) and (code := _by_listed_words(head.lower(), _without_given_names(head))):
+        return code
     if letters < _LEAST_LETTERS:
-        return None
+        return _by_listed_words(head, set(_LOWER.findall(head)))
     own = _QUOTED.sub(" ", text[:_SEARCHED])[:_LOOKED_AT]
     if len(_LOWER.findall(own)) >= _LEAST_OWN:
         head = own  # what somebody is quoted with may be in his language
@@ -81,6 +88,29 @@ def _by_small_words(text: str) -> str | None:
     return next((str(code) for code, some in _headline_words()["lone"].items() if lone in some), None)
 
 
+def _is_loud(text: str) -> bool:
+    """Whether a text is in capitals or in Title Case, which leaves only short words small."""
+    initials = [word[0] for word in _LINK.sub(" ", text).split() if word[0].isalpha()]
+    large = sum(map(str.isupper, initials))
+    is_small = any(len(word) > _SMALL_IN_TITLES for word in _LOWER.findall(text))
+    return not is_small and large >= _LEAST_OWN and large > 2 * (len(initials) - large)
+
+
+def _without_given_names(text: str) -> set[str]:
+    """The words of a text in small letters; "Tom" and "Ben" are words somewhere."""
+    words = _WORD.findall(_LINK.sub(" ", text))
+    return {word.lower() for word in words if word.title() not in listed_given_names()}
+
+
+def _by_listed_words(text: str, words: set[str]) -> str | None:
+    """The model's choice, each of the `words` speaking for the languages that have it; None where none has any."""
+    votes = {code: len(words & common_words(code)) for code in KNOWN}
+    if not any(votes.values()):
+        return None
+    ranked = _identifier().rank(f" {text} ")
+    return str(max(ranked, key=lambda one: one[1] + _WORTH_OF_A_WORD * votes[one[0]])[0])
+
+
 @cache
 def _headline_words() -> Any:
     return load_yaml(_HEADLINE_WORDS)
@@ -105,6 +135,16 @@ def language_despite(said: str | None, text: str, blocks: tuple[Block, ...]) -> 
     """What the text shows goes before what a page or a feed says, as many templates call everything English."""
     code = language_code(said)
     return code if code and code not in KNOWN else language_of(text, blocks) or code
+
+
+def is_belied(said: str | None, text: str) -> bool:
+    """Whether a text that is called English, as templates call everything, is by its words in another language."""
+    if language_code(said) != _OF_TEMPLATES:
+        return False
+    words = set(_LOWER.findall(_QUOTED.sub(" ", text[:_SEARCHED])))
+    own = words & common_words(_OF_TEMPLATES)
+    others = max(len((words - own) & common_words(code)) for code in KNOWN)
+    return others >= _LEAST_AGAINST and 2 * others > len(own)
 
 
 def language_code(declared: str | None) -> str | None:

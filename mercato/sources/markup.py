@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from html import unescape
 
 from mercato.sources.wrapping import unwrapped
 
@@ -17,6 +18,11 @@ _EMPTY_LINE = re.compile(r"\n[ \r]*\n")
 def is_html(text: str) -> bool:
     """Whether a text has tags of HTML in it."""
     return _TAG.search(text) is not None
+
+
+def unescaped(text: str) -> str:
+    """The HTML that a text is, where its tags are escaped as in a feed's description; else the text as it is."""
+    return bare if "&lt;" in text and not is_html(text) and is_html(bare := unescape(text)) else text
 
 
 def as_page(html: str) -> bytes:

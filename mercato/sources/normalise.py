@@ -8,9 +8,9 @@ from __future__ import annotations
 import re
 import unicodedata
 
-# Line ends of all kinds: carriage return with or without line feed, vertical tab, form feed, NEL, line and paragraph
-# separators.
-_LINE_ENDS = re.compile("\r\n?|[\x0b\x0c\x85\u2028\u2029]")
+# Line ends of all kinds: carriage return with or without line feed (two where Windows has converted twice), vertical
+# tab, form feed, NEL, line and paragraph separators.
+_LINE_ENDS = re.compile("\r\r\n|\r\n?|[\x0b\x0c\x85\u2028\u2029]")
 # Spaces that look like one: tab, no-break, en to hair space, narrow no-break, mathematical, ideographic, Ogham.
 _SPACES = re.compile("[\t\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]")
 # Not seen, yet in the way of every comparison: controls, soft hyphen, zero-width characters, marks that turn the

@@ -13,7 +13,10 @@ from mercato.sources.inline_breaks import without_inline_breaks
 from mercato.sources.language import language_code, language_despite
 from mercato.sources.mending import mended
 from mercato.sources.skips import Reason, skipped
+from mercato.sources.titles import without_site
 from mercato.sources.wrapping import unwrapped
+
+_LEAST_SPACES = 3  # a shorter title may be the name with which the text begins
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +61,8 @@ def document_from_text(
     """
     text = unwrapped(without_inline_breaks(mended(text)))
     heading = " ".join(mended(title).split()) if title else ""
+    if not text.lstrip().startswith(heading):
+        heading = without_site(heading, outlet, address)
     text, headline_end = _under_heading(text, heading) if heading else (text, 0)
     if not text or text.isspace():
         raise skipped(name or key, Reason.EMPTY)
@@ -82,4 +87,7 @@ def _under_heading(text: str, heading: str) -> tuple[str, int]:
     body = text.lstrip()
     if not body.startswith(heading):
         return f"{heading}\n\n{body}", len(heading)
-    return body, len(heading) if body[len(heading) : len(heading) + 1] in ("", "\n") else 0
+    rest = body[len(heading) :]
+    if rest[:1] == " " and rest[1:2].isupper() and heading[-1].isalnum() and heading.count(" ") >= _LEAST_SPACES:
+        return f"{heading}\n\n{rest[1:]}", len(heading)  # a scraper has run them together, and two names with them
+    return body, len(heading) if rest[:1] in ("", "\n") else 0

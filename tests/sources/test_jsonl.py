@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import html
 import io
 import json
 from pathlib import Path
@@ -296,3 +297,64 @@ def test_a_row_of_news_please_is_known_by_its_canonical_address() -> None:
     (document,) = read(lines({"url": "https://news.example/a?utm_source=x", "text": None, "maintext": "Perin stays."}))
     assert isinstance(document, Document)
     assert (document.key, document.text) == ("https://news.example/a", "Perin stays.")
+
+
+def only(**row: str) -> Document:
+    (document,) = read(lines({"id": "a", **row}))
+    assert isinstance(document, Document)
+    return document
+
+
+ITALIAN = "Il Napoli non è più interessato a Luca Ambrini, che ha chiesto di restare ancora un anno."
+
+
+@pytest.mark.parametrize(
+    ("said", "text", "language"),
+    [
+        ("en-US", ITALIAN, "it"),
+        ("pt", ITALIAN, "pt"),
+        ("en", f"He told reporters: “{ITALIAN}”", "en"),
+        ("en", "Perin al Milan", "en"),
+    ],
+)
+def test_only_english_is_doubted_and_only_against_many_words(said: str, text: str, language: str) -> None:
+    assert only(text=text, language=said).language == language
+
+
+@pytest.mark.parametrize(
+    ("title", "site", "kept"),
+    [
+        ("Bellandri verso l'addio - Tutto Juve", {"outlet": "Tutto Juve"}, "Bellandri verso l'addio"),
+        ("Bellandri verso l'addio - Tutto Juve", {"url": "https://www.tuttojuve.example/a"}, "Bellandri verso l'addio"),
+        (
+            "Hull bid for Harkin | Football | Sport | Desk.example",
+            {"url": "https://desk.example/a"},
+            "Hull bid for Harkin",
+        ),
+        ("Ufficiale | Bellandri rinnova | Desk", {"outlet": "Desk"}, "Ufficiale | Bellandri rinnova"),
+        ("Hull bid for Harkin - Sky Sports", {"outlet": "Desk"}, "Hull bid for Harkin - Sky Sports"),
+    ],
+)
+@pytest.mark.parametrize("text", [ITALIAN, f"<p>{ITALIAN}</p>"])
+def test_a_title_loses_the_name_of_its_own_site(title: str, site: dict[str, str], kept: str, text: str) -> None:
+    assert only(text=text, title=title, **site).title == kept
+
+
+def test_a_title_that_runs_into_the_text_is_parted_from_it() -> None:
+    title = "Hull bid for Tom Harkin"
+    assert only(text=f"{title} Leeds have an offer.", title=title).text == f"{title}\n\nLeeds have an offer."
+    assert only(text=f"{title} of Leeds.", title=title).text == f"{title} of Leeds."
+
+
+def test_escaped_tags_are_tags() -> None:
+    page = "<p>Hull have bid for Tom Harkin.</p><p>Leeds want Joe Marsh.</p>"
+    assert only(text=html.escape(page)).text == "Hull have bid for Tom Harkin.\n\nLeeds want Joe Marsh."
+
+
+def test_line_ends_that_were_converted_twice_are_single() -> None:
+    assert only(text="Hull have bid for the\r\r\nwinger Tom Harkin.").text == "Hull have bid for the winger Tom Harkin."
+
+
+def test_the_line_under_a_post_dates_it() -> None:
+    document = only(text="Tom Harkin to Hull, here we go!\n9:12 AM · Jul 14, 2025 · 2M Views")
+    assert str(document.published).startswith("2025-07-14")

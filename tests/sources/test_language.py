@@ -24,7 +24,7 @@ def test_each_language_is_told(code: str) -> None:
     assert document_from_text(SENTENCES[code], key="a").language == code
 
 
-@pytest.mark.parametrize("text", ["", "Perin", "Perin to Milan", "1234567890 " * 50, "⚽" * 100])
+@pytest.mark.parametrize("text", ["", "Perin", "Mattia Perin", "1234567890 " * 50, "⚽" * 100])
 def test_too_little_text_has_no_language(text: str) -> None:
     assert find_language(text) is None
 
@@ -144,3 +144,18 @@ def test_apostrophes_open_no_quotation() -> None:
 def test_an_article_that_opens_with_a_long_quotation() -> None:
     text = f"“{' '.join([SENTENCES['it']] * 9)}” {SENTENCES['en']}"
     assert document_from_text(text, key="a").language == "en"
+
+
+@pytest.mark.parametrize(
+    ("code", "text"),
+    [
+        ("en", "Chelsea Agree Deal For João Pedro"),
+        ("en", "Bayern Munich Sign Luis Díaz from Liverpool"),
+        ("it", "UFFICIALE: TOM HOLLBECK AL MILAN"),
+        ("fr", "LE PSG RECRUTE TOM HOLLBECK"),
+        ("de", "BAYERN HOLT TOM HOLLBECK"),
+        ("it", "Perin al Milan"),
+    ],
+)
+def test_capitals_and_few_letters_hide_no_language(code: str, text: str) -> None:
+    assert find_language(text) == code
