@@ -15,6 +15,7 @@ from mercato.extraction.learned.oppositions import settle_oppositions
 from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.respective import align_parallels
 from mercato.extraction.learned.signings import settle_signing
+from mercato.extraction.learned.tags import settle_tags
 from mercato.extraction.learned.wordings import Wording
 
 
@@ -22,6 +23,7 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party come last: they need the step put right."""
     for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves):
         settle(odds, wordings)
+    settle_tags(odds)
     settle_doubles(odds)
     settle_signing(odds)
     align_conjuncts(odds)

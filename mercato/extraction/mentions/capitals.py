@@ -193,6 +193,8 @@ def _word(written: str, previous: str, usual: dict[str, str], parts: WordParts) 
         return key.capitalize()
     if key in usual or bare in usual:
         return usual.get(key) or usual[bare] + key[len(bare) :]
+    if len(bare) == 1 and len(key) > 1 + _INITIALS:  # "O'Shea", and not "I'll"
+        return key.title() if written.isupper() else written
     titled = written if not written.isupper() else key.capitalize()
     if key in parts.vocabulary or bare in parts.vocabulary:
         return key

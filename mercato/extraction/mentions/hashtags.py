@@ -27,6 +27,14 @@ def without_hashes(text: str, items: list[Item], clubs: ClubChoice, parts: WordP
         before = text[items[at - 1].start : item.start].rstrip(" ") if at else ""
         if names := parts.register.index.lookup(spaced(word)) or clubs.tagged(word):
             items[at] = Item(ItemKind.NAME, item.start + 1, item.end, KEYS[ItemKind.NAME], names)
-        elif word.istitle() and ((before.istitle() and before.isalpha()) or parts.is_well_known(word)):
+        elif word.istitle() and (_calls_for_a_name(before, word, parts) or parts.is_well_known(word)):
             items[at] = Item(ItemKind.WORD, item.start + 1, item.end, word.lower())
     return [item for item in items if item.key != "#"]
+
+
+def _calls_for_a_name(before: str, word: str, parts: WordParts) -> bool:
+    """Behind a given name, or inside a sentence: "offerta per #Bellandri". A plain word is a topic: "di #Mercato"."""
+    if not before.isalpha():
+        return False
+    is_topic = not word.isalpha() or word.lower() in parts.common or word.lower() in parts.vocabulary
+    return before.istitle() or (before in parts.language.preposition_roles and not is_topic)
