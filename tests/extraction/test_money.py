@@ -412,3 +412,48 @@ def test_a_time_behind_a_sum_is_not_its_period(language: str, text: str) -> None
     (sum_,) = (one for one in figures.read(text) if one.money)
     assert not sum_.word
     assert figures.loose.period(text, (sum_.start, sum_.end)) is None
+
+
+TALKS = {
+    "en": "Hull are in talks with Leeds over Tom Harkin.",
+    "it": "Il Como tratta con il Lecce per Tom Harkin.",
+    "es": "El Betis negocia con el Getafe el fichaje de Tom Harkin.",
+    "de": "Mainz 05 verhandelt mit Hannover 96 über einen Transfer von Tom Harkin.",
+    "fr": "Rennes négocie avec Metz le transfert de Tom Harkin.",
+    "pt": "O Benfica negocia com o Arouca a contratação de Tom Harkin.",
+}
+
+
+@pytest.mark.parametrize(
+    ("language", "more", "millions"),
+    [
+        ("it", "L'offerta è di 20 milioni più un bonus legato alla salvezza.", (20, 20)),
+        ("it", "L'offerta è di 12 milioni più un bonus di 3 milioni.", (12, 15)),
+        ("es", "La oferta es de ocho millones más uno en variables.", (8, 9)),
+        ("de", "Die Ablöse beträgt zwölf Millionen Euro plus Boni von bis zu drei Millionen Euro.", (12, 15)),
+        ("en", "The fee is £20m plus add-ons worth up to £4m.", (20, 24)),
+        ("it", "L'offerta è di 20 milioni più 3 di bonus facili e 2 di bonus difficili.", (20, 25)),
+        ("fr", "Rennes a proposé entre 8 M€ et 10 M€.", (8, 10)),
+        ("it", "L'operazione costerà intorno al milione di euro.", (1, 1)),
+        ("it", "L'operazione costerà qualche milione di euro.", None),
+        ("de", "Der Transfer kostet eine knappe Million Euro.", (1, 1)),
+        ("es", "El club tiene 10 millones de margen en el límite salarial.", None),
+        ("it", "Il Lecce deve ancora ammortizzare 6 milioni.", None),
+        ("it", "Nel 2023 il Lecce rifiutò 20 milioni per lui.", None),
+        ("fr", "L'été dernier, Metz avait refusé 15 M€ venus d'Angleterre.", None),
+    ],
+)
+def test_the_sum_that_follows_talks(language: str, more: str, millions: tuple[int, int] | None) -> None:
+    fee = move(language, f"{TALKS[language]} {more}").fee
+    assert (fee and (fee.low / 1e6, fee.high / 1e6)) == millions
+
+
+def test_real_is_a_club_and_no_currency() -> None:
+    fee = move("it", "L'Inter vuole Tom Harkin del Real Madrid e offre al Real 25 milioni.").fee
+    assert fee is not None
+    assert (fee.low, fee.currency) == (25e6, "EUR")
+
+
+def test_in_january_an_offer_refused_last_month_keeps_its_sum() -> None:
+    (claim,) = steps("Hull want Tom Harkin. Leeds rejected their £20m bid last month.", "2025-01-04")
+    assert claim.fee is not None

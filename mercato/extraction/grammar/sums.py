@@ -9,6 +9,7 @@ from itertools import chain
 from typing import Any
 
 from mercato.extraction.grammar.items import Figure, ItemKind
+from mercato.extraction.grammar.number_words import numbers_in_words
 from mercato.extraction.grammar.tokens import one_of
 from mercato.model import Money
 
@@ -44,32 +45,22 @@ def _money(low: float, high: float, currency: str) -> Money:
     return Money(round(float(low), 2), round(float(high), 2), currency)
 
 
-def _numbers_in_words(data: Mapping[str, Any]) -> tuple[dict[str, float], str]:
-    """Number words with those that forms such as "{tens}-{unit}" put together, and a pattern for any of them."""
-    words = data["number_words"]
-    tens, units = _among(words, range(20, 100, 10)), _among(words, range(1, 10))
-    pattern = one_of(words)
-    for form in data["compound_numbers"].split("|"):
-        pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})") + f"|{pattern}"
-        words = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units} | words
-    if form := data.get("compound_hundreds"):
-        large, small = _among(words, range(100, 1000, 100)), _among(words, range(1, 100))
-        words |= {form.format(hundreds=one, rest=rest): large[one] + small[rest] for one in large for rest in small}
-        pattern = form.format(hundreds=f"(?:{one_of(large)})", rest=f"(?:{one_of(small)})") + f"|{pattern}"
-    return words, pattern
-
-
-def _among(words: Mapping[str, float], numbers: range) -> dict[str, float]:
-    return {word: number for word, number in words.items() if number in numbers}
-
-
-def _before_a_sum(phrases: Iterable[str]) -> re.Pattern[str]:
-    """Finds one of some phrases at the end of a text. As in the other tables: "raised|cut .. from"."""
+def _any_phrase(phrases: Iterable[str]) -> str:
+    """The pattern of some phrases, each with a space behind. As in the other tables: "raised|cut .. from"."""
     patterns = (
         "".join(r"(?:[^\s.;:]+\s)*" if word == ".." else rf"(?:{one_of(word.split('|'))})\s" for word in phrase.split())
         for phrase in phrases
     )
-    return re.compile(rf"\b(?:{'|'.join(patterns) or one_of(())})$", re.I)
+    return f"(?:{'|'.join(patterns) or one_of(())})"
+
+
+def _before_a_sum(phrases: Iterable[str]) -> re.Pattern[str]:
+    """Finds one of some phrases at the end of a text."""
+    return re.compile(rf"\b{_any_phrase(phrases)}$", re.I)
+
+
+def _stands_behind(phrases: re.Pattern[str], text: str, start: int) -> bool:
+    return phrases.search(text, max(start - _OPENER_REACH, 0), start) is not None
 
 
 def _with_add_ons(money: Money, more: float, link: re.Match[str]) -> Money:
@@ -89,7 +80,7 @@ class SumReader:
         self.symbols = one_of(w for w in self._currency if not w[-1].isalpha())
         self.codes = one_of(w for w in self._currency if w[-1].isalpha())
         self._magnitude = {w.lower(): float(n) for n, words in data["magnitudes"].items() for w in words}
-        self.number_words, self.in_words = _numbers_in_words(data)
+        self.number_words, self.in_words = numbers_in_words(data)
         self._joined = one_of(word for word in self._magnitude if len(word) > _ABBREVIATION)  # "cinquecentomila"
         self._set_sums: dict[str, float] = data.get("set_sums", {})
         words = rf"(?:{self.in_words})(?:{self._joined})?|{one_of(self._set_sums)}"
@@ -112,6 +103,10 @@ class SumReader:
         self._add_on_tail = re.compile(
             rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I
         )
+        self._further = re.compile(rf"(?:\s[a-zß-ÿ]+){{0,2}}?\s(?:{one_of(self._adding)})\s", re.I)
+        self._add_on_head = re.compile(_any_phrase(data.get("add_on_heads", ())), re.I)
+        self._roughly, self._opener = (_before_a_sum(data.get(name, ())) for name in ("roughly", "between"))
+        self._range_link = re.compile(rf"\s(?:{one_of(data['range_words'])})\s", re.I)
         self._fixed_tail = re.compile(rf"\s(?:{one_of(data.get('fixed_words', ()))})\b", re.I)
         self._total_tail = re.compile(rf"\s(?:{one_of(data.get('total_words', ()))})\b", re.I)
         named = self._currency, self._magnitude, self.number_words, self._periods
@@ -153,6 +148,7 @@ class SumReader:
         if match is None or (figure := self._amount_figure(match, understood)) is None:
             return None
         self._rest(text, match, figure)
+        self._upper_end(text, figure)
         link = self._change_link.match(text, figure.end)
         if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
             figure.money, figure.end, figure.is_changed = new.money, new.end, True
@@ -222,6 +218,8 @@ class SumReader:
         """
         if match["before"]:
             return False
+        if match["set"] and match["set"].lower() in self._magnitude:  # "sul milione", but not "qualche milione"
+            return not _stands_behind(self._roughly, match.string, match.start())
         if match["plus"] and "+" not in match[0]:
             is_named = _A_NAME.search(match.string, max(match.start() - _OPENER_REACH, 0), match.start())
             if is_named or self.number(match["plus"]) >= self.number(match["low"]):
@@ -293,6 +291,15 @@ class SumReader:
             total = money.low + rest.money.low
             figure.money, figure.end = _money(total, total, rest.money.currency), rest.end
 
+    def _upper_end(self, text: str, figure: Figure) -> None:
+        """ "entre 40 M€ et 50 M€": takes in the second sum of a range that names its currency twice."""
+        link = self._range_link.match(text, figure.end)
+        more = (
+            self._next(text, link.end(), figure) if link and _stands_behind(self._opener, text, figure.start) else None
+        )
+        if more and more.money and (money := figure.money) and money.low == money.high < more.money.high:
+            figure.money, figure.end = replace(money, high=more.money.high), more.end
+
     def _is_list(self, match: re.Match[str]) -> bool:
         """ "£5m and £8m" are two sums, unless something lies "between" them."""
         opener = self._between.get(match["link"].strip().lower()) if match["mag0"] else None
@@ -331,11 +338,16 @@ class SumReader:
         """Takes in what follows as "plus £5m in add-ons", "rising to £50m" or "of which £30m is guaranteed"."""
         beside = self._after.match(text, figure.end)
         link = beside or self._later.match(text, figure.end)
-        more = self._next(text, link.end(), figure) if link else None
+        head = self._add_on_head.match(text, beside.end()) if beside else None  # "plus a bonus of"
+        more = self._next(text, (head or link).end(), figure) if link else None
         if link is None or more is None or more.money is None or (money := figure.money) is None:
             return
         if link["rise"]:
             figure.money = replace(money, high=max(money.high, more.money.high))
+        elif head:
+            if more.money.high >= money.low or self.is_count(text, more.end) or self._wage.match(text, more.end):
+                return
+            figure.money = _with_add_ons(money, more.money.high, link)
         elif tail := self._add_on_tail.match(text, more.end):
             more.end, figure.money = tail.end(), _with_add_ons(money, more.money.high, link)
         elif link["within"] and (tail := self._fixed_tail.match(text, more.end)):
@@ -346,6 +358,15 @@ class SumReader:
             return
         if beside:
             figure.end = more.end
+            self._second_add_ons(text, figure, link)
+
+    def _second_add_ons(self, text: str, figure: Figure, first: re.Match[str]) -> None:
+        """ "più 3 di bonus facili e 2 di bonus difficili"."""
+        link = None if first["rise"] or first["within"] else self._further.match(text, figure.end)
+        more = self._next(text, link.end(), figure) if link else None
+        tail = self._add_on_tail.match(text, more.end) if more else None
+        if tail and more and more.money and figure.money and not self.is_count(text, tail.end()):
+            figure.money, figure.end = replace(figure.money, high=figure.money.high + more.money.high), tail.end()
 
     def _stands_alone(self, text: str, link: re.Match[str], more: Figure) -> bool:
         """Whether a sum that is added is called nothing else: "25 milioni più 5.", "8 M€ + 4 M€ pour Clauss"."""
@@ -363,6 +384,9 @@ class SumReader:
         if (match := match or self._number_word.match(text, start)) is None or self.is_count(text, match.end("low")):
             return None
         number = self.number(match["low"])
+        tail = self._add_on_tail.match(text, match.end("low"))
+        if number == 1 and match["low"].isalpha() and tail and " " not in tail[0].strip():
+            return None  # "un bonus": the article
         if number < _WRITTEN_OUT and (number >= 1000 or money.low < _MILLION):
             return None
         number *= _MILLION if number < _WRITTEN_OUT else 1

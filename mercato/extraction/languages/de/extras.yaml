@@ -128,6 +128,8 @@ expired: ["auslief", "ausgelaufen", "abgelaufen", "endete"]
 unexpired: ["wäre", "bis", "wenn", "sobald", "nächsten", "kommenden"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["kam", "gekommen", "geholt", "holte", "kostete", "gekostet", "wechselte", "gewechselt", "verpflichtete", "zahlte", "ausgeliehen", "verliehen"]
+# Likewise an old offer's.
+refusals: ["abgelehnt", "lehnte", "ausgeschlagen"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["derselben zeitung", "dieselbe zeitung", "dasselbe blatt", "demselben blatt", "dasselbe portal", "demselben portal", "im blick", "in die welt", "halbe welt", "ganze welt", "korrektur", "richtigstellung", "aktualisierung", "analyse", "kommentar", "überblick", "zusammenfassung", "erste wahl", "zweite wahl", "die wahl", "der welt", "die welt des", "aller welt", "blick auf", "ersten blick", "im bild", "anderes bild", "klares bild", "ein bild", "das bild ist", "im spiegel der", "der kicker wechselt", "der kicker wechselte", "der kicker unterschreibt", "der kicker unterschrieb", "der kicker verlässt", "der kicker verlängert", "der kicker spielte", "der kicker kehrt", "jährige kicker", "jährigen kicker", "jähriger kicker", "junge kicker", "jungen kicker", "talentierte kicker", "talentierten kicker", "einen kicker"]
 durations:

@@ -29,6 +29,10 @@ number_words: {ein: 1, eine: 1, einer: 1, einem: 1, zwei: 2, drei: 3, vier: 4, f
 compound_numbers: "{unit}und{tens}"
 compound_hundreds: "{hundreds}{rest}"
 range_words: ["bis", "und", "oder", "bis zu"]
+set_sums: {"million": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["knappe|knappen|gute|guten|runde|runden"]
+between: ["zwischen"]
 range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
 counted: ["stunden", "minuten", "tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent", "uhr"]
@@ -40,6 +44,8 @@ add_on_links: ["hinzu kommen", "dazu kommen", "hinzu kommen noch", "dazu kommen 
 add_ons_within: ["davon", "inklusive", "einschließlich"]
 add_on_fillers: ["in", "sind"]
 add_on_words: ["boni", "bonuszahlungen", "bonus", "an boni", "an bonuszahlungen", "in boni", "in form von boni", "an möglichen boni", "bonus-zahlungen", "an möglichen bonuszahlungen", "erfolgsprämien", "zusatzzahlungen", "an variablen", "variablen", "an nachzahlungen", "nachschlag", "an prämien"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["boni|bonuszahlungen von bis zu", "boni|bonuszahlungen in höhe von bis zu", "ein|einen|einem|mögliche|möglichen|möglicher bonus|boni|bonuszahlungen von|über", "ein|einen|einem|mögliche|möglichen|möglicher bonus|boni|bonuszahlungen in höhe von", "boni|bonuszahlungen von|über", "boni|bonuszahlungen in höhe von"]
 fee_words: ["liegen", "betragen", "beträgt", "fällig", "überweisen", "zahlen", "sockelablöse", "ablöse", "ablösesumme", "fix", "garantiert", "sofort", "grundablöse", "fixe ablöse", "festgeld", "sockelbetrag", "euro"]
 fixed_words: ["fix", "garantiert", "als sockelablöse"]
 rising_words: ["und kann durch bonuszahlungen auf", "und kann durch boni auf", "und kann durch boni noch auf", "und kann durch bonuszahlungen noch auf", "durch boni kann die ablöse auf", "durch boni kann die ablöse noch auf", "durch boni kann die ablösesumme auf", "durch bonuszahlungen kann die ablöse auf", "mit boni kann die ablöse auf", "mit boni auf", "inklusive boni auf", "durch mögliche boni auf", "durch mögliche bonuszahlungen auf", "durch boni kann sie auf", "durch boni kann sich die summe auf", "durch boni kann sich die ablöse auf", "die sich durch boni auf", "der durch boni auf", "durch boni könnte die summe auf", "durch boni könnte die ablöse auf", "die durch boni auf bis zu", "und durch boni auf", "und durch boni noch auf", "und durch boni auf bis zu", "durch boni können daraus", "durch bonuszahlungen können daraus", "die auf bis zu", "die noch auf", "die auf", "durch boni bis zu", "mit boni bis zu", "inklusive boni bis zu", "durch boni kann die summe auf", "die durch boni auf", "die durch boni noch auf", "und kann auf", "durch boni kann die summe noch auf", "durch boni auf", "durch boni können es", "durch bonuszahlungen können es", "mit boni können es bis zu", "mit boni können es", "mit bonuszahlungen können es", "durch bonuszahlungen kann die summe auf", "durch bonuszahlungen auf", "kann durch boni auf", "können durch boni auf", "mit boni werden es", "mit boni werden es bis zu"]

@@ -162,6 +162,8 @@ birthdays: ["turns", "will turn", "birthday"]
 present_perfect: ["has", "have", "they've", "we've", "who've"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrived", "joined", "signed", "bought", "cost", "moved", "paid", "loaned"]
+# Likewise an old offer's.
+refusals: ["rejected", "refused", "rebuffed"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["sky bet", "arbitration for sport", "correction", "clarification", "analysis", "recap", "opinion", "comment", "explained", "verdict", "briefing", "summary", "reminder", "as reported", "as revealed", "as confirmed", "as detailed", "goal machine", "times are", "rumour mill", "rumor mill", "rumour reel", "rumour roundup", "rumor roundup", "rumour round-up", "paper chase", "paper round"]
 durations:

@@ -79,6 +79,8 @@ add_on_links: ["plus", ",", "and", "with", "+", "plus a further", "plus another"
 add_ons_within: ["including", "of which", "which includes"]
 add_on_fillers: ["of", "in", "as", "potential", "further", "possible", "is", "is in", "are", "are in"]
 add_on_words: ["add-ons", "add ons", "addons", "bonuses", "bonus", "in add-ons", "in bonuses", "in potential add-ons", "in variables", "variables", "in extras", "add-ons package", "more in add-ons", "more in bonuses", "more", "to follow", "later", "more later", "extra", "further", "more to follow", "in future add-ons", "in performance-related add-ons", "on top", "in easily achievable bonuses", "incentives", "objectives", "extras"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["add-ons|bonuses of|worth up to", "add-ons|bonuses of|worth", "potential|possible add-ons|bonuses of|worth"]
 fee_words: ["fee", "fixed fee", "fixed", "transfer fee", "guaranteed", "up front", "upfront", "initial fee", "deal", "base fee"]
 fixed_words: ["guaranteed", "is guaranteed", "would be guaranteed", "will be guaranteed", "fixed", "is fixed"]
 rising_words: ["rising to", "which could rise to", "that could rise to", "potentially rising to", "which may rise to", "could rise to", "which can rise to", "and could reach", "with add-ons taking that to", "with add-ons taking it to", "with bonuses taking that to", "with bonuses taking it to"]

@@ -28,9 +28,12 @@ magnitudes:
   1000000000: ["mil millones"]
 number_words: {uno: 1, un: 1, una: 1, dos: 2, tres: 3, cuatro: 4, cinco: 5, seis: 6, siete: 7, ocho: 8, nueve: 9, diez: 10, once: 11, doce: 12, quince: 15, veinte: 20, veinticinco: 25, treinta: 30, cuarenta: 40, cincuenta: 50, sesenta: 60, setenta: 70, ochenta: 80, cien: 100, ciento: 100, trece: 13, catorce: 14, dieciséis: 16, diecisiete: 17, dieciocho: 18, diecinueve: 19, veintiún: 21, veintidós: 22, veintitrés: 23, veinticuatro: 24, veintiséis: 26, veintisiete: 27, veintiocho: 28, veintinueve: 29, doscientos: 200, trescientos: 300, cuatrocientos: 400, quinientos: 500, seiscientos: 600, setecientos: 700, ochocientos: 800, novecientos: 900, decena: 10, docena: 12, quincena: 15, veintena: 20, treintena: 30, noventa: 90, medio: 0.5}
 compound_numbers: "{tens} y {unit}"
-set_sums: {"millón y medio": 1500000, "cuarto de millón": 250000}
+set_sums: {"millón y medio": 1500000, "cuarto de millón": 250000, "millón": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["ronda|rondará|rondaría|rondar|roza el", "cercano|cercana|torno|próxima al", "cerca|alrededor del"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["a", "y", "o", "u", "ó", "y los"]
+between: ["entre", "entre los"]
 # A bare number before one of these is no fee.
 counted: ["horas", "minutos", "goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima", "por ciento"]
 crowds: ["seguidores", "de seguidores", "aficionados", "de aficionados", "hinchas", "de hinchas", "espectadores", "de espectadores", "personas", "de personas", "habitantes", "de habitantes", "socios", "abonados", "de visualizaciones", "de reproducciones", "camisetas", "de camisetas"]
@@ -40,6 +43,8 @@ plus_words: ["más", "+"]
 add_on_links: ["más", "más otros", "y otros", "y", "+", "más unos", "con", "a los que se sumarían", "más hasta", "a los que pueden sumarse", "a los que podrían sumarse", "a los que se suman", "a los que hay que sumar", "con otros"]
 add_ons_within: ["de los cuales", "de los que", "de ellos", "incluidos"]
 add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras", "por objetivos", "por variables", "según objetivos"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["bonus|variables de hasta", "un bonus de", "bonus|variables|incentivos de|por", "unas variables de", "variables por valor de"]
 fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "en fijo"]
 fixed_words: ["fijos", "garantizados", "son fijos", "serían fijos", "serán fijos"]
 rising_words: ["que podrían llegar a", "que pueden llegar a", "que podrían subir hasta", "que podría ascender a", "ampliables a", "ampliables hasta", "que podrían ser", "hasta llegar a los", "y podría llegar a", "que podrían ascender a", "que ascenderían a", "hasta alcanzar los", "que pueden subir hasta", "que podrían subir hasta los", "que podrían llegar hasta los", "que con variables llegarían a", "hasta un máximo de", "con variables se llega a", "con variables puede llegar a", "con las variables puede llegar a"]

@@ -136,6 +136,8 @@ unexpired: ["jusqu'en", "jusqu'au", "jusqu'à", "prochain"]
 birthdays: ["fêtera", "anniversaire"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["arrivé", "arrivée", "recruté", "recrutée", "acheté", "achetée", "coûté", "débarqué", "prêté"]
+# Likewise an old offer's.
+refusals: ["refusé", "repoussé", "rejeté"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["rectificatif", "correction", "précision", "analyse", "récapitulatif", "décryptage", "du monde", "equipe de france"]
 durations:

@@ -31,9 +31,12 @@ magnitudes:
 # "proche du million d'euros": behind words that approximate, the article is a one.
 number_words: {un: 1, une: 1, deux: 2, trois: 3, quatre: 4, cinq: 5, six: 6, sept: 7, huit: 8, neuf: 9, dix: 10, onze: 11, douze: 12, treize: 13, quatorze: 14, quinze: 15, seize: 16, dix-sept: 17, dix-huit: 18, dix-neuf: 19, vingt: 20, vingt-deux: 22, vingt-cinq: 25, trente: 30, trente-cinq: 35, quarante: 40, quarante-cinq: 45, cinquante: 50, soixante: 60, soixante-cinq: 65, soixante-dix: 70, soixante-douze: 72, soixante-treize: 73, soixante-quatorze: 74, soixante-quinze: 75, soixante-seize: 76, quatre-vingts: 80, quatre-vingt: 80, quatre-vingt-dix: 90, quatre-vingt-douze: 92, quatre-vingt-treize: 93, quatre-vingt-quatorze: 94, quatre-vingt-quinze: 95, quatre-vingt-seize: 96, cent: 100, deux cent: 200, deux cents: 200, trois cent: 300, cinq cent: 500, dizaine: 10, quinzaine: 15, vingtaine: 20, trentaine: 30, quarantaine: 40, cinquantaine: 50, soixantaine: 60, centaine: 100, douzaine: 12, un demi: 0.5, avoisinant le: 1, avoisine le: 1, dépassant le: 1, dépasse le: 1, près du: 1, autour du: 1, vingt et un: 21, trente et un: 31, quarante et un: 41}
 compound_numbers: "{tens}-{unit}"
-set_sums: {"million et demi": 1500000}
+set_sums: {"million et demi": 1500000, "million": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["proche|autour|près du", "avoisine|avoisinerait|frôle le"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["à", "et", "ou"]
+between: ["entre"]
 range_openers: {"et": "entre"}
 # A bare number before one of these is no fee.
 counted: ["minutes", "e", "ème", "buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions", "pour cent", "h", "heures"]
@@ -45,6 +48,8 @@ add_on_links: ["plus", "+", "et", "auxquels s'ajouteraient", "auxquels pourraien
 add_ons_within: ["dont", "incluant"]
 add_on_fillers: ["autres", "supplémentaires"]
 add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables", "en primes"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["un bonus de", "des bonus de", "bonus de", "des bonus jusqu'à", "des bonus à hauteur de"]
 fee_words: ["fixes", "fixe", "hors bonus", "de base", "cash", "garantis", "de fixe"]
 fixed_words: ["fixes", "garantis", "de part fixe"]
 rising_words: ["pouvant grimper à", "pouvant grimper jusqu'à", "pouvant monter à", "pouvant monter jusqu'à", "pouvant atteindre", "qui pourrait grimper à", "qui pourraient devenir", "qui pourrait monter à", "qui peuvent grimper à", "susceptibles de grimper à"]

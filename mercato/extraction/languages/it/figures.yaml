@@ -8,7 +8,7 @@ currencies:
   USD: ["$", "usd", "dollari"]
   CHF: ["chf", "franchi svizzeri", "franchi"]
   TRY: ["lire turche"]
-  BRL: ["r$", "reais", "real"]
+  BRL: ["r$", "reais"]
   SAR: ["riyal", "rial"]
   CZK: ["corone ceche"]
   DKK: ["corone danesi"]
@@ -25,8 +25,11 @@ magnitudes:
   1000000000: ["mld", "miliardi", "miliardo"]
 number_words: {un: 1, uno: 1, una: 1, due: 2, tre: 3, tré: 3, quattro: 4, cinque: 5, sei: 6, sette: 7, otto: 8, nove: 9, dieci: 10, undici: 11, dodici: 12, tredici: 13, quattordici: 14, quindici: 15, sedici: 16, diciassette: 17, diciotto: 18, venti: 20, venticinque: 25, trenta: 30, trentacinque: 35, quaranta: 40, quarantacinque: 45, cinquanta: 50, sessanta: 60, settanta: 70, ottanta: 80, novanta: 90, cento: 100, diciannove: 19, decina: 10, dozzina: 12, quindicina: 15, ventina: 20, trentina: 30, quarantina: 40, cinquantina: 50, sessantina: 60, settantina: 70, ottantina: 80, ventuno: 21, ventidue: 22, ventitré: 23, ventiquattro: 24, ventisei: 26, ventisette: 27, ventotto: 28, trentadue: 32, cinquantacinque: 55, sessantacinque: 65, settantacinque: 75, mezzo: 0.5, centinaio: 100, ventitre: 23, trentuno: 31, trentatré: 33, trentotto: 38, quarantuno: 41, quarantotto: 48, cinquantuno: 51, cinquantotto: 58, sessantuno: 61, sessantotto: 68, settantuno: 71, settantotto: 78, ottantuno: 81, ottantotto: 88, novantuno: 91, novantotto: 98, centodieci: 110, centoventi: 120, centotrenta: 130, centocinquanta: 150, duecento: 200, trecento: 300, cinquecento: 500, quattrocento: 400, seicento: 600, settecento: 700, ottocento: 800, novecento: 900, duecentocinquanta: 250, settecentocinquanta: 750}
 compound_numbers: "{tens}{unit}"
-set_sums: {"milione e mezzo": 1500000, "paio di milioni": 2000000, "paio di milioncini": 2000000}
+set_sums: {"milione e mezzo": 1500000, "paio di milioni": 2000000, "paio di milioncini": 2000000, "milione": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["attorno|intorno|vicino|vicina al", "sul", "circa|sfiora il"]
 range_words: ["a", "ai", "e", "e i", "e gli", "o"]
+between: ["tra|fra", "tra|fra i|gli"]
 # A bare number before one of these is no fee.
 counted: ["ore", "minuti", "gol", "reti", "assist", "presenze", "partite", "gare", "punti", "rate", "tranche", "giocatori", "contropartite", "club", "squadre", "giorni", "settimane", "volte", "di commissioni", "di commissione", "alla firma", "di ingaggio", "di stipendio", "versamenti", "esercizi", "pagamenti", "per cento", "in più", "in meno"]
 crowds: ["di follower", "follower", "di tifosi", "tifosi", "spettatori", "di spettatori", "di telespettatori", "persone", "di persone", "abitanti", "di abitanti", "abbonati", "abbonamenti", "di visualizzazioni", "visualizzazioni", "maglie", "posti"]
@@ -40,6 +43,8 @@ add_on_links: ["più", "+", "e", "oltre a", "più altri", "e altri", "e ulterior
 add_ons_within: ["di cui", "dei quali", "compresi", "inclusi"]
 add_on_fillers: ["in", "sono", "sono di"]
 add_on_words: ["bonus", "di bonus", "in bonus", "legati a bonus", "di variabili", "variabili", "di premi", "legati ai bonus", "di parte variabile", "sotto forma di bonus", "legati ai risultati", "legati al rendimento", "legati agli obiettivi", "di eventuali bonus", "in base ai risultati", "di obiettivi", "di bonus facili", "in premi", "eventuali", "di incentivi"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["un bonus di|da", "bonus di|da|per", "eventuali|ulteriori bonus di|da|per", "bonus fino a"]
 fee_words: ["di parte fissa", "di base fissa", "fissi", "di base", "subito", "cash", "garantiti"]
 fixed_words: ["fissi", "di parte fissa", "di base fissa", "garantiti"]
 rising_words: ["che possono diventare", "che potrebbero diventare", "che possono salire a", "fino a un massimo di", "che con i bonus possono diventare", "fino ad arrivare a", "che possono salire fino a", "che potranno salire a", "che potranno diventare", "che potrebbero salire a", "che possono arrivare a", "che potrebbero arrivare a", "che potranno arrivare a", "che salirebbero a", "che saliranno a", "che diventerebbero", "che con i bonus possono arrivare a", "che con i bonus potrebbero diventare", "che con i bonus salirebbero a", "per arrivare a", "fino a raggiungere", "fino a salire a", "che con i premi possono diventare", "elevabili a", "che con i bonus potranno diventare", "che con i bonus diventano", "che con i bonus diventerebbero", "che con i bonus diventeranno", "che con i bonus salgono a", "che con i bonus possono salire a", "con bonus che la spingono a", "con bonus che la portano a", "con bonus che portano il totale a", "che diventano", "che diventeranno", "che salgono a", "con i bonus si arriva a", "con i bonus si arriverà a", "con i bonus si può arrivare a", "con i bonus si sale a"]

@@ -136,6 +136,8 @@ unexpired: ["até", "próximo"]
 birthdays: ["completará", "aniversário"]
 # Beside one of these and an earlier year a sum or a form of deal is an old move's.
 arrivals: ["chegou", "chegado", "contratado", "contratada", "comprado", "custou", "adquirido", "pagou", "emprestado"]
+# Likewise an old offer's.
+refusals: ["recusou", "recusado", "rejeitou", "rejeitado"]
 # Idioms with a word that is an outlet too; behind a word of citing it is that outlet.
 no_outlets: ["correção", "retificação", "atualização", "esclarecimento", "análise", "resumo", "do mundo", "boletim informativo diário"]
 durations:

@@ -7,7 +7,7 @@ currencies:
   EUR: ["€", "eur", "euros", "euro", "euros (me)", "milhões de euros"]
   GBP: ["£", "gbp", "libras", "libra", "libras esterlinas"]
   USD: ["$", "us$", "u$", "u$s", "usd", "dólares", "dólar"]
-  BRL: ["r$", "r $", "brl", "reais", "real"]
+  BRL: ["r$", "r $", "brl", "reais"]
   CHF: ["chf", "francos suíços"]
   SAR: ["riais", "riyals"]
   CZK: ["coroas checas"]
@@ -24,9 +24,12 @@ magnitudes:
   1000000000: ["mil milhões", "bilhão", "bilhões", "bi"]
 number_words: {um: 1, uma: 1, dois: 2, duas: 2, três: 3, quatro: 4, cinco: 5, seis: 6, sete: 7, oito: 8, nove: 9, dez: 10, onze: 11, doze: 12, treze: 13, catorze: 14, quatorze: 14, quinze: 15, dezasseis: 16, dezesseis: 16, dezassete: 17, dezoito: 18, vinte: 20, trinta: 30, quarenta: 40, cinquenta: 50, sessenta: 60, setenta: 70, oitenta: 80, noventa: 90, cem: 100, cento: 100, duzentos: 200, trezentos: 300, quatrocentos: 400, quinhentos: 500, seiscentos: 600, setecentos: 700, oitocentos: 800, novecentos: 900, dezena: 10, dezanove: 19, dezenove: 19, meio: 0.5, duas dezenas: 20, três dezenas: 30, dezena e meia: 15, meia centena: 50}
 compound_numbers: "{tens} e {unit}"
-set_sums: {"milhão e meio": 1500000}
+set_sums: {"milhão e meio": 1500000, "milhão": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["perto|próximo|próxima|torno|casa do", "ronda|rondar|rondará o"]
 compound_hundreds: "{hundreds} e {rest}"
 range_words: ["a", "e", "ou", "e os"]
+between: ["entre", "entre os"]
 # A bare number before one of these is no fee.
 counted: ["horas", "minutos", "gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão", "por cento"]
 crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos"]
@@ -37,6 +40,8 @@ plus_words: ["mais", "+"]
 add_on_links: ["mais", "+", "e", "acrescidos de", "a que se somam", "a que podem acrescer", "a que acrescem", "aos quais se somam", "além de", "com", "e mais", "mais outros", "e outros", "e ainda pode pagar mais", "mais um adicional de", "podendo receber mais", "e até", "podendo somar mais", "e pode pagar mais", "a que se podem juntar", "aos quais podem acrescer", "a que se podem somar", "com outros", "com mais", "a que se somariam", "aos quais se somariam", "a que acresceriam"]
 add_ons_within: ["dos quais", "incluindo", "sendo"]
 add_on_words: ["em objetivos", "por objetivos", "objetivos", "em bónus", "de bónus", "bónus", "em bônus", "de bônus", "bônus", "em variáveis", "variáveis", "por metas", "em metas", "de metas", "em bonificações", "por metas atingidas", "mediante objetivos", "dependentes de objetivos", "em função de objetivos", "por cumprimento de objetivos", "em performance", "adicionais"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["bónus|bônus|objetivos|variáveis de até", "um bónus|bônus de", "bónus|bônus|objetivos|variáveis de"]
 fee_words: ["fixos", "fixo", "à cabeça", "à vista", "garantidos", "de euros fixos", "de fixo"]
 fixed_words: ["fixos", "garantidos", "são fixos"]
 rising_words: ["valor que pode subir até aos", "valor que pode subir até", "valor que pode chegar aos", "valor que pode chegar a", "que pode subir até aos", "que podem subir até aos", "o valor pode crescer", "que podem chegar a", "que podem chegar aos", "podendo chegar aos", "podendo chegar a", "que pode chegar aos", "que pode chegar a", "que podem subir até", "que podem ascender a", "que pode ascender a", "que podem atingir", "verba que pode chegar aos", "verba que podia chegar aos", "que podiam chegar aos", "com bónus pode chegar aos", "com bônus pode chegar a", "que com bônus iriam a", "que com bônus chegariam a", "que com bónus chegariam aos"]

@@ -1,0 +1,27 @@
+"""Numbers in words, from a language's `figures.yaml`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from mercato.extraction.grammar.tokens import one_of
+
+
+def numbers_in_words(data: Mapping[str, Any]) -> tuple[dict[str, float], str]:
+    """Number words with those that forms such as "{tens}-{unit}" put together, and a pattern for any of them."""
+    words = data["number_words"]
+    tens, units = _among(words, range(20, 100, 10)), _among(words, range(1, 10))
+    pattern = one_of(words)
+    for form in data["compound_numbers"].split("|"):
+        pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})") + f"|{pattern}"
+        words = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units} | words
+    if form := data.get("compound_hundreds"):
+        large, small = _among(words, range(100, 1000, 100)), _among(words, range(1, 100))
+        words |= {form.format(hundreds=one, rest=rest): large[one] + small[rest] for one in large for rest in small}
+        pattern = form.format(hundreds=f"(?:{one_of(large)})", rest=f"(?:{one_of(small)})") + f"|{pattern}"
+    return words, pattern
+
+
+def _among(words: Mapping[str, float], numbers: range) -> dict[str, float]:
+    return {word: number for word, number in words.items() if number in numbers}
