@@ -209,3 +209,14 @@ def test_clubs_that_vie_for_a_player_are_his_suitors(language: str, text: str) -
 )
 def test_a_match_is_no_race(text: str) -> None:
     assert not steps(text, language="it")
+
+
+@pytest.mark.parametrize(
+    ("text", "suitors"),
+    [
+        ("Torino, il Napoli su Luca Ferri", {"Napoli"}),
+        ("Torino, Napoli e Lecce su Luca Ferri", {"Torino", "Napoli", "Lecce"}),
+    ],
+)
+def test_a_comma_and_an_article_set_off_his_own_club(text: str, suitors: set[str]) -> None:
+    assert {claim.to.name for claim in steps(text, language="it") if claim.to} == suitors

@@ -82,3 +82,13 @@ def test_the_fee_in_millions(language: str, text: str, low: float, high: float) 
 )
 def test_who_is_cited(language: str, text: str, sources: list[str]) -> None:
     assert [list(claim.attribution.sources) for claim in steps(text, DAY, language)] == [sources]
+
+
+def test_who_takes_over_a_club_comes_to_it() -> None:
+    (claim,) = steps("Treinador Kovalic assume o Corinthians com contrato de dois anos", language="pt")
+    assert (claim.to and claim.to.name, claim.stage) == ("Corinthians", "done")
+
+
+def test_a_name_with_an_apostrophe_is_whole_in_capitals() -> None:
+    (claim,) = steps("WEST HAM WANT CELTIC STRIKER LIAM O'DOWREY")
+    assert claim.person.name == "Liam O'Dowrey"

@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, LIKELY, SURE, TOLD, Odds
+from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
@@ -23,6 +24,7 @@ _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 _NEXT = len(" their ")  # characters
 _RUBRIC = re.compile(r"(?:\w+ [-–/|] )?")  # what may stand before the club: "Mercato - "
 _COLON = re.compile(r"\s?:")
+_COMMA = re.compile(r", ([a-z]{1,3}(?:['’]|(?= )))")
 _NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 
 
@@ -52,7 +54,7 @@ def _rubric(odds: Odds) -> None:
     names = [one for one in odds.trace.mentions if isinstance(one.value, ClubName | Being) and one.sentence == 0]
     if len(names) < 2 or not isinstance(club := names[0].value, ClubName) or not isinstance(names[1].value, ClubName):
         return
-    is_rubric = _RUBRIC.fullmatch(odds.trace.text, 0, names[0].start) and _COLON.match(odds.trace.text, names[0].end)
+    is_rubric = _RUBRIC.fullmatch(odds.trace.text, 0, names[0].start) and _is_set_off(odds, *names[:2])
     for being in odds.candidates.people if is_rubric else ():
         own, suitor = odds.find(being, _MOVE, club), odds.find(being, _MOVE, names[1].value)
         moves = odds.likely(being, _MOVE)
@@ -60,6 +62,13 @@ def _rubric(odds: Odds) -> None:
             continue
         if odds.likeliest_home(being) in (None, own) and not odds.is_new_to(being, club):
             _leaves(odds, being, own)
+
+
+def _is_set_off(odds: Odds, first: Mention, second: Mention) -> bool:
+    """By a colon; or by a comma, if the second club alone has an article: "Torino, il Napoli su X" is no list."""
+    comma = _COMMA.match(odds.trace.text, first.end, second.end)
+    opens_clause = comma is not None and comma[1].replace("’", "'") in odds.trace.language.articles
+    return opens_clause or _COLON.match(odds.trace.text, first.end) is not None
 
 
 def _race(odds: Odds, wording: Wording) -> None:

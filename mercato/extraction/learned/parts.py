@@ -39,7 +39,7 @@ class Parts:
             "signatures": self._signature, "turned_down": self._turned_down, "terms_agreed": self._terms_agreed,
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
             "offering": self._offering, "partings": self._parting, "sporting": self._sporting,
-            "academies": self._academy,
+            "academies": self._academy, "taken_from": self._taken, "absences": self._absence,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -158,6 +158,13 @@ class Parts:
             for move in self._odds.likely(being, _MOVE):
                 self._odds.claimed[move] = -math.inf
 
+    def _absence(self, wording: Wording) -> None:
+        """ "Es baja" is said of who has left and of who is hurt: beside an ailment, and no other step, it is no exit."""
+        words = self._said["absences"]
+        if self._said["ailments"] and all(meets(*event.span, words) for event in self._trace.events):
+            for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
+                self._odds.claimed[leaving] = -math.inf
+
     def _only_club(self, being: Being | None, wording: Wording) -> int | None:
         """The move to the one club of a brief text, if that stands beside the words and may be his own."""
         clubs = {at: one.club for at, one in self._odds.his[being].items() if one.club}
@@ -204,6 +211,14 @@ class Parts:
         if buying is not None and selling is not None and self._odds.likely(being, _MOVE) == [selling]:
             self._odds.hand_over(selling, buying)
             self._odds.home[selling] = SURE
+
+    def _taken(self, wording: Wording) -> None:
+        """In "A le quita a X al B" it is A who gets him. B may be his club, or a rival."""
+        being = wording.last(Being)
+        taking, losing = (self._odds.find(being, _MOVE, end(ClubName)) for end in (wording.first, wording.last))
+        if taking is not None and losing is not None and self._odds.likely(being, _MOVE) == [losing] != [taking]:
+            self._odds.hand_over(losing, taking)
+            self._odds.staged_as[taking] = losing
 
     def _suitor(self, wording: Wording) -> None:
         """In "sullo sfondo resta il Genoa" it is the club that stays, and in the race."""

@@ -200,6 +200,7 @@ qualifiers:
 parts:
   offering:
     - "<club> le|ya? busca|buscará una|un nueva|nuevo? cesión|préstamo para <person>"
+    - "<club> ya? no cuenta|contará con el? [position]? <person> [fin]|para_la_próxima|la_próxima"
   buyers:
     - "con <club> para [vender]"
     - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"
@@ -300,6 +301,15 @@ parts:
     - "antes de [fichar] a <person>"
     - "para [fichar] a <person> , <club> necesita|debe"
     - "para poder [fichar] a <person>"
+  taken_from:
+    - "<club> le? quita|quitó|ha_quitado|roba|robó|birla|birló a <person> a|al <club>"
+    - "<club> quiere|intenta|busca quitarle|quitar|robarle|birlarle a <person> a|al <club>"
+  absences:
+    - "es|será|causa|causará|sigue_siendo|nueva|otra|, baja"
+  ailments:
+    - "lesión|lesionado|rotura|molestias|esguince|sobrecarga|fractura|contusión|gastroenteritis|gripe|sancionado|sanción"
+    - "baja de última hora"
+    - "baja para el partido|derbi|clásico|duelo|encuentro"
   turned_down:
     - "<club> se? ha? recibe|recibió|recibido|lleva|llevó|llevado el|un|otro|la|una no|negativa de|del <club> por|para"
     - "<club> se? ha? topa|topó|topado|choca|chocó con el|la no|negativa de|del <club> por|para"

@@ -77,6 +77,8 @@ qualifiers:
     - "[affaire] [de_a]? [vers]? n' a|est [pas_encore] été? annoncé|annoncée|officialisé|officialisée"
     - "arrivé|arrivée|atterri|débarqué .. pour y? signer|finaliser|parapher"
     - "arrivé|arrivée|atterri|débarqué .. pour s' engager"
+    - "vers un|une prêt|transfert|départ|prolongation|résiliation|signature|retour"
+    - "vers un nouveau contrat|prêt"
   unanswered:
     - "[pas_encore] accepté|refusé|rejeté [son_offre]"
     - "[pas_encore] accepté|refusé|rejeté les <money>"
@@ -203,6 +205,7 @@ parts:
     - "<club> rejette|a_rejeté|refuse|a_refusé la|sa demande de départ|transfert"
   signed_on:
     - "a signé pour <length>|une_saison|un_an de_plus|supplémentaire|supplémentaires à|au|avec <club>"
+    - "<person> signe|a_signé|paraphe|a_paraphé son premier contrat pro|professionnel avec|à|au <club>"
   sporting:
     - "but|doublé|triplé signé par? <person>"
     - "surveille de_près? la|le|l' cheville|genou|cuisse|état_de_santé de|d' <person>"

@@ -234,7 +234,7 @@
   role: coach
   unaccusative: true
   preps: {of: buyer, goal: buyer}
-  patterns: ["é o? novo treinador|técnico|selecionador|comandante de|do|da|dos|das", "é treinador|técnico de|do|da|dos|das", "novo treinador|técnico|selecionador|comandante de|do|da|dos|das", "{assumir} .. comando de|do|da|dos|das", "como novo? treinador|técnico de|do|da|dos|das"]
+  patterns: ["é o? novo treinador|técnico|selecionador|comandante de|do|da|dos|das", "é treinador|técnico de|do|da|dos|das", "novo treinador|técnico|selecionador|comandante de|do|da|dos|das", "{assumir} .. comando de|do|da|dos|das", "assume|assumiu o|a? <club>", "como novo? treinador|técnico de|do|da|dos|das"]
 - name: now_of
   frame: join
   core: done
