@@ -88,12 +88,17 @@ def backup(source: Path | str, target: Path, step: Step | None = None, along: Al
 
 
 def restore(
-    source: Path, target: Path | str, replace: bool = False, step: Step | None = None, along: Along = _nothing_along
+    source: Path,
+    target: Path | str,
+    replace: bool = False,
+    step: Step | None = None,
+    along: Along = _nothing_along,
+    along_to_kept: Along = _nothing_along,
 ) -> Copied:
     """Make the ledger at `target` what the backup holds; with `replace`, one that is there is kept beside it first.
 
     The backup is checked before anything is touched, and keeps its form. Whoever has the ledger open sees the restored
-    one next.
+    one next. The kept one gets what belonged to it before the backup's comes `along`.
     """
     _check_places(source, target)
     with _up_to_date(source, target) as current, Ledger.open(current, create=False) as opened:
@@ -110,6 +115,8 @@ def restore(
             # It can't be opened or copied, so that it can only be put aside as it is.
             kept = _put_aside(Path(target).absolute())
             _restored(opened, Path(target), replace)
+    if kept is not None:
+        along_to_kept(kept)
     along(target)
     return _held(target, kept)
 
@@ -167,9 +174,13 @@ def _restored(source: Ledger, target: Path, replace: bool) -> Path | None:
     return kept
 
 
+def _kept_name(ledger: Path) -> Path:
+    """The moment stands before the last dot: what lies beside a ledger is named after that part."""
+    return ledger.with_name(f"{ledger.name}.before-restore-{datetime.now(UTC):%Y%m%dT%H%M%S%fZ}.sqlite")
+
+
 def _put_aside(target: Path) -> Path:
-    stamp = f"{datetime.now(UTC):%Y%m%dT%H%M%S%fZ}"
-    aside = target.with_name(f"{target.name}.before-restore-{stamp}")
+    aside = _kept_name(target)
     with WriterLock(target):
         for suffix in ("-shm", "-wal", ""):
             part = target.with_name(target.name + suffix)
@@ -185,7 +196,7 @@ def _kept(present: Ledger, replace: bool) -> Path | None:
         return None
     if not replace:
         raise Misused(f"{present.place} is a ledger with content. --replace puts the backup in its place and keeps it.")
-    kept = present.path.with_name(f"{present.path.name}.before-restore-{datetime.now(UTC):%Y%m%dT%H%M%S%fZ}")
+    kept = _kept_name(present.path)
     with _new_file(kept) as part:
         _copy_pages(present, part)
     return kept

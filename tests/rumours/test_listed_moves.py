@@ -157,6 +157,18 @@ def test_damaged_outcomes_stop_a_restore_before_it_begins(run: Run, tmp_path: Pa
     assert goals(run, "done") == {"Como"}
 
 
+def test_the_ledger_that_a_restore_keeps_has_the_outcomes_that_it_had(run: Run, tmp_path: Path) -> None:
+    saved = tmp_path / "saved.sqlite"
+    listed(run, tmp_path, "Mattia Perin,Juventus,Como,2025-07-15")
+    assert run("ledger", "backup", str(saved)).exit_code == 0
+    listed(run, tmp_path, "Mattia Perin,Juventus,Bologna,2025-07-16")
+    (tmp_path / "other.csv").write_text("player,from,to,date\nMattia Perin,Juventus,AC Milan,2025-07-17")
+    assert run("outcomes", "import", str(tmp_path / "other.csv"), "--ledger", str(saved)).exit_code == 0
+    (told,) = rows(run("ledger", "restore", str(saved), "--replace", "--json"))
+    assert goals(run, "done", "--ledger", str(told["kept"])) == {"Como", "Bologna"}
+    assert goals(run, "done") == {"Como", "Bologna", "AC Milan"}
+
+
 def test_a_ledger_is_saved_though_its_outcomes_are_damaged(run: Run, tmp_path: Path) -> None:
     (tmp_path / "ledger.forecasts.sqlite").write_text("nonsense")
     assert "lacks outcomes" in str(run("ledger", "backup", str(tmp_path / "saved.sqlite")).exception)

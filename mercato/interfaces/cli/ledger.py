@@ -82,7 +82,9 @@ def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json:
     check_outcomes(saved)
     check_outcomes(target)
     with progress("copying rows") as step:
-        made = transfer.restore(saved, target, replace, step, partial(_bring_along, saved))
+        made = transfer.restore(
+            saved, target, replace, step, partial(_bring_along, saved), partial(_bring_along, target)
+        )
     _tell("restored to", made, as_json)
     if made.kept is not None:
         say(f"What was there before is kept in {made.kept}.")
