@@ -388,6 +388,11 @@ class Claim:
         return self.to if self.kind is ClaimKind.MOVE else self.from_ if self.kind is ClaimKind.EXIT else self.club
 
     @property
+    def purchase(self) -> Money | None:
+        """For how much a loan may or must become a sale."""
+        return next((one for one in reversed((self.fee, *self.terms.amounts)) if one and one.kind in PURCHASES), None)
+
+    @property
     def wording(self) -> Span | None:
         """The words to quote for it: those for its stage, else for its step, else the first that it rests on."""
         telling = (e for role in (EvidenceRole.STAGE, EvidenceRole.TRIGGER) for e in self.evidence if e.role is role)

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from itertools import takewhile
 from typing import Any
 
-from mercato.model import AT_HAND, LOANS, PURCHASES, SETTLED, Claim, Deal, Stage
+from mercato.model import AT_HAND, LOANS, SETTLED, Claim, Deal, Stage
 from mercato.model.reports import Report, ReportRole
 from mercato.model.rumours import ConditionLink, SaidFee, SaidTerms, TimelinePoint
 from mercato.rumours.conflicts import Origins
@@ -71,8 +71,7 @@ def purchase_price(entries: Sequence[Entry], reports: Iterable[Report]) -> SaidF
     said = (
         SaidFee(sum_.low, sum_.high, sum_.currency, sum_.kind, origin, claim.id, day)
         for claim, origin, day in _latest_first(entries, reports)
-        for sum_ in reversed((claim.fee, *claim.terms.amounts))
-        if sum_ and sum_.kind in PURCHASES
+        if (sum_ := claim.purchase)
     )
     return next(said, None)
 

@@ -18,7 +18,7 @@ from mercato.model.amendments import HAND
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
-    from mercato.model import Claim, ClubRef, Link
+    from mercato.model import Claim, ClubRef, Link, Money
     from mercato.register import Register
     from mercato.rumours.entries import EntryMaker
     from mercato.rumours.names import Names
@@ -98,7 +98,8 @@ def _nodes(maker: EntryMaker, stored: StoredClaim) -> Iterator[dict[str, Any]]:
         "mercato:kind": claim.kind.value,
         "mercato:stage": claim.stage.value if claim.stage else None,
         "mercato:deal": claim.deal.value if claim.deal else None,
-        "mercato:fee": _fee(stored),
+        "mercato:fee": _amount(claim.fee),
+        "mercato:purchase": _amount(claim.purchase),
         "mercato:until": claim.until,
         "mercato:condition": claim.condition.text if claim.condition else None,
         "mercato:certainty": claim.certainty.value,
@@ -121,8 +122,7 @@ def _words(claim: str, agents: list[dict[str, Any]]) -> Iterator[dict[str, Any]]
         before = id_
 
 
-def _fee(stored: StoredClaim) -> dict[str, Any] | None:
-    fee = stored.claim.fee
+def _amount(fee: Money | None) -> dict[str, Any] | None:
     if fee is None:
         return None
     amount = {"@type": "MonetaryAmount", "minValue": fee.low, "maxValue": fee.high, "currency": fee.currency}

@@ -15,9 +15,9 @@ from mercato.rumours.names import is_plain
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
-    from mercato.model import Claim
+    from mercato.model import Claim, Money
     from mercato.model.reports import Report
-    from mercato.model.rumours import Rumour
+    from mercato.model.rumours import Rumour, SaidFee
     from mercato.register import Register, Window
     from mercato.rumours.book import RumourBook
 
@@ -32,12 +32,13 @@ def _with_ids(*names: str) -> list[str]:
 
 
 ID_ENDINGS = ("_id", "_wikidata", "_transfermarkt")
+_PURCHASE = ("purchase_low", "purchase_high", "purchase_currency", "purchase_kind")
 COLUMNS = {
     "rumours": (
         "id", "kind", *_with_ids("person", "club", "from"), "window", "closes", "saga", "stage", "status",
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
-        "inferred_from", "confidence", "loan_return", "loan_until", "closes_assumed", "post",
+        "inferred_from", "confidence", "loan_return", "loan_until", "closes_assumed", "post", *_PURCHASE,
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -48,6 +49,7 @@ COLUMNS = {
         "fee_high", "fee_currency", "fee_kind", "until", "condition", "sources", "confidence", "words", "outlet",
         "published", "language", "title", "address", "document_id", "seen_at", "reader", "wage_low", "wage_high",
         "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent", "loan_return", "post",
+        *_PURCHASE,
     ),
     "windows": ("country", "season", "kind", "opens", "closes"),
 }  # fmt: skip
@@ -55,7 +57,7 @@ COLUMNS = {
 _WHOLE = frozenset({"independent_origins", "reports", "conflicts", "denials"})
 _FIGURES = frozenset({
     "fee_eur", "fee_eur_low", "fee_eur_high", "fee_low", "fee_high", "confidence", "wage_low", "wage_high",
-    "length_years", "sell_on_percent",
+    "length_years", "sell_on_percent", "purchase_low", "purchase_high",
 })  # fmt: skip
 
 
@@ -152,7 +154,13 @@ def rumour_row(book: RumourBook, rumour: Rumour) -> Row:
         "loan_until": next((said.loan_until for said in rumour.terms if said.loan_until), None),
         "closes_assumed": not rumour.closes_certain,
         "post": rumour.post or None,
+        **_purchase(rumour.purchase),
     }
+
+
+def _purchase(price: Money | SaidFee | None) -> Row:
+    cells = (price.low, price.high, price.currency, price.kind.value) if price else (None,) * len(_PURCHASE)
+    return dict(zip(_PURCHASE, cells, strict=True))
 
 
 def report_rows(rumour: Rumour) -> Iterator[Row]:
@@ -223,6 +231,7 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
         "sell_on_percent": claim.terms.sell_on_percent,
         "loan_return": claim.loan_return,
         "post": claim.post.value if claim.post else None,
+        **_purchase(claim.purchase),
     }
 
 
