@@ -138,7 +138,7 @@ class News:
         The columns are those of `mercato export`, with rows or without. Raises MercatoError where the engine is not
         installed.
         """
-        from mercato.interfaces.exports.rows import COLUMNS, column_type, table_rows
+        from mercato.interfaces.exports.rows import COLUMNS, THREE_WAYS, column_type, table_rows
 
         if engine not in ("pandas", "polars"):
             raise Misused(f"{engine!r} is no engine; there are pandas and polars.")
@@ -147,7 +147,8 @@ class News:
         types = {name: column_type(name) for name in COLUMNS[table]}
         if engine == "polars":
             return _installed("polars").DataFrame(rows, schema=types)
-        numbers = {name: kind for name, kind in types.items() if kind is not str}
+        # With plain `bool`, pandas makes False of what is empty.
+        numbers = {name: "boolean" if name in THREE_WAYS else kind for name, kind in types.items() if kind is not str}
         return _installed("pandas").DataFrame(rows, columns=list(types)).astype(numbers)
 
 

@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 
+from mercato import open_news
 from mercato.interfaces.cli.main import main
 
 
@@ -47,3 +48,29 @@ def test_a_loan_has_its_price_to_buy_beside_its_fee() -> None:
         assert (row["purchase_currency"], row["purchase_kind"]) == ("EUR", "obligation")
     (claim,) = nodes("Claim")
     assert (claim["mercato:purchase"]["minValue"], claim["mercato:purchase"]["mercato:kind"]) == (25e6, "obligation")
+
+
+def test_claims_have_their_spell_window_role_and_return() -> None:
+    read(
+        "Fulham have signed Pavel Drozdik from Sparta Prague. Drozdik was on loan at Teplice from 2023 to 2024.",
+        "Leeds have agreed a deal to sign Lens striker Yanis Belcourt in January.",
+        "Manchester United want to appoint Crystal Palace manager Oliver Glasner.",
+        "Jadon Sancho has returned to Manchester United after his loan at Chelsea.",
+    )
+    rows = table("claims")
+    spell = next(row for row in rows if row["club"] == "Teplice")
+    assert (spell["spell_start"][:4], spell["spell_end"][:4], spell["spell_on_loan"]) == ("2023", "2024", "True")
+    moves = {row["person"]: row for row in rows if row["kind"] == "move"}
+    assert (moves["Yanis Belcourt"]["window"], moves["Yanis Belcourt"]["spell_on_loan"]) == ("2026-winter", "")
+    linked = {node["@id"].rpartition(":")[2]: node for node in nodes("Claim")}
+    assert linked[spell["id"]]["mercato:spell"]["mercato:onLoan"] is True
+    assert linked[moves["Yanis Belcourt"]["id"]]["mercato:window"] == "2026-winter"
+    assert linked[moves["Oliver Glasner"]["id"]]["mercato:role"] == "coach"
+    assert linked[moves["Jadon Sancho"]["id"]]["mercato:loanReturn"] is True
+
+
+def test_a_frame_does_not_make_false_of_what_is_empty() -> None:
+    pytest.importorskip("pandas", reason="pandas is not installed")
+    read("Leeds want Stoke defender Sam Orrinshaw.")
+    with open_news() as news:
+        assert news.frame("claims", kinds=["move"])["spell_on_loan"].isna().tolist() == [True]

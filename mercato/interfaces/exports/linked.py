@@ -18,7 +18,7 @@ from mercato.model.amendments import HAND
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
-    from mercato.model import Claim, ClubRef, Link, Money
+    from mercato.model import Claim, ClubRef, Link, Money, Spell
     from mercato.register import Register
     from mercato.rumours.entries import EntryMaker
     from mercato.rumours.names import Names
@@ -96,11 +96,16 @@ def _nodes(maker: EntryMaker, stored: StoredClaim) -> Iterator[dict[str, Any]]:
         "about": person["@id"],
         **{f"mercato:{name}": {"@id": club["@id"]} for name, club in clubs.items()},
         "mercato:kind": claim.kind.value,
+        "mercato:role": claim.role.value,
+        "mercato:post": claim.post.value if claim.post else None,
         "mercato:stage": claim.stage.value if claim.stage else None,
         "mercato:deal": claim.deal.value if claim.deal else None,
         "mercato:fee": _amount(claim.fee),
         "mercato:purchase": _amount(claim.purchase),
         "mercato:until": claim.until,
+        "mercato:window": claim.when.window if claim.when else None,
+        "mercato:loanReturn": claim.loan_return,
+        "mercato:spell": _spell(claim.spell),
         "mercato:condition": claim.condition.text if claim.condition else None,
         "mercato:certainty": claim.certainty.value,
         "mercato:confidence": claim.confidence,
@@ -127,6 +132,10 @@ def _amount(fee: Money | None) -> dict[str, Any] | None:
         return None
     amount = {"@type": "MonetaryAmount", "minValue": fee.low, "maxValue": fee.high, "currency": fee.currency}
     return amount | {"mercato:kind": fee.kind.value}
+
+
+def _spell(spell: Spell | None) -> dict[str, Any] | None:
+    return {"mercato:start": spell.start, "mercato:end": spell.end, "mercato:onLoan": spell.on_loan} if spell else None
 
 
 def _person(maker: EntryMaker, claim: Claim) -> dict[str, Any]:

@@ -49,7 +49,7 @@ COLUMNS = {
         "fee_high", "fee_currency", "fee_kind", "until", "condition", "sources", "confidence", "words", "outlet",
         "published", "language", "title", "address", "document_id", "seen_at", "reader", "wage_low", "wage_high",
         "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent", "loan_return", "post",
-        *_PURCHASE,
+        *_PURCHASE, "window", "spell_start", "spell_end", "spell_on_loan",
     ),
     "windows": ("country", "season", "kind", "opens", "closes"),
 }  # fmt: skip
@@ -59,11 +59,13 @@ _FIGURES = frozenset({
     "fee_eur", "fee_eur_low", "fee_eur_high", "fee_low", "fee_high", "confidence", "wage_low", "wage_high",
     "length_years", "sell_on_percent", "purchase_low", "purchase_high",
 })  # fmt: skip
+THREE_WAYS = frozenset({"spell_on_loan"})
+"""The columns that are true, false or empty."""
 
 
 def column_type(name: str) -> type:
     """bool, int, float or str. It goes by the column's name, so that an empty one has the same as a full one."""
-    if name in ("loan_return", "closes_assumed"):
+    if name in ("loan_return", "closes_assumed", *THREE_WAYS):
         return bool
     return int if name in _WHOLE else float if name in _FIGURES else str
 
@@ -232,6 +234,10 @@ def claim_row(register: Register, stored: StoredClaim) -> Row:
         "loan_return": claim.loan_return,
         "post": claim.post.value if claim.post else None,
         **_purchase(claim.purchase),
+        "window": claim.when.window if claim.when else None,
+        "spell_start": claim.spell.start if claim.spell else None,
+        "spell_end": claim.spell.end if claim.spell else None,
+        "spell_on_loan": claim.spell.on_loan if claim.spell else None,
     }
 
 
