@@ -109,6 +109,10 @@ class RumourBook:
         """Whether the derived tables can be asked as they are: they are of today, and may be behind."""
         return self.moment is None and self._store.is_usable
 
+    def is_joined(self) -> bool:
+        """The same once they have taken in what is new, as for a question on rumours."""
+        return self.moment is None and self._is_stored()
+
     def entry_maker(self) -> EntryMaker:
         """One that heeds the verdicts in force at the book's moment. They are read anew: a book may outlive them."""
         return EntryMaker(self.names, judged(verdicts(self.ledger.database, self.moment), self.names))

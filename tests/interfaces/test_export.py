@@ -158,7 +158,7 @@ def test_the_unnamed_source_of_one_article_is_not_that_of_the_next(ledger_file: 
     said = Attribution((Link(LinkKind.UNNAMED, "the club"),))
     with book_of(ledger_file) as book:
         claims = [replace(one, claim=replace(one.claim, attribution=said)) for one in book.view.claims(person="Perin")]
-        graph = json.loads("".join(json_ld(book.entry_maker(), claims)))["@graph"]
+        graph = json.loads("".join(json_ld(book, claims)))["@graph"]
     assert sum(node.get("name") == "the club" for node in graph) == len({one.source.id for one in claims}) > 1
 
 
@@ -279,5 +279,6 @@ def test_tables_tell_a_return_from_loan(tmp_path: Path, capsys: pytest.CaptureFi
 
 def test_claims_are_exported_without_looking_people_up(ledger_file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Who is who is the rumours' question: asked for each claim, it slows a large export."""
+    assert main(["rumours", "--ledger", str(ledger_file)]) == 0
     monkeypatch.delattr("mercato.register.Register.people_called")
     assert main(["export", "claims", "--ledger", str(ledger_file)]) == 0

@@ -11,6 +11,7 @@ import pytest
 
 from mercato import open_news
 from mercato.interfaces.cli.main import main
+from mercato.model.folding import fold
 
 
 @pytest.fixture(autouse=True)
@@ -74,3 +75,24 @@ def test_a_frame_does_not_make_false_of_what_is_empty() -> None:
     read("Leeds want Stoke defender Sam Orrinshaw.")
     with open_news() as news:
         assert news.frame("claims", kinds=["move"])["spell_on_loan"].isna().tolist() == [True]
+
+
+@pytest.mark.parametrize("when", [(), ("--as-of", "2099-01-01")])
+def test_one_person_outside_the_register_has_one_key_and_one_node(when: tuple[str, ...]) -> None:
+    read(
+        "Sevilla want to sign Getafe striker Iker Montalvar.",
+        "Real Betis want to sign Getafe striker Íker Montalvar.",
+        "Sevilla are in talks to sign Getafe striker Montalvar.",
+        "Getafe striker Iker Montalvar is under contract until 2028.",
+        "Arsenal want to sign Brighton midfielder Tobias Wrenford.",
+        "Chelsea want to sign Brighton midfielder Bobby Quellmark.",
+    )
+    assert main(["merge", "Tobias Wrenford", "Bobby Quellmark"]) == 0
+    claims = table("claims", *when)
+    keys = {row["person"]: row["person_key"] for row in claims}
+    assert keys["Tobias Wrenford"] == keys["Bobby Quellmark"] != keys["Montalvar"]
+    assert len({row["person_key"] for row in claims}) == 2
+    assert {row["person_key"] for row in table("rumours", *when)} == set(keys.values())
+    assert len({row["person_key"] for row in table("claims", "--as-of", "2025-07-31")}) == 3
+    assert {fold(node["name"]) for node in nodes("Person")} >= {"iker montalvar"}
+    assert len(nodes("Person")) == len({claim["about"] for claim in nodes("Claim")}) == 2

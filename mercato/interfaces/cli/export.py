@@ -76,11 +76,11 @@ def export(
     if what == "windows":
         _windows(form, out, countries, since)
         return
-    with open_book(ledger_file, as_of, joined=what != "claims" and form != "jsonld") as book:
+    with open_book(ledger_file, as_of) as book:
         if form == "jsonld":
             from mercato.interfaces.exports.linked import json_ld
 
-            _write_text(json_ld(book.entry_maker(), _claims(book)), out)
+            _write_text(json_ld(book, _claims(book)), out)
         elif form == "jsonl" and out is None:
             for record in _records(what, book):
                 print_json(record)
@@ -119,18 +119,21 @@ def _claims(book: RumourBook) -> list[StoredClaim]:
 
 def _records(what: str, book: RumourBook) -> Iterator[Mapping[str, Any]]:
     """Whole records, as the API has them, with the ids that the tables have."""
-    from mercato.interfaces.exports.rows import ID_ENDINGS, claim_row, rumour_row, table_rows
+    from mercato.interfaces.exports.rows import ID_ENDINGS, claim_rows, rumour_rows, table_rows
     from mercato.interfaces.wording.claims import as_record
     from mercato.interfaces.wording.rumours import record
 
     def ids(row: Mapping[str, Any]) -> dict[str, Any]:
-        return {name: value for name, value in row.items() if name.endswith(ID_ENDINGS)}
+        return {name: value for name, value in row.items() if name.endswith((*ID_ENDINGS, "person_key"))}
 
     if what == "claims":
-        return (as_record(stored) | ids(claim_row(book.register, stored)) for stored in _claims(book))
+        claims = _claims(book)
+        return (as_record(stored) | ids(row) for stored, row in zip(claims, claim_rows(book, claims), strict=True))
     if what == "reports":
         return table_rows(what, book)
-    return (record(rumour, book.standing(rumour)) | ids(rumour_row(book, rumour)) for rumour in book.rumours())
+    rumours = book.rumours()
+    rows = zip(rumours, rumour_rows(book, rumours), strict=True)
+    return (record(rumour, book.standing(rumour)) | ids(row) for rumour, row in rows)
 
 
 def _windows(form: str, out: Path | None, countries: tuple[str, ...], since: date | None) -> None:

@@ -8,19 +8,20 @@ its source and derived from the one before. https://schema.org/Claim, https://ww
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from mercato.interfaces.exports.rows import ids_of, quoted_words
 from mercato.model import LinkKind
 from mercato.model.amendments import HAND
+from mercato.rumours.whose import people_of_claims
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
-    from mercato.model import Claim, ClubRef, Link, Money, Spell
+    from mercato.model import ClubRef, Link, Money, Spell
     from mercato.register import Register
-    from mercato.rumours.entries import EntryMaker
+    from mercato.rumours.book import RumourBook
     from mercato.rumours.names import Names
 
 CONTEXT: dict[str, Any] = {
@@ -43,13 +44,13 @@ _TRANSFERMARKT = {
 }
 
 
-def json_ld(maker: EntryMaker, claims: Iterable[StoredClaim]) -> Iterator[str]:
+def json_ld(book: RumourBook, claims: Sequence[StoredClaim]) -> Iterator[str]:
     """One JSON-LD document in pieces: every claim, and each article, person, club, source and reading once."""
     yield f'{{"@context": {json.dumps(CONTEXT)}, "@graph": ['
     told: set[str] = set()
-    first = True
+    first, people = True, _people(book, claims)
     for stored in claims:
-        for node in _nodes(maker, stored):
+        for node in _nodes(book.names, stored, people[stored.claim.id]):
             if node["@id"] in told:
                 continue
             told.add(node["@id"])
@@ -58,11 +59,10 @@ def json_ld(maker: EntryMaker, claims: Iterable[StoredClaim]) -> Iterator[str]:
     yield "\n]}\n"
 
 
-def _nodes(maker: EntryMaker, stored: StoredClaim) -> Iterator[dict[str, Any]]:
-    claim, source, names = stored.claim, stored.source, maker.names
+def _nodes(names: Names, stored: StoredClaim, person: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    claim, source = stored.claim, stored.source
     article = f"urn:mercato:document:{source.id}"
     reading = f"urn:mercato:reading:{quote(claim.reader.name)}:{quote(claim.reader.version)}"
-    person = _person(maker, claim)
     clubs = {name: _club(names.register, club) for name, club in
              (("to", claim.to), ("from", claim.from_), ("club", claim.club)) if club}  # fmt: skip
     agents = [_agent(names, link, article) for link in claim.attribution.chain]
@@ -138,16 +138,13 @@ def _spell(spell: Spell | None) -> dict[str, Any] | None:
     return {"mercato:start": spell.start, "mercato:end": spell.end, "mercato:onLoan": spell.on_loan} if spell else None
 
 
-def _person(maker: EntryMaker, claim: Claim) -> dict[str, Any]:
-    register, person = maker.names.register, claim.person
-    known = register.people.get(person.id or "")  # one node stands for all his merged names
-    return _named(register, "person", "Person", (known or person).name, person.id or _split_key(maker, claim))
-
-
-def _split_key(maker: EntryMaker, claim: Claim) -> str | None:
-    """The key of somebody whom a verdict tells from a namesake."""
-    key = maker.judged.key(maker.node(claim)) if maker.judged.apart else ""
-    return key if maker.judged.is_split(key) else None
+def _people(book: RumourBook, claims: Sequence[StoredClaim]) -> dict[str, dict[str, Any]]:
+    """By a claim's id the node of its person: one for all his names, under the register's or else the fullest."""
+    keys = people_of_claims(book, claims)
+    said = {keys[one.claim.id]: one.claim.person.name for one in sorted(claims, key=lambda s: len(s.claim.person.name))}
+    called = book.names.person_name
+    nodes = {key: _named(book.register, "person", "Person", called(key, name), key) for key, name in said.items()}
+    return {id_: nodes[key] for id_, key in keys.items()}
 
 
 def _club(register: Register, club: ClubRef) -> dict[str, Any]:

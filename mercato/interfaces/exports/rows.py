@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -12,6 +12,7 @@ from mercato.ledger import ClaimFilter
 from mercato.register.records import wikidata_id
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import is_plain
+from mercato.rumours.whose import people_of_claims
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
@@ -39,6 +40,7 @@ COLUMNS = {
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
         "inferred_from", "confidence", "loan_return", "loan_until", "closes_assumed", "post", *_PURCHASE,
+        "person_key",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -49,7 +51,7 @@ COLUMNS = {
         "fee_high", "fee_currency", "fee_kind", "until", "condition", "sources", "confidence", "words", "outlet",
         "published", "language", "title", "address", "document_id", "seen_at", "reader", "wage_low", "wage_high",
         "wage_currency", "wage_period", "length_years", "new_contract", "sell_on_percent", "loan_return", "post",
-        *_PURCHASE, "window", "spell_start", "spell_end", "spell_on_loan",
+        *_PURCHASE, "window", "spell_start", "spell_end", "spell_on_loan", "person_key",
     ),
     "windows": ("country", "season", "kind", "opens", "closes"),
 }  # fmt: skip
@@ -79,11 +81,22 @@ def table_rows(name: str, book: RumourBook, asked: ClaimFilter | RumourFilter | 
         raise Misused(f"{name!r} is no table; there are {', '.join(TABLES)}.")
     asked = asked or (ClaimFilter() if name == "claims" else RumourFilter())
     if isinstance(asked, ClaimFilter):
-        return (claim_row(book.register, stored) for stored in claims_asked(book, asked))
+        return claim_rows(book, claims_asked(book, asked))
     found = book.rumours(asked)
     if name == "reports":
         return (row for rumour in found for row in report_rows(rumour))
-    return (rumour_row(book, rumour) for rumour in found)
+    return rumour_rows(book, found)
+
+
+def claim_rows(book: RumourBook, claims: Sequence[StoredClaim]) -> Iterator[Row]:
+    """The rows of some claims, with what no claim tells by itself."""
+    people = people_of_claims(book, claims)
+    return (claim_row(book.register, stored) | {"person_key": people[stored.claim.id]} for stored in claims)
+
+
+def rumour_rows(book: RumourBook, rumours: Iterable[Rumour]) -> Iterator[Row]:
+    """The rows of some rumours, with what only tables have."""
+    return (rumour_row(book, rumour) | {"person_key": rumour.person} for rumour in rumours)
 
 
 @dataclass(frozen=True, slots=True)
