@@ -16,7 +16,7 @@ from typing import Any
 import msgspec
 
 from mercato.forecasting.chances import ON_LOAN, Chance
-from mercato.forecasting.moves import from_json
+from mercato.forecasting.moves import Move, from_json
 from mercato.forecasting.outcomes import end_of
 from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
 from mercato.model import ClaimKind
@@ -95,6 +95,12 @@ class Kept:
         bodies = (body for id_, body in rows if id_ not in self._withdrawn(until, last))
         moves = (from_json(msgspec.json.decode(str(body))) for body in bodies)
         return [move.listed for move in moves if not move.is_no_news]
+
+    def moves(self, until: datetime | None) -> list[Move]:
+        """Every move that counted at a moment, in the order in which they were taken in."""
+        gone = self._withdrawn(until, self.moves_listed())
+        rows = self._rows("SELECT id, body FROM move WHERE recorded_at <= ? ORDER BY rowid", (_until(until),))
+        return [from_json(msgspec.json.decode(str(body))) for id_, body in rows if id_ not in gone]
 
     def _read_withdrawn(self, until: datetime | None, _last: int) -> frozenset[str]:
         """What is remembered of them holds until `moves_listed` grows."""

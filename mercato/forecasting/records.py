@@ -121,7 +121,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
             continue
         firsts = _firsts(tellings, names)
         announced = _announced(world.reports.of_person(last.node, moment), names)
-        verdict = cache(partial(_verdict, maker, case, club, as_of))
+        verdict = cache(partial(verdict_on, maker, case, club, as_of))
         for source, report, _ in counted:
             outcome, happened, known = verdict(maker.window_for(club, report.published).name)
             if since <= report.day <= until and not _is_after_the_event(report, club, outcome, announced):
@@ -131,7 +131,7 @@ def told_by(world: World, since: date, until: date, as_of: date) -> list[Told]:
     return list(found.values())
 
 
-def _verdict(
+def verdict_on(
     maker: CaseMaker, case: Case, club: ClubRef, as_of: date, nearest: str
 ) -> tuple[Outcome, bool | None, date]:
     """What came of a rumour, whether it was true, and when that was known.

@@ -80,7 +80,7 @@ class RumourBook:
         turn: Lock | None = None,
         listed: Listed | None = None,
     ) -> None:
-        self._listed = listed
+        self.listed = listed
         self._follows, self._turn, self._passed = turn is not None, turn or Lock(), False
         self.ledger = ledger
         self.moment = moment
@@ -145,7 +145,7 @@ class RumourBook:
     def _settled(self, rumours: Iterable[Rumour]) -> Iterator[Rumour]:
         """Each with what has come of it. What rests on other people's rumours is not kept, but looked up here."""
         appointments = cache(self._appointments)
-        listed = self._listed
+        listed = self.listed
         last = listed.moves_listed() if listed else 0
         for rumour in rumours:
             names = (rumour.person_name, *rumour.names, *registered_names(rumour.person, self.register))
@@ -305,7 +305,7 @@ class RumourBook:
         """The chains of some windows; put together anew when something was taken in, or another day has begun."""
         stored = self.moment is None and self._is_stored()
         joined = self._store.state if stored else self.moment or state_of(self.ledger.database)
-        state = (joined, self.now.date(), self._listed and self._listed.moves_listed())
+        state = (joined, self.now.date(), self.listed and self.listed.moves_listed())
         if self._chains is None or self._chains[0] != state:
             self._chains = (state, {})
         held = self._chains[1]

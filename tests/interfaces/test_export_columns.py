@@ -96,3 +96,30 @@ def test_one_person_outside_the_register_has_one_key_and_one_node(when: tuple[st
     assert len({row["person_key"] for row in table("claims", "--as-of", "2025-07-31")}) == 3
     assert {fold(node["name"]) for node in nodes("Person")} >= {"iker montalvar"}
     assert len(nodes("Person")) == len({claim["about"] for claim in nodes("Claim")}) == 2
+
+
+def test_what_came_false_is_told_from_what_is_not_known(capsys: pytest.CaptureFixture[str]) -> None:
+    pytest.importorskip("scipy", reason="the extra `forecast` is not installed")
+    read(
+        "Longford Vale are in talks to sign Chesterfield midfielder Eoin Brackley.",
+        "Chelsea want Brentford striker Lee Hallowby.",
+        "Sevilla want to sign Getafe striker Iker Montalvar.",
+        "Wolves striker Tom Ashgrave could leave this summer.",
+        "Chelsea defender Sam Orrinshaw could leave this summer.",
+        "Chelsea winger Dara Quillfeld will stay at the club.",
+    )
+    assert {row["came_true"] for row in table("rumours")} == {""}
+    Path("moves.csv").write_text(
+        "player,from,to,date,league\nEoin Brackley,Chesterfield,Longford Vale FC,2025-08-01,Other\n"
+        "Some Body,Lille,Chelsea,2025-08-01,Premier League\nTom Ashgrave,Wolves,Released,2025-08-01,\n"
+    )
+    assert main(["outcomes", "import", "moves.csv", "--covers", "Premier League"]) == 0
+    assert {row["person"].split()[-1]: row["came_true"] for row in table("rumours")} == {
+        "Brackley": "True", "Hallowby": "False", "Montalvar": "", "Ashgrave": "True", "Orrinshaw": "False",
+        "Quillfeld": "True",
+    }  # fmt: skip
+    assert {row["came_true"] for row in table("rumours", "--as-of", "2025-12-01")} == {""}, "the list came later"
+    capsys.readouterr()
+    assert main(["records", "--json"]) == 0
+    record = json.loads(capsys.readouterr().out)
+    assert (record["all"], record["unknown"]) == ({"n": 2, "true": 1}, 1)

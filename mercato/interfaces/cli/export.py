@@ -118,13 +118,13 @@ def _claims(book: RumourBook) -> list[StoredClaim]:
 
 
 def _records(what: str, book: RumourBook) -> Iterator[Mapping[str, Any]]:
-    """Whole records, as the API has them, with the ids that the tables have."""
+    """Whole records, as the API has them, with what the tables are joined and counted by."""
     from mercato.interfaces.exports.rows import ID_ENDINGS, claim_rows, rumour_rows, table_rows
     from mercato.interfaces.wording.claims import as_record
     from mercato.interfaces.wording.rumours import record
 
     def ids(row: Mapping[str, Any]) -> dict[str, Any]:
-        return {name: value for name, value in row.items() if name.endswith((*ID_ENDINGS, "person_key"))}
+        return {name: value for name, value in row.items() if name.endswith((*ID_ENDINGS, "person_key", "came_true"))}
 
     if what == "claims":
         claims = _claims(book)

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
 
 from mercato.errors import Misused
+from mercato.forecasting.kept import Kept
 from mercato.interfaces.claims import claims_asked
 from mercato.ledger import ClaimFilter
 from mercato.register.records import wikidata_id
@@ -15,6 +17,7 @@ from mercato.rumours.names import is_plain
 from mercato.rumours.whose import people_of_claims
 
 if TYPE_CHECKING:
+    from mercato.forecasting.hits import Hits
     from mercato.ledger import StoredClaim
     from mercato.model import Claim, Money
     from mercato.model.reports import Report
@@ -40,7 +43,7 @@ COLUMNS = {
         "independent_origins", "reports", "first", "last_news", "last_outlet", "contract", "fee_eur", "fee_eur_low",
         "fee_eur_high", "conflicts", "denials", "listed_club", "listed_day", "listed_by", "deal", "new_contract",
         "inferred_from", "confidence", "loan_return", "loan_until", "closes_assumed", "post", *_PURCHASE,
-        "person_key",
+        "person_key", "came_true",
     ),
     "reports": (
         "rumour", "person", "club", "window", "document_id", "outlet", "published", "known_at", "language", "role",
@@ -61,7 +64,7 @@ _FIGURES = frozenset({
     "fee_eur", "fee_eur_low", "fee_eur_high", "fee_low", "fee_high", "confidence", "wage_low", "wage_high",
     "length_years", "sell_on_percent", "purchase_low", "purchase_high",
 })  # fmt: skip
-THREE_WAYS = frozenset({"spell_on_loan"})
+THREE_WAYS = frozenset({"spell_on_loan", "came_true"})
 """The columns that are true, false or empty."""
 
 
@@ -96,7 +99,20 @@ def claim_rows(book: RumourBook, claims: Sequence[StoredClaim]) -> Iterator[Row]
 
 def rumour_rows(book: RumourBook, rumours: Iterable[Rumour]) -> Iterator[Row]:
     """The rows of some rumours, with what only tables have."""
-    return (rumour_row(book, rumour) | {"person_key": rumour.person} for rumour in rumours)
+    hits = _hits(book)
+    for rumour in rumours:
+        came_true = hits.came_true(rumour) if hits else None
+        yield rumour_row(book, rumour) | {"person_key": rumour.person, "came_true": came_true}
+
+
+def _hits(book: RumourBook) -> Hits | None:
+    """None without a list of moves, which spares reading every claim, or without the libraries that records need."""
+    moves = book.listed.moves(book.moment) if isinstance(book.listed, Kept) else []
+    if not moves or not find_spec("scipy"):
+        return None
+    from mercato.forecasting.hits import Hits
+
+    return Hits(book, moves)
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,50 @@
+"""Whether each rumour came true, as the records of sources count it: by lists, and not before its window is over."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+
+from mercato.forecasting.cases import STAY, CaseMaker
+from mercato.forecasting.moves import Move
+from mercato.forecasting.outcomes import end_of
+from mercato.forecasting.records import verdict_on
+from mercato.forecasting.reports import KnownBy, Report
+from mercato.forecasting.worlds import build_world
+from mercato.model import ClaimKind, ClubRef
+from mercato.model.rumours import Rumour
+from mercato.rumours.book import RumourBook
+from mercato.rumours.names import is_plain
+from mercato.rumours.reading import history
+
+
+class Hits:
+    """Judges the rumours of a book by some listed moves, with what was known at the book's moment."""
+
+    def __init__(self, book: RumourBook, moves: Sequence[Move]) -> None:
+        claims, texts = book.view.claims(versions="all"), partial(history, book.ledger.database)
+        self._world = build_world(claims, moves, book.register, KnownBy.SEEN, book.entry_maker().judged, texts)
+        self._maker, self._day = CaseMaker(self._world), book.now.date()
+        self._reports = {report.claim_id: report for report in self._world.reports.reports}
+
+    def came_true(self, rumour: Rumour) -> bool | None:
+        """None where it can't be known, or not yet; and for a return from loan, which foretells nothing."""
+        told = [self._reports[id_] for report in rumour.reports for id_ in report.claims if id_ in self._reports]
+        last = max(told, key=lambda report: report.known, default=None)
+        if rumour.loan_return or (last and last in self._world.returns(last.node, end_of(self._day))):
+            return None
+        case = self._maker.case(last.node, last.filed_under, last.day) if last else None
+        if case and rumour.kind is ClaimKind.MOVE:
+            club = ClubRef(rumour.club_name, None if is_plain(rumour.club, self._world.register) else rumour.club)
+            found = {verdict_on(self._maker, case, club, self._day, name)[1] for name in self._nearest(told, club)}
+            return max((one for one in found if one is not None), default=None)
+        # Records count no exit, stay or coach: for them the list's row tells, or that a covering list has none.
+        if self._day < self._world.outcomes.window_known_at(rumour.window):
+            return None
+        if rumour.outcome:
+            return rumour.outcome.came_true
+        return rumour.kind is ClaimKind.STAY if case and self._maker.label(case, self._day) == STAY else None
+
+    def _nearest(self, told: Sequence[Report], club: ClubRef) -> set[str]:
+        """The windows that were at hand when it was told."""
+        return {self._maker.window_for(club, report.published).name for report in told}
