@@ -14,6 +14,7 @@ from mercato.model.folding import fold
 from mercato.register.index import NameKind
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import parts
+from mercato.rumours.whose import people_of_names
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
@@ -56,7 +57,7 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
     """What has a name with these words, the last of which may be only begun; people first, then clubs, then outlets.
 
     A club or a publisher that is called so as a whole, by whatever name, is the first of its kind.
-    Only what stands in documents that were there at the moment is found.
+    Only what stands in claims that were in force at the moment is found, and a person by one of his names.
     """
     words = fold(asked).split()
     if not 0 < len(words) <= _MOST_WORDS:
@@ -76,6 +77,8 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
         known = _registered(book, publishers, role, _called(publishers.names, role, words), moment)
         for hit in islice(known, max(0, enough - len(found))):
             found.setdefault((hit.kind, fold(hit.name)), hit)
+    for hit in _told_twice(book, [hit for hit in found.values() if hit.kind == NameRole.PERSON], moment):
+        del found[hit.kind, fold(hit.name)]
     counted = publishers.of(database, moment)
     meant, outlet = _club_meant(book, publishers, asked.strip(), moment), publishers.key(asked.strip())
     for one in counted.values():
@@ -86,6 +89,18 @@ def search(book: RumourBook, publishers: Publishers, asked: str, moment: datetim
             found.setdefault((hit.kind, fold(hit.name)), hit)
     first = [found.pop((hit.kind, fold(hit.name)), hit) for hit in meant]
     return _fair(first + sorted(found.values(), key=lambda hit: (len(hit.name), hit.name)), limit)
+
+
+def _told_twice(book: RumourBook, hits: list[Found], moment: datetime | None) -> Iterator[Found]:
+    """Those that mean nobody but whom others mean; the register's name stays, else the fullest."""
+    if len(hits) < 2:
+        return
+    known, told = book.register.people, set[str]()
+    people = people_of_names(book, {hit.key: hit.name for hit in hits}, moment)
+    for hit in sorted(hits, key=lambda hit: (hit.key not in known, len(people[hit.key]), -len(hit.name))):
+        if people[hit.key] and people[hit.key] <= told:
+            yield hit
+        told |= people[hit.key]
 
 
 def _club_meant(book: RumourBook, publishers: Publishers, name: str, moment: datetime | None) -> list[Found]:
@@ -190,7 +205,7 @@ def _seen(
     database: Database, publishers: Publishers, role: NameRole, name: int, text: str, moment: datetime | None
 ) -> Found | None:
     """The name as a document of the moment writes it."""
-    said = as_written(database, role, name, text, moment)
+    said = as_written(database, role, name, moment)
     if said is None:
         return None
     register = publishers.names.register

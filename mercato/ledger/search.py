@@ -5,24 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 
-from mercato.ledger.dialect import Database
+from mercato.ledger.dialect import Database, Row
 from mercato.ledger.names import NameRole, as_words
-from mercato.ledger.queries import Where, visible_documents
+from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 
-_LINKED = "SELECT l.name FROM attribution_link l JOIN claim c ON c.number = l.claim WHERE c.document_id = ? AND "
+_COLUMNS = {NameRole.PERSON: ("c.person",), NameRole.CLUB: ("c.to", "c.from", "c.club")}
 _SAID_IN = {
-    role: [
-        f"SELECT {column}_name FROM claim WHERE document_id = ? AND ({column}_folded = ? OR {column}_id = ?) LIMIT 1"
-        for column in columns
-    ]
-    for role, columns in ((NameRole.PERSON, ("person",)), (NameRole.CLUB, ("to", "from", "club")))
+    role: " ".join(f"WHEN n.text IN ({column}_folded, {column}_id) THEN {column}_name" for column in columns)
+    for role, columns in _COLUMNS.items()
 } | {
-    NameRole.OUTLET: [
-        "SELECT outlet FROM document WHERE id = ? AND (outlet_folded = ? OR outlet_folded = ?)",
-        _LINKED + "(l.name_folded = ? OR l.name_id = ?) LIMIT 1",
-    ]
+    NameRole.OUTLET: "WHEN n.text = d.outlet_folded THEN d.outlet ELSE (SELECT l.name FROM attribution_link l "
+    "WHERE l.claim = c.number AND n.text IN (l.name_folded, l.name_id) LIMIT 1)"
 }
-"""Where a document holds a name as it is written: asked with the document, and the folded name or id twice."""
+"""The branches of a CASE that gives name `n` as document `d` or its claim `c` writes it, else nothing."""
 
 
 def names_begun(database: Database, role: NameRole, words: list[str], most: int) -> list[tuple[int, str]]:
@@ -50,16 +45,29 @@ def ids_begun(database: Database, role: NameRole, prefix: str) -> list[str]:
     return [str(text) for (text,) in database.execute(sql, (role.value, prefix, prefix + "\U0010ffff"))]
 
 
-def as_written(database: Database, role: NameRole, name: int, text: str, moment: datetime | None) -> str | None:
-    """A name, given by number and text, as the newest document of the moment writes it; None where none has it."""
-    where = Where(["nd.name = ?"], [name])
+def as_written(database: Database, role: NameRole, name: int, moment: datetime | None) -> str | None:
+    """The name of a number as the newest claim in force at the moment, or a publisher, writes it; else None."""
+    return next((str(said) for said, _ in _saying(database, role, name, moment, 1)), None)
+
+
+def claims_on(database: Database, person: int, moment: datetime | None, most: int) -> list[int]:
+    """The numbers of the newest claims in force at the moment whose person has the name of a number."""
+    return [int(str(claim)) for _, claim in _saying(database, NameRole.PERSON, person, moment, most)]
+
+
+def _saying(database: Database, role: NameRole, name: int, moment: datetime | None, most: int) -> list[Row]:
+    """The index of names forgets nothing: it also leads to claims that were struck, edited away or read anew."""
+    said, chosen = f"CASE {_SAID_IN[role]} END", Where(["c.document_id = d.id"])
+    chosen_reading(chosen, moment)
+    where = Where(["n.number = ?", "nd.name = n.number", "d.number = nd.document", f"{said} IS NOT NULL"], [name])
     visible_documents(where, moment)
-    head = f"FROM name_document nd JOIN document d ON d.number = nd.document{where.sql}"
-    rows = database.execute(f"SELECT d.id {head} ORDER BY nd.dated_at DESC LIMIT 1", where.parameters)
-    for said_in in _SAID_IN[role] if rows else ():
-        for (said,) in database.execute(said_in, (rows[0][0], text, text)):
-            return str(said)
-    return None
+    latest_version(where, moment)
+    # SQLite keeps the order of a CROSS JOIN: from the name's newest document on, no further than is needed.
+    sql = (
+        f"SELECT {said}, c.number FROM name n CROSS JOIN name_document nd CROSS JOIN document d "
+        f"LEFT JOIN claim c ON {' AND '.join(chosen.conditions)}{where.sql} ORDER BY nd.dated_at DESC LIMIT ?"
+    )
+    return database.execute(sql, [*chosen.parameters, *where.parameters, most])
 
 
 def document_numbers(database: Database, ids: Sequence[str]) -> list[int]:

@@ -2,15 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import TYPE_CHECKING
 
+from mercato.ledger.names import NameRole
+from mercato.ledger.search import claims_on, name_numbers
+from mercato.model.folding import fold
+from mercato.rumours.entries import EntryMaker
 from mercato.rumours.joining import people_of
-from mercato.rumours.reading import claims_in_force, marks, parts
+from mercato.rumours.names import PLAIN, block_of
+from mercato.rumours.reading import claims_in_force, claims_numbered, marks, parts
+from mercato.rumours.verdicts import judged, verdicts
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
     from mercato.rumours.book import RumourBook
+
+_NEWEST = 10
+"""Claims of a name by which it is told whom it meant on a day in the past: a search can't wait for all to be joined."""
 
 
 def people_of_claims(book: RumourBook, claims: Sequence[StoredClaim]) -> dict[str, str]:
@@ -29,3 +40,31 @@ def people_of_claims(book: RumourBook, claims: Sequence[StoredClaim]) -> dict[st
         people = people_of(entries, maker.judged)
         found = {entry.claim.id: people[entry.block, entry.node] for entry in entries}
     return {one.claim.id: found.get(one.claim.id) or maker.judged.key(maker.node(one.claim)) for one in claims}
+
+
+def people_of_names(book: RumourBook, named: Mapping[str, str], moment: datetime | None) -> dict[str, set[str]]:
+    """The keys of the people whom each of a few names means at a moment; `named` has the names by id, or by themselves.
+
+    That is whom its newest claims are on, and whoever is called so without the register knowing whom.
+    """
+    database, is_joined = book.ledger.database, moment is None and book.is_joined()
+    maker = EntryMaker(book.names, judged(verdicts(database, moment), book.names))
+    texts = {key: key if key in book.register.people else fold(key) for key in named}
+    numbers, blocks = name_numbers(database, NameRole.PERSON, [*texts.values()]), Counter(map(block_of, named.values()))
+    entries = {}
+    for key, text in texts.items():
+        most = 1 if is_joined or blocks[block_of(named[key])] == 1 else _NEWEST
+        claims = claims_on(database, numbers[text], moment, most) if text in numbers else []
+        entries[key] = [maker.entry(*row) for row in claims_numbered(database, claims)]
+    if is_joined:
+        wanted = [*{*blocks, *(entry.block for his in entries.values() for entry in his)}]
+        sql = f"SELECT block, node, person FROM rumour_person WHERE block IN ({marks(wanted)})"
+        people = {(str(block), str(node)): str(person) for block, node, person in database.execute(sql, wanted)}
+    else:
+        people = people_of((entry for his in entries.values() for entry in his), maker.judged)
+    found = {key: {people.get((one.block, one.node), one.node) for one in his} for key, his in entries.items()}
+    by_node = {PLAIN + text: key for key, text in texts.items()}
+    for (_, node), person in people.items():
+        if called := by_node.get(node.partition("@")[0]):
+            found[called].add(person)
+    return found

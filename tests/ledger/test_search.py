@@ -16,8 +16,12 @@ def test_a_name_is_found_by_its_beginning_and_given_as_written(ledger: Ledger) -
     database, role = ledger.database, NameRole.PERSON
     ((number, text),) = search.names_begun(database, role, ["jon", "quell"], 5)
     assert search.name_numbers(database, role, [text, "roma"]) == {text: number}
-    assert search.as_written(database, role, number, text, None) == "Jón Quellmark"
-    assert search.as_written(database, role, number, text, JUNE) is None
+    assert search.as_written(database, role, number, None) == "Jón Quellmark"
+    assert search.as_written(database, role, number, JUNE) is None
+    assert len(search.claims_on(database, number, None, 5)) == 1
+    for other, name in ((NameRole.CLUB, "Roma"), (NameRole.OUTLET, "Marca")):
+        ((number, _),) = search.names_begun(database, other, [name.lower()], 5)
+        assert search.as_written(database, other, number, datetime.now(UTC)) == name
 
 
 def test_publications_are_those_behind_a_number_or_of_a_moment(ledger: Ledger) -> None:
