@@ -5,13 +5,13 @@ from __future__ import annotations
 import math
 from datetime import timedelta
 
-from mercato.forecasting.cases import Case
+from mercato.forecasting.cases import Case, CaseMaker
 from mercato.forecasting.destinations import Destination
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.outcomes import club_key
 from mercato.forecasting.reports import Report
 from mercato.forecasting.signals import NOTHING, Learned, Signal, pair
-from mercato.model import SETTLED, ClaimKind, Stage
+from mercato.model import ENDS, SETTLED, ClaimKind, Stage
 
 _OFFERED = (Stage.BID, *SETTLED)
 _BUSINESS = timedelta(days=60)
@@ -26,15 +26,23 @@ def _place(case: Case, report: Report) -> str:
 
 @pair
 def place_is_taken(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
-    """How many others in the same position were reported as agreed or done for the club in sixty days (logarithm)."""
+    """How many others in the same position were agreed or done for the club in sixty days, and stand (logarithm)."""
     if case.record is None or not case.record.position:
         return NOTHING
-    found = {
-        report.person.name
+    newest = {
+        case.key_of(report): report
         for report in _arriving(case, destination)
         if report.stage in SETTLED and _place(case, report) == case.record.position
     }
-    return Signal(math.log1p(len(found)), f"{', '.join(sorted(found)[:2])} reported as signed for the same position")
+    found = sorted(report.person.name for report in newest.values() if not _has_fallen_through(case, report))
+    return Signal(math.log1p(len(found)), f"{', '.join(found[:2])} reported as agreed or signed for the same position")
+
+
+def _has_fallen_through(case: Case, deal: Report) -> bool:
+    """Whether by the case's day another's deal is off, or he has signed elsewhere: as his own forecast has it."""
+    his = CaseMaker(case.world).case(deal.node, deal.filed_under, case.day)
+    told = (one for one in (his.destinations if his else ()) if any(r.claim_id == deal.claim_id for r in one.reports))
+    return any(one.overtaken_by or one.word.stage in ENDS for one in told)
 
 
 def _arriving(case: Case, destination: Destination) -> list[Report]:
