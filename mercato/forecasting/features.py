@@ -207,10 +207,11 @@ def for_a_loan(case: Case, destination: Destination, learned: Learned) -> Signal
 
 @pair
 def for_free(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
-    """Whether a free transfer is spoken of, to this club or any other, for a summer: contracts run out in June."""
+    """Whether a free transfer is spoken of, to this club or any other, for this summer: contracts end in June."""
     if destination.window.kind is WindowKind.WINTER:
         return NOTHING
-    return Signal(float(any(r.deal is Deal.FREE for r in case.reports)), "a free transfer is spoken of")
+    is_free = any(r.deal is Deal.FREE and r.filed_under == case.window for r in case.reports)
+    return Signal(float(is_free), "a free transfer is spoken of")
 
 
 @pair

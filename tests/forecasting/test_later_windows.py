@@ -77,3 +77,9 @@ def test_a_sale_that_is_brought_forward_is_one_hit_for_who_told_it_for_the_summe
 
 def test_a_new_contract_in_winter_speaks_for_staying_in_the_summer():
     assert chance([AGREED, RENEWED], "elsewhere", day=DAY) < 0.7 * chance([AGREED, SOLD], "elsewhere", day=DAY)
+
+
+@pytest.mark.parametrize(("window", "counts"), [("2021-summer", True), ("2023-summer", False)])
+def test_a_free_transfer_counts_for_its_own_summer_only(window, counts):
+    free = changed(said(ANN, "Corby", date(2021, 7, 5), window=window), deal=Deal.FREE)
+    assert ("a free transfer" in sentences([said(ANN, "Bexley", date(2021, 7, 1), Stage.BID), free])) is counts
