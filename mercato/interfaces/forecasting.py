@@ -132,10 +132,16 @@ def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]
 
 def _windows_for(maker: CaseMaker, reports: Sequence[Report], day: date, *, by_name: bool) -> list[str]:
     """The windows that a person is forecast for where none is asked."""
-    if by_name and (his := _open_windows(maker, reports, day)):
+    from mercato.register.seasons import order
+
+    his = _open_windows(maker, reports, day)
+    if by_name and his:
         return his
     last, calendar = _last_windows(maker, reports), maker.world.calendar
-    return last if day <= calendar.last_close(last[-1]) else [calendar.current(day).name]
+    if day > calendar.last_close(last[-1]):
+        return [calendar.current(day).name]
+    # The club of the newest word may have to wait, while others can still sign him.
+    return [*(window for window in his if order(window) < order(last[0])), *last]
 
 
 def _open_windows(maker: CaseMaker, reports: Sequence[Report], day: date) -> list[str]:

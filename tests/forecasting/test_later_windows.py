@@ -1,5 +1,6 @@
 """What is told for the summer, and then overtaken by January's business."""
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -7,9 +8,12 @@ import pytest
 from mercato.forecasting.forecasts import data_digest
 from mercato.forecasting.moves import MoveKind
 from mercato.forecasting.records import told_by
+from mercato.forecasting.reports import KnownBy
+from mercato.interfaces.forecasting import Asked, forecasts_for
 from mercato.model import ClaimKind, Deal, Stage
-from tests.forecasting.made import moved, said, season, world
-from tests.forecasting.test_sagas import ANN, case_of, chance, changed, sentences
+from mercato.register import Club, Window, WindowKind
+from tests.forecasting.made import WINDOWS, moved, register, said, season, textless_world, world
+from tests.forecasting.test_sagas import ANN, MODEL, case_of, chance, changed, sentences
 
 DAY = date(2021, 1, 25)
 
@@ -83,3 +87,16 @@ def test_a_new_contract_in_winter_speaks_for_staying_in_the_summer():
 def test_a_free_transfer_counts_for_its_own_summer_only(window, counts):
     free = changed(said(ANN, "Corby", date(2021, 7, 5), window=window), deal=Deal.FREE)
     assert ("a free transfer" in sentences([said(ANN, "Bexley", date(2021, 7, 1), Stage.BID), free])) is counts
+
+
+@pytest.mark.parametrize(
+    ("day", "windows"), [(DAY, ["2021-winter", "2021-summer"]), (date(2021, 2, 9), ["2021-summer"])]
+)
+def test_a_club_whose_window_is_shut_hides_no_deal_of_the_open_one(day, windows):
+    shut = Window("USA", "2020/21", WindowKind.WINTER, date(2021, 1, 1), date(2021, 1, 10))
+    clubs = {**register().clubs, "c:miami": Club("c:miami", "Miami", country="USA")}
+    known = replace(register(), clubs=clubs, windows=(*WINDOWS, shut))
+    claims = [january(20, "Bexley", Stage.AGREED), january(22, "Miami", Stage.INTEREST)]
+    everybody = Asked(day=day)
+    found = forecasts_for(textless_world(claims, [], known, KnownBy.PUBLISHED), everybody, MODEL)
+    assert [one.window for one in found] == windows
