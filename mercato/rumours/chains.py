@@ -14,6 +14,7 @@ from datetime import date, datetime
 from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
+from mercato.register.positions import may_replace
 from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
 from mercato.rumours.conditions import Awaited, awaited, stay_holds
 from mercato.rumours.names import Names
@@ -59,7 +60,7 @@ class _Graph:
         cause, club, club_name = self.cause(said, person, rumour)
         if self._is_outlived(self.events[cause], rumour):
             self._freed.add(effect)
-        if club == rumour.club and rumour.kind is ClaimKind.MOVE and self.names.may_succeed(rumour.person, person):
+        if club == rumour.club and rumour.kind is ClaimKind.MOVE and self._may_succeed(rumour, person):
             need = self.need(rumour.club, club_name or rumour.club_name, person, rumour)
             self.link(cause, need, said.origin)
             self.link(need, effect, said.origin)
@@ -68,6 +69,16 @@ class _Graph:
         for key, name in zip(rumour.from_keys[:1], rumour.from_names[:1], strict=False):
             if rumour.kind is ClaimKind.MOVE:
                 self.link(effect, self.need(key, name, rumour.person, rumour))
+
+    def _may_succeed(self, rumour: Rumour, leaver: str) -> bool:
+        """Whether a move may fill somebody's place. A striker who is sold for a goalkeeper only brings the money."""
+        comes, goes = _position(rumour.position), self._position_of(leaver)
+        is_other_line = bool(comes and goes) and not rumour.post and not may_replace(comes, goes)
+        return not is_other_line and self.names.may_succeed(rumour.person, leaver)
+
+    def _position_of(self, person: str) -> str:
+        known = self.of_person.get(person)
+        return _position(known[0].position if known else self.names.position(person))
 
     def _is_outlived(self, cause: ChainEvent, rumour: Rumour) -> bool:
         """Whether a deal has come close or further since its condition failed, and none is told of it since."""
@@ -149,8 +160,7 @@ class _Graph:
         return EventState.OPEN, "", known
 
     def need(self, club: str, club_name: str, person: str | None, around: Rumour) -> str:
-        known = self.of_person.get(person or "")
-        position = _position(known[0].position if known else self.names.position(person or ""))
+        position = self._position_of(person or "")
         wanted = position or "successor"
         words = f"{club_name} need {'an' if wanted[0] in 'aeiou' else 'a'} {wanted}"
         key = f"need {club} {position or person}"

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, PersonRef
+from mercato.model import ClaimKind, ClubRef, Condition, PersonFacts, PersonRef
 from mercato.register import Register
 from mercato.rumours.chain_parts import EventState
 from tests.rumours.made import book, move, say
@@ -169,3 +169,25 @@ def test_a_deal_that_is_agreed_after_its_condition_has_failed_hangs_on_nothing(
     say(ledger, f"2024-07-{day}", "AS", move(SECOND, "Arsenal", stage=stage))
     (chain,) = book(ledger, register, "2024-07-15").chains(SECOND)
     assert chain.events[-1].state is state
+
+
+@pytest.mark.parametrize(
+    ("wanted", "position", "needs_one"),
+    [
+        ("Mike Maignan", None, False),
+        (SECOND, "goalkeeper", False),
+        (SECOND, "midfielder", False),
+        (SECOND, "winger", True),
+        (SECOND, None, True),
+    ],
+)
+def test_a_sale_in_another_part_of_the_team_leads_straight_to_the_move(
+    ledger: Ledger, register: Register, wanted: str, position: str | None, needs_one: bool
+) -> None:
+    (striker,) = register.people_called("Harry Kane")
+    sold = Condition("if he is sold", None, ClaimKind.EXIT, PersonRef(striker.name, striker.id), from_=ClubRef("Lyon"))
+    facts = PersonFacts(position=position)
+    say(ledger, "2024-07-01", "Marca", move(wanted, "Lyon", condition=sold, person_facts=facts))
+    (chain,) = book(ledger, register, "2024-07-15").chains(wanted)
+    need = ["Lyon need a striker"] if needs_one else []
+    assert [event.words for event in chain.events] == ["Harry Kane leaves Lyon", *need, f"{wanted} to Lyon"]

@@ -16,13 +16,14 @@ from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tokens import Offsets
-from mercato.extraction.mentions.beings import Being, is_alike
+from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.nodes import Mark, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
 from mercato.extraction.terms.term_tools import gap
 from mercato.model import LADDER, STEP_KINDS, Claim, ClaimKind, Condition, Evidence, EvidenceRole, Stage
+from mercato.register.positions import is_alike
 
 _REST = re.compile(r"(?: [\w'’-]+){1,3}(?=[.,;:!?]|$)")  # of a clause: plain words that no phrase has taken
 _OWN = (EvidenceRole.TRIGGER, EvidenceRole.PERSON, EvidenceRole.TO)

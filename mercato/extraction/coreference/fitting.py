@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from mercato.extraction.coreference.register_facts import RegisterFacts
-from mercato.extraction.mentions.beings import Being, are_apart
+from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import PersonMention
 from mercato.register import Person
 from mercato.register.index import fold_name
+from mercato.register.positions import are_apart
 
 
 class Fitting(RegisterFacts):

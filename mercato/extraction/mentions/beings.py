@@ -11,31 +11,6 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.model import PersonRef
 from mercato.register import Person
 
-_POSITION_FAMILY = {
-    "goalkeeper": "goalkeeper",
-    "right-back": "defender", "left-back": "defender", "centre-back": "defender", "defender": "defender",
-    "full-back": "defender",
-    "defensive midfielder": "midfielder", "central midfielder": "midfielder", "midfielder": "midfielder",
-    "attacking midfielder": "midfielder",
-    "winger": "forward", "right winger": "forward", "left winger": "forward", "forward": "forward",
-    "striker": "forward",
-}  # fmt: skip
-# A winger may be called a midfielder, and a full-back a winger: only these pairs speak against each other.
-_APART = frozenset(
-    {("goalkeeper", "defender"), ("goalkeeper", "midfielder"), ("goalkeeper", "forward"), ("defender", "forward")}
-)
-
-
-def is_alike(one: str, other: str) -> bool:
-    """Whether two positions are of one part of the team."""
-    return _POSITION_FAMILY.get(one, one) == _POSITION_FAMILY.get(other, other)
-
-
-def are_apart(one: str, other: str) -> bool:
-    """Whether nobody plays in both positions."""
-    families = _POSITION_FAMILY.get(one, one), _POSITION_FAMILY.get(other, other)
-    return families in _APART or families[::-1] in _APART
-
 
 class Being(msgspec.Struct, eq=False):
     """A person of the document: the fullest name, what the text and the register say of them."""
