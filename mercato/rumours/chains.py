@@ -16,6 +16,7 @@ from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink, Rumour
 from mercato.register.positions import may_replace
 from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
+from mercato.rumours.closing import business_of
 from mercato.rumours.conditions import Awaited, awaited, stay_holds
 from mercato.rumours.names import Names
 
@@ -136,18 +137,24 @@ class _Graph:
         theirs = self.of_person.get(person, [])
         return [r for r in theirs if r.kind is ClaimKind.EXIT or (r.kind is ClaimKind.MOVE and r.club != club)]
 
+    def _stay(self, person: str, club: str | None) -> Rumour | None:
+        """The settled stay that rules out his leaving a club."""
+        theirs = self.of_person.get(person, [])
+        stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
+        away = ((r.stage, r.turned_at) for r in self._away(person, club))
+        return stays if stays and stay_holds(stays.stage, stays.turned_at, away) else None
+
     def departure(self, person: str, club: str | None) -> tuple[EventState, str, str | None]:
         """What has become of somebody's leaving a club in this window."""
-        theirs, away = self.of_person.get(person, []), self._away(person, club)
+        away = self._away(person, club)
         listed = next((r for r in away if r.outcome), None)
         if listed:
             return EventState.HAPPENED, str(listed.outcome), listed.id
         done = next((r for r in away if r.is_reported_done or (r.came_true and not r.elsewhere)), None)
         if done:
             return EventState.HAPPENED, f"{_how_known(done)}: {_words(done)}", done.id
-        stays = next((r for r in theirs if r.kind is ClaimKind.STAY and r.stage in SETTLED), None)
-        if stays and stay_holds(stays.stage, stays.turned_at, ((r.stage, r.turned_at) for r in away)):
-            return EventState.BROKEN, f"stays with {stays.club_name} ({stays.stage})", stays.id
+        if stays := self._stay(person, club):
+            return EventState.BROKEN, _stays(stays), stays.id
         known = away[0].id if away else None
         around = away or [r for r in self.rumours if club in (r.club, *r.from_keys)]
         if around and self.day > (closes := max(r.closes for r in around)):
@@ -180,6 +187,9 @@ class _Graph:
             return EventState.BROKEN, "went elsewhere" if rumour.elsewhere else f"{rumour.stage}"
         if rumour.renewed or rumour.taken:
             return EventState.BROKEN, "has signed a new contract" if rumour.renewed else "another was appointed"
+        stays = self._stay(rumour.person, rumour.club if rumour.kind is ClaimKind.EXIT else rumour.home)
+        if stays and business_of(stays).excludes(business_of(rumour)):
+            return EventState.BROKEN, _stays(stays)
         if self.day > rumour.closes:
             return EventState.BROKEN, f"the window closed on {rumour.closes} without it"
         return EventState.OPEN, f"{rumour.stage or ''}"
@@ -334,6 +344,10 @@ def _words(rumour: Rumour) -> str:
             return f"{rumour.person_name} leaves {rumour.club_name}"
         case _:
             return f"{rumour.person_name} stays with {rumour.club_name}"
+
+
+def _stays(stay: Rumour) -> str:
+    return f"stays with {stay.club_name} ({stay.stage})"
 
 
 def _how_known(done: Rumour) -> str:

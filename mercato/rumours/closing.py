@@ -121,17 +121,18 @@ def settles(done: Rumour, rumour: Rumour) -> bool:
     is_sooner = order(done.window) < order(rumour.window)
     if done.kind is ClaimKind.EXIT and rumour.kind is ClaimKind.STAY and not (is_sooner and done.is_loan):
         return done.club == rumour.club and rumour.last_news.when.latest <= done.turned_at
-    return done.kind is ClaimKind.MOVE and _business(done).excludes(_business(rumour), is_sooner=is_sooner)
+    return done.kind is ClaimKind.MOVE and business_of(done).excludes(business_of(rumour), is_sooner=is_sooner)
 
 
-def _business(one: Rumour) -> Business:
+def business_of(one: Rumour) -> Business:
+    """What a rumour is about, for telling which deals exclude each other."""
     deal, last = next(iter(one.deals), None), one.reports[-1].when.latest
     turned = one.turned_at if one.timeline else last
     return Business(one.kind, one.club, one.from_keys, deal, one.stage, one.is_reported_done, turned, last)
 
 
 def _is_over_again(arrival: Rumour, rumour: Rumour, done: Sequence[Rumour]) -> bool:
-    return _business(arrival).is_over_by(rumour.reports[-1].when.latest, map(_business, done))
+    return business_of(arrival).is_over_by(rumour.reports[-1].when.latest, map(business_of, done))
 
 
 def is_return(arrival: Passage, loans: Iterable[Passage], *, is_bought: bool) -> bool:
@@ -157,7 +158,9 @@ def _forestalls(done: Rumour, rumour: Rumour) -> bool:
 
 def _binds(done: Rumour, rumour: Rumour) -> bool:
     """Whether a new contract ends talk of leaving, until that is told again."""
-    return done.kind is ClaimKind.STAY and _business(done).excludes(_business(rumour)) and _is_overtaken(rumour, done)
+    return (
+        done.kind is ClaimKind.STAY and business_of(done).excludes(business_of(rumour)) and _is_overtaken(rumour, done)
+    )
 
 
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
@@ -166,7 +169,7 @@ def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:
     is_sooner = is_own and order(done.window) < order(rumour.window)
     if is_sooner and done.turned_at.date() > done.closes + OLD_NEWS:
         return _is_all_before(rumour, done)
-    is_departure = is_own and done.kind is not ClaimKind.STAY and not _business(done).is_for_a_time
+    is_departure = is_own and done.kind is not ClaimKind.STAY and not business_of(done).is_for_a_time
     return Signing(_signing(done), is_departure, is_sooner).overtakes(rumour.reports)
 
 
@@ -179,7 +182,7 @@ def _goes_on(rumour: Rumour, move: Rumour) -> bool:
     if rumour.kind is not ClaimKind.MOVE or rumour.stage in (Stage.DONE, Stage.WITHDRAWN, Stage.DENIED):
         return False
     steps = (RivalReport(report, report.path[0], move.club in rumour.from_keys) for report in rumour.reports)
-    return goes_on(steps, _business(move), _signing(move))
+    return goes_on(steps, business_of(move), _signing(move))
 
 
 def _is_warmed_up(rumour: Rumour, done: Rumour) -> bool:

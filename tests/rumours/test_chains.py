@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from mercato.ledger import Ledger
-from mercato.model import ClaimKind, ClubRef, Condition, PersonFacts, PersonRef
+from mercato.model import ClaimKind, ClubRef, Condition, Deal, PersonFacts, PersonRef
 from mercato.register import Register
 from mercato.rumours.chain_parts import EventState
 from tests.rumours.made import book, move, say
@@ -191,3 +191,19 @@ def test_a_sale_in_another_part_of_the_team_leads_straight_to_the_move(
     (chain,) = book(ledger, register, "2024-07-15").chains(wanted)
     need = ["Lyon need a striker"] if needs_one else []
     assert [event.words for event in chain.events] == ["Harry Kane leaves Lyon", *need, f"{wanted} to Lyon"]
+
+
+@pytest.mark.parametrize(
+    ("stage", "deal", "state"),
+    [("interest", None, EventState.BROKEN), ("bid", None, EventState.OPEN), ("interest", Deal.LOAN, EventState.OPEN)],
+)
+def test_a_stay_that_breaks_a_departure_breaks_the_sales_too(
+    ledger: Ledger, register: Register, stage: str, deal: Deal | None, state: EventState
+) -> None:
+    goes = Condition("if Novello goes", None, ClaimKind.EXIT, PersonRef(FIRST), from_=ClubRef("Lyon"))
+    say(ledger, "2024-07-01", "AS", move(SECOND, None, stage="done", kind=ClaimKind.STAY, club="Roma"))
+    say(ledger, "2024-07-09", "Marca", move(SECOND, "Lyon", "Roma", stage, deal=deal, condition=goes))
+    (chain,) = book(ledger, register, "2024-07-15").chains(SECOND)
+    *_, sale, need = chain.events
+    assert (sale.words, sale.state) == (f"{SECOND} from Roma to Lyon", state)
+    assert need.state is (EventState.HANGS_ON_BROKEN if state is EventState.BROKEN else EventState.OPEN)
