@@ -48,3 +48,12 @@ def test_a_contract_of_no_rumour_leads_to_its_text_and_is_said_to_have_run_out(o
     post(own_client, "documents", text="Declan Rice is under contract with Arsenal until 2025.", published="2024-12-01")
     assert re.search(r'until <a href="/document/\w+">2025 \(run out\)', own_client.get("/person/Declan Rice").text)
     assert "2025 (run out)" in own_client.get("/club/Arsenal?over=true").text
+
+
+def test_a_second_word_that_a_deal_is_off_is_not_drawn_as_support(own_client: TestClient) -> None:
+    off = "Arsenal have ended their interest in Roma striker Ada Novello."
+    for day, outlet, text in ((20, "Marca", TEXT), (22, "Bild", off), (24, "AS", f"{off} She is 21.")):
+        post(own_client, "documents", text=text, outlet=outlet, published=f"2024-12-{day}", language="en")
+    (rumour,) = get(own_client, "rumours")
+    notes = re.findall(r'<text class="n"[^>]*>([^<]+)', own_client.get(f"/rumour/{rumour['id']}").text)
+    assert notes == ["origin, 2024-12-20", "update: withdrawn, 2024-12-22", "confirmation: withdrawn, 2024-12-24"]

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from mercato.interfaces.web.show import Node, address
+from mercato.model import ENDS
 from mercato.model.reports import Report, ReportRole
 from mercato.rumours.chain_parts import Chain
 
@@ -134,10 +135,8 @@ def story(roots: Sequence[Node], carried: Mapping[str, str], link: Callable[[str
         if report is None:
             note = "never read itself" + (f", {node.unseen.when}" if node.unseen else "")
             return Twig(node.name, note, "unseen", address("source", node.name, carried), False, children)
-        role = report.role.value
-        return Twig(
-            node.name, f"{role}, {_day(report)}", role, link(report.document_id), bool(report.echo_of), children
-        )
+        note = f"{_part(report)}, {_day(report)}"
+        return Twig(node.name, note, report.role.value, link(report.document_id), bool(report.echo_of), children)
 
     return _drawing(REPORTS, [twig(root) for root in roots])
 
@@ -147,6 +146,12 @@ def _follow_ups(node: Node) -> list[Report]:
     own = (child.report for child in node.children if child.name == node.name and not child.children)
     found = [report for report in own if report and report.role is not ReportRole.DENIAL]
     return found if len(found) > 1 else []
+
+
+def _part(report: Report) -> str:
+    """Its role, and the end that it tells: a bare "confirmation" would read as support for the move."""
+    is_end = report.stage in ENDS and report.role is not ReportRole.DENIAL
+    return f"{report.role.value}: {report.stage}" if is_end else report.role.value
 
 
 def _day(report: Report) -> str:
