@@ -25,7 +25,7 @@ def test_moments_are_written_for_people(own_client: TestClient) -> None:
     (rumour,) = get(own_client, "rumours")
     for path in (f"/rumour/{rumour['id']}", "/club/Arsenal"):
         html = own_client.get(path).text
-        assert re.search(r"Latest</dt><dd><a [^>]+><time [^>]+>2024-12-30 10:00 UTC", html)
+        assert re.search(r"Last news</dt><dd><a [^>]+><time [^>]+>2024-12-30 10:00 UTC", html)
 
 
 def test_the_day_under_the_plots_deadline_is_the_deadline(own_client: TestClient) -> None:
