@@ -159,7 +159,7 @@ class Parts:
                 self._odds.claimed[move] = -math.inf
 
     def _absence(self, wording: Wording) -> None:
-        """ "Es baja" is said of who has left and of who is hurt: beside an ailment, and no other step, it is no exit."""
+        """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit."""
         words = self._said["absences"]
         if self._said["ailments"] and all(meets(*event.span, words) for event in self._trace.events):
             for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
