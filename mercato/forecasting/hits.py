@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from mercato.forecasting.cases import STAY, CaseMaker
+from mercato.forecasting.cases import CaseMaker
 from mercato.forecasting.moves import Move
 from mercato.forecasting.outcomes import end_of
 from mercato.forecasting.records import verdict_on
@@ -28,22 +28,24 @@ class Hits:
         self._reports = {report.claim_id: report for report in self._world.reports.reports}
 
     def came_true(self, rumour: Rumour) -> bool | None:
-        """None where it can't be known, or not yet; and for a return from loan, which foretells nothing."""
+        """None where it can't be known, or not yet; and for a return from loan, which foretells nothing.
+
+        None for exits and stays too: lists of moves have neither releases nor renewals.
+        """
+        if rumour.kind is not ClaimKind.MOVE:
+            return None
         told = [self._reports[id_] for report in rumour.reports for id_ in report.claims if id_ in self._reports]
         last = max(told, key=lambda report: report.known, default=None)
         if rumour.loan_return or (last and last in self._world.returns(last.node, end_of(self._day))):
             return None
         case = self._maker.case(last.node, last.filed_under, last.day) if last else None
-        if case and rumour.kind is ClaimKind.MOVE:
+        if case:
             club = ClubRef(rumour.club_name, None if is_plain(rumour.club, self._world.register) else rumour.club)
             found = {verdict_on(self._maker, case, club, self._day, name)[1] for name in self._nearest(told, club)}
             return max((one for one in found if one is not None), default=None)
-        # Records count no exit, stay or coach: for them the list's row tells, or that a covering list has none.
-        if self._day < self._world.outcomes.window_known_at(rumour.window):
-            return None
-        if rumour.outcome:
-            return rumour.outcome.came_true
-        return rumour.kind is ClaimKind.STAY if case and self._maker.label(case, self._day) == STAY else None
+        # Records count no coach: for him only a row of the list tells.
+        is_over = self._day >= self._world.outcomes.window_known_at(rumour.window)
+        return rumour.outcome.came_true if rumour.outcome and is_over else None
 
     def _nearest(self, told: Sequence[Report], club: ClubRef) -> set[str]:
         """The windows that were at hand when it was told."""

@@ -28,7 +28,7 @@ def people_of_claims(book: RumourBook, claims: Sequence[StoredClaim]) -> dict[st
     """By a claim's id the key of its person at the book's moment; one that is not in force goes by itself alone."""
     database, maker = book.ledger.database, book.entry_maker()
     found: dict[str, str] = {}
-    if book.is_joined():
+    if book.is_joined() and not book.lags:
         for part in parts(stored.claim.id for stored in claims):
             sql = (
                 "SELECT c.id, p.person FROM claim c JOIN rumour_entry e ON e.claim = c.number "

@@ -31,7 +31,6 @@ from mercato.sources.skips import Reason, skipped
 from mercato.sources.standfirsts import top_lines
 from mercato.sources.tables import lines_of, repeat_spanning_cells
 from mercato.sources.text_boxes import join_text_boxes
-from mercato.sources.titles import without_site
 
 _PAGE_START = re.compile(rb"<(?:!doctype|\?xml|!--|(?:head|body|meta|main|article|section|figure|div|p|h[1-3])[\s>])")
 _FOR_SCREEN_READERS = re.compile(r"(?<![\w:-])sr-only|visually-?hidden|screen-reader-text", re.IGNORECASE)
@@ -71,7 +70,6 @@ def document_from_html(
     if not parts:
         raise skipped(name, Reason.SCRIPTS_ONLY)
     title = " ".join(normalise(declared.title or head.title or "").split())
-    title = without_site(title, declared.outlet, declared.address)
     return _assemble(_with_title(title, parts, head.description), head, page_language, declared, key, name)
 
 

@@ -43,7 +43,7 @@ _POOR_FIT = -4.5
 # By how much another language must then outscore ours: no sentence of the corpus comes to 20.
 _CLEAR_LEAD = 25.0
 _NO_LANGUAGE = "zxx"
-_OF_TEMPLATES = "en"
+_ENGLISH = "en"
 _LEAST_AGAINST = 5  # words that English lacks: a name or a tag brings one or two
 
 
@@ -57,7 +57,7 @@ def find_language(text: str) -> str | None:
             text = head = bare
         if code := _by_small_words(head):
             return code
-    if _is_loud(head) and (code := _by_listed_words(head.lower(), _without_given_names(head))):
+    if _is_loud(head) and (code := _by_listed_words(head.lower(), _without_given_names(head), _in_titles(head))):
         return code
     if letters < _LEAST_LETTERS:
         return _by_listed_words(head, set(_LOWER.findall(head)))
@@ -102,11 +102,21 @@ def _without_given_names(text: str) -> set[str]:
     return {word.lower() for word in words if word.title() not in listed_given_names()}
 
 
-def _by_listed_words(text: str, words: set[str]) -> str | None:
-    """The model's choice, each of the `words` speaking for the languages that have it; None where none has any."""
+def _in_titles(text: str) -> str | None:
+    """The language that Title Case speaks for, where a loud text is not in capitals."""
+    return None if text.isupper() else _ENGLISH
+
+
+def _by_listed_words(text: str, words: set[str], likely: str | None = None) -> str | None:
+    """The model's choice, each of the `words` speaking for the languages that have it; None where none has any.
+
+    The `likely` language counts as having one more, if it has any.
+    """
     votes = {code: len(words & common_words(code)) for code in KNOWN}
     if not any(votes.values()):
         return None
+    if likely and votes.get(likely):
+        votes[likely] += 1
     ranked = _identifier().rank(f" {text} ")
     return str(max(ranked, key=lambda one: one[1] + _WORTH_OF_A_WORD * votes[one[0]])[0])
 
@@ -139,10 +149,10 @@ def language_despite(said: str | None, text: str, blocks: tuple[Block, ...]) -> 
 
 def is_belied(said: str | None, text: str) -> bool:
     """Whether a text that is called English, as templates call everything, is by its words in another language."""
-    if language_code(said) != _OF_TEMPLATES:
+    if language_code(said) != _ENGLISH:
         return False
     words = set(_LOWER.findall(_QUOTED.sub(" ", text[:_SEARCHED])))
-    own = words & common_words(_OF_TEMPLATES)
+    own = words & common_words(_ENGLISH)
     others = max(len((words - own) & common_words(code)) for code in KNOWN)
     return others >= _LEAST_AGAINST and 2 * others > len(own)
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import re
-from html import unescape
 
+from mercato.sources.mending import without_entities
 from mercato.sources.wrapping import unwrapped
 
 _NAMES = "html|body|article|p|div|span|a|b|i|u|em|strong|h[1-6]|ul|ol|li|blockquote|figure|table"
@@ -22,7 +22,7 @@ def is_html(text: str) -> bool:
 
 def unescaped(text: str) -> str:
     """The HTML that a text is, where its tags are escaped as in a feed's description; else the text as it is."""
-    return bare if "&lt;" in text and not is_html(text) and is_html(bare := unescape(text)) else text
+    return bare if "&lt;" in text and not is_html(text) and is_html(bare := without_entities(text)) else text
 
 
 def as_page(html: str) -> bytes:

@@ -40,10 +40,13 @@ def mended(text: str) -> str:
     if "\n" not in text.strip() and _SURELY_ESCAPED.search(text):  # a string of JSON that was never decoded
         text = _ESCAPE.sub(lambda escape: json.loads(f'"{escape[0]}"'), text)
     text = _CONTROL.sub(lambda control: control[0].encode("latin-1").decode("cp1252"), ungarbled(text))
-    if "&" in text:
-        text = _ENTITY.sub(_character, text)
-    text = _without_markup(normalise(with_bars(text)))
+    text = _without_markup(normalise(with_bars(without_entities(text))))
     return _SPACES.sub(" ", text) if "  " in text else text
+
+
+def without_entities(text: str) -> str:
+    """The text with the characters that its entities stand for."""
+    return _ENTITY.sub(_character, text) if "&" in text else text
 
 
 def _without_markup(text: str) -> str:

@@ -15,7 +15,6 @@ from mercato.sources.dates import believed, parse_moment
 from mercato.sources.entries import entry_address
 from mercato.sources.normalise import normalise
 from mercato.sources.page_days import DATE_OPTIONS, day_at_headline, marked_day
-from mercato.sources.titles import without_site
 
 # Meta names and properties that hold the moment of first publication, surest first.
 _DATE_METAS = (
@@ -65,10 +64,10 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     found = extract_metadata(tree, address, dict(DATE_OPTIONS))
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
     outlet = _outlet(tree, own, nodes, found.hostname)
-    title = without_site(_clean(found.title) or "", _site_name(_clean(found.sitename), found.hostname))
+    title = _without_site(_clean(found.title), _site_name(_clean(found.sitename), found.hostname))
     published = _published(tree, own)
     return PageHead(
-        title=_as_shown(without_site(title, outlet) or None, tree),
+        title=_as_shown(_without_site(title, outlet), tree),
         author=_authors(own, nodes) or _clean(found.author),
         address=_clean(found.url),
         outlet=outlet,
@@ -103,6 +102,13 @@ def _drop_other_addresses(tree: Any, address: str | None) -> None:
         shared = meta.get("content")
         if host_of(canonical) == host_of(shared) and not leads_away(shared, canonical):
             meta.set("content", canonical)
+
+
+def _without_site(title: str | None, site: str | None) -> str | None:
+    """A title without the site's name behind it, which would be read as a club or a source."""
+    if not title or not site:
+        return title
+    return re.sub(rf" (?:[-–—|·»]|::) {re.escape(site)}$", "", title, flags=re.IGNORECASE)
 
 
 def _as_shown(title: str | None, tree: Any) -> str | None:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from mercato.model import Document, document_id
+from mercato.model.languages import listed_given_names
 from mercato.sources.blocks import blocks_of
 from mercato.sources.bylines import author_in, moment_in, publisher
 from mercato.sources.dates import parse_moment
@@ -13,7 +14,6 @@ from mercato.sources.inline_breaks import without_inline_breaks
 from mercato.sources.language import language_code, language_despite
 from mercato.sources.mending import mended
 from mercato.sources.skips import Reason, skipped
-from mercato.sources.titles import without_site
 from mercato.sources.wrapping import unwrapped
 
 _LEAST_SPACES = 3  # a shorter title may be the name with which the text begins
@@ -61,8 +61,6 @@ def document_from_text(
     """
     text = unwrapped(without_inline_breaks(mended(text)))
     heading = " ".join(mended(title).split()) if title else ""
-    if not text.lstrip().startswith(heading):
-        heading = without_site(heading, outlet, address)
     text, headline_end = _under_heading(text, heading) if heading else (text, 0)
     if not text or text.isspace():
         raise skipped(name or key, Reason.EMPTY)
@@ -88,6 +86,12 @@ def _under_heading(text: str, heading: str) -> tuple[str, int]:
     if not body.startswith(heading):
         return f"{heading}\n\n{body}", len(heading)
     rest = body[len(heading) :]
-    if rest[:1] == " " and rest[1:2].isupper() and heading[-1].isalnum() and heading.count(" ") >= _LEAST_SPACES:
+    if rest[:1] == " " and rest[1:2].isupper() and _is_whole(heading):
         return f"{heading}\n\n{rest[1:]}", len(heading)  # a scraper has run them together, and two names with them
     return body, len(heading) if rest[:1] in ("", "\n") else 0
+
+
+def _is_whole(heading: str) -> bool:
+    """Whether a title that ends in a word is a headline, and not the first words of a post."""
+    last = heading.rpartition(" ")[2]
+    return heading.count(" ") >= _LEAST_SPACES and last[-1].isalnum() and last not in listed_given_names()

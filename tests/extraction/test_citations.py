@@ -162,3 +162,8 @@ def test_a_database_that_is_cited_for_a_value_is_no_source_of_the_move(
     sources = {claim.kind: [link.name for link in claim.attribution.chain] for claim in claims}
     assert sources[ClaimKind.MOVE] == of_the_move
     assert sources.get(ClaimKind.PRICE, ["Transfermarkt"]) == ["Transfermarkt"]
+
+
+def test_a_channel_of_another_name_is_not_the_french_one() -> None:
+    claim, *_ = read("O Santos quer Tom Harkin, segundo o Canal do Nicola.", language="pt")
+    assert [(link.name, link.id) for link in claim.attribution.chain] == [("Canal do Nicola", None)]

@@ -215,6 +215,8 @@ def test_a_match_is_no_race(text: str) -> None:
     ("text", "suitors"),
     [
         ("Torino, il Napoli su Luca Ferri", {"Napoli"}),
+        ("Torino, il Napoli e il Lecce vogliono Luca Ferri", {"Torino", "Napoli", "Lecce"}),
+        ("Torino, il Napoli ti soffia Luca Ferri", {"Torino", "Napoli"}),
         ("Torino, Napoli e Lecce su Luca Ferri", {"Torino", "Napoli", "Lecce"}),
     ],
 )

@@ -22,6 +22,11 @@ def test_a_tag_may_be_the_only_suitor_or_a_word_of_the_sentence() -> None:
     assert {to for *_, to in moves("Tom Harkin is wanted by Arsenal and #LFC")} == {"Arsenal", "Liverpool"}
 
 
+def test_a_lone_tag_is_the_club_that_the_post_is_about() -> None:
+    assert {to for *_, to in moves("Bid submitted for Tom Harkin. Arsenal also interested. #NUFC")} > {"Arsenal"}
+
+
 def test_a_tag_behind_a_preposition_is_a_surname_unless_it_is_a_word() -> None:
     assert moves("#Inter, offerta per #Bellandri", "it") == {("Bellandri", None, "Inter Milan")}
     assert not moves("#Inter, offerta per #Gennaio", "it")
+    assert not moves("Arsenal want to sign a striker on #Deadlineday")

@@ -115,8 +115,7 @@ def test_what_came_false_is_told_from_what_is_not_known(capsys: pytest.CaptureFi
     )
     assert main(["outcomes", "import", "moves.csv", "--covers", "Premier League"]) == 0
     assert {row["person"].split()[-1]: row["came_true"] for row in table("rumours")} == {
-        "Brackley": "True", "Hallowby": "False", "Montalvar": "", "Ashgrave": "True", "Orrinshaw": "False",
-        "Quillfeld": "True",
+        "Brackley": "True", "Hallowby": "False", "Montalvar": "", "Ashgrave": "", "Orrinshaw": "", "Quillfeld": "",
     }  # fmt: skip
     assert {row["came_true"] for row in table("rumours", "--as-of", "2025-12-01")} == {""}, "the list came later"
     capsys.readouterr()

@@ -321,34 +321,20 @@ def test_only_english_is_doubted_and_only_against_many_words(said: str, text: st
     assert only(text=text, language=said).language == language
 
 
-@pytest.mark.parametrize(
-    ("title", "site", "kept"),
-    [
-        ("Bellandri verso l'addio - Tutto Juve", {"outlet": "Tutto Juve"}, "Bellandri verso l'addio"),
-        ("Bellandri verso l'addio - Tutto Juve", {"url": "https://www.tuttojuve.example/a"}, "Bellandri verso l'addio"),
-        (
-            "Hull bid for Harkin | Football | Sport | Desk.example",
-            {"url": "https://desk.example/a"},
-            "Hull bid for Harkin",
-        ),
-        ("Ufficiale | Bellandri rinnova | Desk", {"outlet": "Desk"}, "Ufficiale | Bellandri rinnova"),
-        ("Hull bid for Harkin - Sky Sports", {"outlet": "Desk"}, "Hull bid for Harkin - Sky Sports"),
-    ],
-)
-@pytest.mark.parametrize("text", [ITALIAN, f"<p>{ITALIAN}</p>"])
-def test_a_title_loses_the_name_of_its_own_site(title: str, site: dict[str, str], kept: str, text: str) -> None:
-    assert only(text=text, title=title, **site).title == kept
-
-
 def test_a_title_that_runs_into_the_text_is_parted_from_it() -> None:
     title = "Hull bid for Tom Harkin"
     assert only(text=f"{title} Leeds have an offer.", title=title).text == f"{title}\n\nLeeds have an offer."
     assert only(text=f"{title} of Leeds.", title=title).text == f"{title} of Leeds."
+    assert only(text=f"{title} of Leeds.", title="Hull bid for Tom").text == f"{title} of Leeds."
 
 
 def test_escaped_tags_are_tags() -> None:
     page = "<p>Hull have bid for Tom Harkin.</p><p>Leeds want Joe Marsh.</p>"
     assert only(text=html.escape(page)).text == "Hull have bid for Tom Harkin.\n\nLeeds want Joe Marsh."
+
+
+def test_an_entity_of_no_character_beside_them_costs_nothing() -> None:
+    assert only(text=f"&lt;p&gt;Hull have bid for Tom Harkin. &#{'9' * 5000};").text.startswith("Hull have bid")
 
 
 def test_line_ends_that_were_converted_twice_are_single() -> None:

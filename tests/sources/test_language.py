@@ -151,6 +151,7 @@ def test_an_article_that_opens_with_a_long_quotation() -> None:
     [
         ("en", "Chelsea Agree Deal For João Pedro"),
         ("en", "Bayern Munich Sign Luis Díaz from Liverpool"),
+        ("en", "Napoli Sign Kevin De Bruyne"),
         ("it", "UFFICIALE: TOM HOLLBECK AL MILAN"),
         ("fr", "LE PSG RECRUTE TOM HOLLBECK"),
         ("de", "BAYERN HOLT TOM HOLLBECK"),

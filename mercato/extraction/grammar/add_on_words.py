@@ -33,6 +33,9 @@ class AddOnWords(NamedTuple):
     in_all: re.Pattern[str]
     instalments: re.Pattern[str]
     including: re.Pattern[str]
+    ceiling: re.Pattern[str]
+    initial: re.Pattern[str]
+    offers: re.Pattern[str]
 
 
 @lru_cache(maxsize=16)

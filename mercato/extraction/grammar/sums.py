@@ -345,7 +345,7 @@ class SumReader:
         if link["rise"]:
             figure.money = replace(money, high=max(money.high, more.money.high))
         elif head:
-            if more.money.high >= money.low or self.is_count(text, more.end) or self._wage.match(text, more.end):
+            if more.money.high >= money.low or not self._is_one_payment(text, more):
                 return
             figure.money = _with_add_ons(money, more.money.high, link)
         elif tail := self._add_on_tail.match(text, more.end):
@@ -360,12 +360,18 @@ class SumReader:
             figure.end = more.end
             self._second_add_ons(text, figure, link)
 
+    def _is_one_payment(self, text: str, more: Figure) -> bool:
+        """Whether a figure says that it is money, unlike "bonus per 5 anni", and is neither pay nor a commission."""
+        match = self._amount.match(text, more.start)
+        is_money = match is not None and bool(match["mag"] or self._currency_of(match))
+        return is_money and not (self.is_count(text, more.end) or self._wage.match(text, more.end))
+
     def _second_add_ons(self, text: str, figure: Figure, first: re.Match[str]) -> None:
-        """ "più 3 di bonus facili e 2 di bonus difficili"."""
+        """ "più 3 di bonus facili e 2 di bonus difficili": called as the first are, unlike an agent's "£2m more"."""
         link = None if first["rise"] or first["within"] else self._further.match(text, figure.end)
         more = self._next(text, link.end(), figure) if link else None
         tail = self._add_on_tail.match(text, more.end) if more else None
-        if tail and more and more.money and figure.money and not self.is_count(text, tail.end()):
+        if tail and more and more.money and figure.money and tail[0].split()[-1] in text[first.end() : figure.end]:
             figure.money, figure.end = replace(figure.money, high=figure.money.high + more.money.high), tail.end()
 
     def _stands_alone(self, text: str, link: re.Match[str], more: Figure) -> bool:

@@ -108,6 +108,7 @@ MEANINGS = {
     "former_clubs": Meaning("parts"),
     "kept": Meaning("parts", Trait.AFFIRMS),
     "newcomers": Meaning("parts", Trait.NO_STAY),
+    "no_absences": Meaning("parts"),
     "no_sources": Meaning("parts"),
     "no_stays": Meaning("parts", Trait.NO_STAY),
     "offering": Meaning("parts", Trait.AFFIRMS),

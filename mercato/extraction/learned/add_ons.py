@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import replace
+from itertools import pairwise
 
 from mercato.extraction.grammar.add_on_words import add_on_words
 from mercato.extraction.grammar.word_lists import any_of
@@ -20,6 +21,7 @@ from mercato.model import LOANS, Deal, Money, MoneyKind
 
 _PARTING = re.compile(r"[,;:.](?!\d)")
 _LEAST_FIXED = 0.4  # of a total; a smaller "fixed" sum is rather a wage
+_BEFORE = 30  # characters from "up to" to its sum
 _MOST = 0.5  # of a fee; a greater sum beside "plus add-ons" is another offer
 
 
@@ -30,7 +32,12 @@ def with_add_ons(
 
     `besides` are the sums that the network takes for such; the one right behind the fee may be so by its words.
     """
-    near = [(told, more) for told, more in sums_among(terms) if 0 <= told.sentence - sum_.sentence <= 1]
+    sums = sums_among(terms)
+    for pair in pairwise(sums) if deal not in LOANS and fee.low == fee.high else ():
+        (above, total), (below, base) = pair
+        if sum_ in (above, below) and _is_ceiling_and_base(*pair, trace):
+            return replace(fee, low=base.low, high=total.high), below if sum_ is above else above
+    near = [(told, more) for told, more in sums if 0 <= told.sentence - sum_.sentence <= 1]
     behind = {told: more.high for told, more in near if told.start > sum_.start}
     for told, more in near:
         second = _Second(fee, more, sum_, told, trace) if told is next(iter(behind), None) else None
@@ -45,6 +52,21 @@ def with_add_ons(
         elif told in besides:
             return whole, told
     return fee, None
+
+
+def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Money], trace: Trace) -> bool:
+    """ "worth up to £12m. They pay £8m up front": the network may have chosen either for the fee."""
+    (above, total), (below, base), words = first, second, add_on_words(trace.language.code)
+    if below.sentence - above.sentence > 1 or total.currency != base.currency or total.low < total.high:
+        return False
+    if not _LEAST_FIXED * total.low <= base.low < total.low:
+        return False
+    row = trace.sentences[below.sentence].row
+    before = _PARTING.split(trace.text[max(above.end, row.start) : below.start])[-1]
+    clause = before + _PARTING.split(trace.text[below.start : row.end])[0]
+    is_ceiling = words.ceiling.search(trace.text, max(above.start - _BEFORE, 0), above.start)
+    is_another = words.other.search(clause) or words.offers.search(clause)
+    return bool(is_ceiling and words.initial.search(clause) and not is_another)
 
 
 class _Second:
@@ -84,7 +106,8 @@ class _Second:
         """The fee with this as its add-ons or its total; else None. The network says `is_likely`."""
         fee, more, words = self._fee, self._more, self._words
         is_called = self._has(words.called)
-        is_within = self._has(words.within) or (self._is_beside and words.including.search(self._before))
+        is_included = words.including.search(self._before) and not words.initial.search(self._before_fee)
+        is_within = self._has(words.within) or is_included
         if self._is_smaller and is_within and not (self._is_negated or self._is_fee_fixed or self._has(words.on_top)):
             # Add-ons are the lesser part, whichever is named: "45m, of which 42m now and the rest in bonuses".
             return replace(fee, low=max(more.high, fee.low - more.high)) if is_called else None
@@ -99,7 +122,10 @@ class _Second:
         return topped_up(fee, more, []) if holds else None
 
     def _has(self, words: re.Pattern[str]) -> bool:
-        return words.search(self._before + self._after) is not None
+        clause = self._before + self._after
+        if words is self._words.on_top:  # the "add" of "add-ons" puts nothing on top
+            clause = self._words.called.sub("", clause)
+        return words.search(clause) is not None
 
 
 def _ends_in(words: re.Pattern[str], text: str) -> bool:

@@ -54,7 +54,7 @@ def _rubric(odds: Odds) -> None:
     names = [one for one in odds.trace.mentions if isinstance(one.value, ClubName | Being) and one.sentence == 0]
     if len(names) < 2 or not isinstance(club := names[0].value, ClubName) or not isinstance(names[1].value, ClubName):
         return
-    is_rubric = _RUBRIC.fullmatch(odds.trace.text, 0, names[0].start) and _is_set_off(odds, *names[:2])
+    is_rubric = _RUBRIC.fullmatch(odds.trace.text, 0, names[0].start) and _is_set_off(odds, names)
     for being in odds.candidates.people if is_rubric else ():
         own, suitor = odds.find(being, _MOVE, club), odds.find(being, _MOVE, names[1].value)
         moves = odds.likely(being, _MOVE)
@@ -64,11 +64,14 @@ def _rubric(odds: Odds) -> None:
             _leaves(odds, being, own)
 
 
-def _is_set_off(odds: Odds, first: Mention, second: Mention) -> bool:
-    """By a colon; or by a comma, if the second club alone has an article: "Torino, il Napoli su X" is no list."""
-    comma = _COMMA.match(odds.trace.text, first.end, second.end)
-    opens_clause = comma is not None and comma[1].replace("’", "'") in odds.trace.language.articles
-    return opens_clause or _COLON.match(odds.trace.text, first.end) is not None
+def _is_set_off(odds: Odds, names: Sequence[Mention]) -> bool:
+    """By a colon; or, where headlines do so, by a comma and an article before a lone club: "Torino, il Napoli su X"."""
+    text, language, (first, second, *more) = odds.trace.text, odds.trace.language, names
+    if _COLON.match(text, first.end):
+        return True
+    comma = _COMMA.match(text, first.end, second.end) if "comma_rubrics" in language.words["switches"] else None
+    is_list = bool(more) and isinstance(more[0].value, ClubName)
+    return comma is not None and comma[1].replace("’", "'") in language.articles and not is_list
 
 
 def _race(odds: Odds, wording: Wording) -> None:

@@ -160,8 +160,8 @@ class Parts:
 
     def _absence(self, wording: Wording) -> None:
         """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit."""
-        words = self._said["absences"]
-        if self._said["ailments"] and all(meets(*event.span, words) for event in self._trace.events):
+        words, is_hurt = self._said["absences"], self._said["ailments"] and not self._said["no_absences"]
+        if is_hurt and all(meets(*event.span, words) for event in self._trace.events):
             for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
                 self._odds.claimed[leaving] = -math.inf
 

@@ -46,7 +46,7 @@ outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian,
 # What one outlet is called for short, and many a local one behind its town,
 local_titles: [times, mail, express, record, telegraph, star, guardian, standard, observer, echo, herald, chronicle, independent, canal]
 # or before it.
-outlet_openings: [folha]
+outlet_openings: [canal, folha]
 # Words that are put beside an outlet's name, and name no second one: "DSports Radio".
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Known for their figures on players more than for their news.

@@ -13,6 +13,7 @@ from mercato.extraction.grammar.language import Language, load_language
 from mercato.extraction.grammar.tokens import LINK, one_of
 from mercato.extraction.mentions.date_lines import without_places
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.site_names import without_site
 from mercato.extraction.mentions.spelling import with_accents
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import Condition, Document, Span
@@ -32,8 +33,9 @@ _NO_PEOPLE = (NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.OUTLET, NameKind.C
 
 
 def plainly(document: Document, rows: Sequence[Sentence], parts: WordParts) -> Document:
-    """The document with plain capitals and accents, and no place in its date line. Every character stays put."""
-    text = _quiet(with_accents(without_places(document.text, parts), parts), rows, parts)
+    """The document with plain capitals and accents, without date line and site's name. All characters stay put."""
+    text = without_places(without_site(document, parts.register), parts)
+    text = _quiet(with_accents(text, parts), rows, parts)
     text = _with_quiet_names(text, parts)
     return document if text == document.text else replace(document, text=text)
 

@@ -8,6 +8,7 @@ from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.mentions.club_choice import ClubChoice
 from mercato.extraction.mentions.word_parts import WordParts
 
+_SHORTEST, _LONGEST = 3, 30  # letters of a word, and of a tag
 _INNER_CAPITAL = re.compile(r"(?<=[a-z])(?=[A-Z])")
 
 
@@ -36,5 +37,11 @@ def _calls_for_a_name(before: str, word: str, parts: WordParts) -> bool:
     """Behind a given name, or inside a sentence: "offerta per #Bellandri". A plain word is a topic: "di #Mercato"."""
     if not before.isalpha():
         return False
-    is_topic = not word.isalpha() or word.lower() in parts.common or word.lower() in parts.vocabulary
-    return before.istitle() or (before in parts.language.preposition_roles and not is_topic)
+    return before.istitle() or (before in parts.language.preposition_roles and not _is_topic(word.lower(), parts))
+
+
+def _is_topic(tag: str, parts: WordParts) -> bool:
+    """A plain word, two of them run together, or one with a year."""
+    cuts = range(_SHORTEST, min(len(tag), _LONGEST) - _SHORTEST + 1)
+    is_two = any(tag[:at] in parts.common and tag[at:] in parts.common for at in cuts)
+    return is_two or not tag.isalpha() or tag in parts.common or tag in parts.vocabulary

@@ -33,14 +33,14 @@ def is_bygone(start: int, items: list[Item], marks: list[Mark], language: Langua
         return item.key not in ends and item.kind not in (ItemKind.MONEY, ItemKind.NUMBER)
 
     before = [*takewhile(goes_on, reversed(items[max(at - _REACH, 0) : at]))]
-    opening = items[: at - len(before)]
-    if 1 < len(opening) <= _OPENING and opening[-1].key == "," and _NAMES.isdisjoint(item.kind for item in opening):
-        before += reversed(opening)  # "Last summer, ..."
     clause = [*reversed(before), items[at], *takewhile(goes_on, items[at + 1 : at + 1 + _REACH])]
     is_arrival = not arrivals.isdisjoint(item.key for item in clause)
     named = [item.kind for item in clause if item.kind in _NAMES]
     if not is_arrival and (refusals.isdisjoint(item.key for item in clause) or named not in ([], [ItemKind.CLUB])):
         return False
+    opening = [] if is_arrival else items[: at - len(before)]
+    if 1 < len(opening) <= _OPENING and opening[-1].key == "," and _NAMES.isdisjoint(item.kind for item in opening):
+        clause = [*opening, *clause]  # "Last summer, they refused"; but "Signed in 2023, he will cost" tells of today
     # In January an offer of the autumn is still news.
     recent = str(day.year if is_arrival or day.month > _WINTER else f"{day.year - 1}-10")
     own = [mark for mark in marks if clause[0].start <= mark.start < clause[-1].end]

@@ -4,7 +4,7 @@ called: ["if they", "if he", "on promotion", "add-on*", "add on*", "addon*", "bo
 # a smaller sum comes on top of the fee,
 on_top: ["plus", "further", "another", "additional", "extra", "more", "on top", "add", "added", "adding", "to follow", "also"]
 # or is a part of it;
-within: ["of which", "of that", "of it", "of them", "of this"]
+within: ["of which", "of that", "of it", "of them", "of this", "of the fee", "account for", "accounts for"]
 # a greater sum is what the fee may grow to.
 rising: ["rise", "rises", "rising", "reach*", "climb*", "grow*", "take it", "take that", "take the", "takes", "taking", "push*", "lift*", "swell*"]
 # Right before a greater sum these say so by themselves.
@@ -21,5 +21,9 @@ fixed: ["guaranteed", "fixed", "base fee"]
 in_all: ["in all", "in total", "a total of"]
 # of one that stands right behind these.
 instalments: ["instalments of", "installments of", "payments of"]
-# In the fee's own sentence these are as `within`.
-including: ["including", "includes"]
+# These are as `within`, unless the fee was called `initial`.
+including: ["including", "includes", "inclusive of"]
+# Behind a sum that is a `ceiling`, a smaller one that is `initial` is its sure part, unless it is one of earlier `offers`.
+ceiling: ["up to", "could be worth", "could reach", "could rise to", "as much as"]
+initial: ["initial", "initially", "up front", "upfront", "up-front", "guaranteed", "fixed", "base fee"]
+offers: ["bid", "offer", "proposal", "rejected"]

@@ -5,6 +5,8 @@ currencies:
   GBP: ["£", "gbp", "pounds", "pound", "quid", "sterling"]
   EUR: ["€", "eur", "euros", "euro"]
   USD: ["$", "us$", "usd", "dollars", "dollar"]
+  AUD: ["a$", "au$", "aud$", "aud $", "aud", "australian dollars"]
+  INR: ["₹", "inr", "rupees"]
   SAR: ["sar", "riyals"]
   BRL: ["r$", "reais"]
   CHF: ["chf", "swiss francs"]
@@ -21,6 +23,8 @@ currencies:
 magnitudes:
   1000: ["k", "thousand"]
   1000000: ["m", "mn", "mln", "mil", "million", "millions", "mill"]
+  100000: ["lakh", "lakhs"]
+  10000000: ["crore", "crores"]
   1000000000: ["bn", "billion"]
 number_words:
   one: 1

@@ -101,7 +101,7 @@ times:
   summer_next: ["el verano siguiente"]
   january_coming: ["en enero", "este enero", "en invierno", "este invierno", "en el mercado de invierno", "mercado invernal", "próximo enero", "en el mercado invernal"]
   season_next: ["la próxima temporada", "la temporada que viene", "próxima campaña", "el próximo curso"]
-  year_next: ["el próximo año", "el año que viene", "próximo año", "año que viene"]
+  year_next: ["el verano del próximo año", "el verano del año que viene", "el próximo año", "el año que viene", "próximo año", "año que viene"]
   month_next: ["el próximo mes", "el mes que viene"]
   month_this: ["este mes", "a final de mes", "a finales de mes"]
   week_this: ["esta semana", "esta misma semana", "en los próximos días"]

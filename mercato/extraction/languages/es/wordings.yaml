@@ -200,7 +200,7 @@ qualifiers:
 parts:
   offering:
     - "<club> le|ya? busca|buscará una|un nueva|nuevo? cesión|préstamo para <person>"
-    - "<club> ya? no cuenta|contará con el? [position]? <person> [fin]|para_la_próxima|la_próxima"
+    - "<club> ya? no cuenta|contará con el? [position]? <person> [fin]|para_la_próxima_temporada|la_próxima_temporada"
   buyers:
     - "con <club> para [vender]"
     - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"
@@ -305,7 +305,10 @@ parts:
     - "<club> le? quita|quitó|ha_quitado|roba|robó|birla|birló a <person> a|al <club>"
     - "<club> quiere|intenta|busca quitarle|quitar|robarle|birlarle a <person> a|al <club>"
   absences:
-    - "es|será|causa|causará|sigue_siendo|nueva|otra|, baja"
+    - "es|será|sigue_siendo|nueva|otra|, baja"
+  no_absences:
+    - "oficial|oficialmente|contrato|despide|despedida"
+    - "baja en <club> el <date>"
   ailments:
     - "lesión|lesionado|rotura|molestias|esguince|sobrecarga|fractura|contusión|gastroenteritis|gripe|sancionado|sanción"
     - "baja de última hora"

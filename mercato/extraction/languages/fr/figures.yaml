@@ -92,7 +92,7 @@ times:
   season_end: ["en fin de saison", "à la fin de la saison", "à l' issue de la saison", "au terme de la saison", "fin de saison", "à la fin de l' exercice", "en fin d' exercice", "à l' issue de l' exercice", "à la fin de cette saison", "d' ici la fin de la saison", "jusqu' à la fin de la saison", "au terme de cette saison", "à l' issue de cette saison", "reste|restant de la saison"]
   summer_this: ["cet été", "lors de ce mercato", "durant ce mercato"]
   summer_coming: ["en été", "à l' été", "au mercato d' été", "lors du mercato estival", "lors du mercato d' été"]
-  summer_ahead: ["l' été prochain", "au prochain mercato d' été"]
+  summer_ahead: ["à l' été prochain", "l' été prochain", "au prochain mercato d' été"]
   summer_next: ["l' été suivant", "dans un an"]
   january_coming: ["en janvier", "cet hiver", "au mercato d' hiver", "lors du mercato hivernal", "lors du mercato d' hiver", "au mercato hivernal", "l' hiver prochain", "en janvier prochain"]
   season_next: ["la saison prochaine", "au terme de la saison prochaine", "à la fin de la saison prochaine", "jusqu' à la fin de la saison prochaine"]

@@ -205,7 +205,7 @@ parts:
     - "<club> rejette|a_rejeté|refuse|a_refusé la|sa demande de départ|transfert"
   signed_on:
     - "a signé pour <length>|une_saison|un_an de_plus|supplémentaire|supplémentaires à|au|avec <club>"
-    - "<person> signe|a_signé|paraphe|a_paraphé son premier contrat pro|professionnel avec|à|au <club>"
+    - "<person> signe|a_signé|paraphe|a_paraphé son premier contrat pro|professionnel avec <club>"
   sporting:
     - "but|doublé|triplé signé par? <person>"
     - "surveille de_près? la|le|l' cheville|genou|cuisse|état_de_santé de|d' <person>"

@@ -64,7 +64,7 @@ owners:
     - "<club> e|ed|- <club> ,|: è? sfida|duello|derby_di_mercato|testa_a_testa di_mercato? per"
     - "<club> e|ed <club> si contendono|sfidano_per"
   rivals:
-    - "anche|pure|concorrenza|sfida|insidia|sorpasso|inserisce|obiettivo|con_<club>|col_<club>"
+    - "anche|pure|ti|soffia|beffa|concorrenza|sfida|insidia|sorpasso|inserisce|obiettivo|con_<club>|col_<club>"
   sent_away:
     - "<club> cede|vende|presta|ha_ceduto|ha_venduto|ha_prestato il|l'? [position]? <person> in_prestito|a_titolo_definitivo? per_<money>? ."
     - "<club> cede|vende|presta|gira|ha_ceduto|ha_venduto|ha_prestato .. <person> in_prestito? in <country> per_<money>? ."

@@ -84,7 +84,7 @@ times:
   summer_next: ["no verão seguinte"]
   january_coming: ["em janeiro", "na janela de janeiro", "no mercado de janeiro", "no mercado de inverno", "mercado de inverno", "este inverno", "neste inverno", "próximo janeiro", "no começo do ano", "no início do ano"]
   season_next: ["na próxima época", "na próxima temporada", "próxima época", "próxima temporada", "temporada que vem"]
-  year_next: ["no próximo ano", "ano que vem", "próximo ano", "fim|final do ano que vem", "até o fim|final do ano que vem"]
+  year_next: ["meio do ano que vem", "no meio do ano que vem", "no próximo ano", "ano que vem", "próximo ano", "fim|final do ano que vem", "até o fim|final do ano que vem"]
   month_next: ["no próximo mês", "mês que vem"]
   month_this: ["este mês", "neste mês", "no fim do mês"]
   week_this: ["esta semana", "nesta semana", "nos próximos dias"]
