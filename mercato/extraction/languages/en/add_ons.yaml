@@ -25,5 +25,5 @@ instalments: ["instalments of", "installments of", "payments of"]
 including: ["including", "includes", "inclusive of"]
 # Behind a sum that is a `ceiling`, a smaller one that is `initial` is its sure part, unless it is one of earlier `offers`.
 ceiling: ["up to", "could be worth", "could reach", "could rise to", "as much as"]
-initial: ["initial", "initially", "up front", "upfront", "up-front", "guaranteed", "fixed", "base fee"]
+initial: ["initial", "initially", "up front", "upfront", "up-front", "guarantee*", "fixed", "base fee"]
 offers: ["bid", "offer", "proposal", "rejected"]
