@@ -29,6 +29,7 @@ TALKS = {
         ("it", "L'offerta è di 20 milioni più 3 di bonus facili e 2 di bonus difficili.", (20, 25)),
         ("it", "L'offerta è di 20 milioni più bonus per 5 anni di contratto.", (20, 20)),
         ("en", "The fee is £20m plus £3m in add-ons and £2m more for the agent.", (20, 23)),
+        ("it", "Al Lecce finiranno 62 milioni di euro, pari a 52 di sterline.", (62, 62)),
         ("en", "The fee is £25m. It includes £5m in add-ons.", (20, 25)),
         ("en", "The deal is worth up to £25m. Hull will pay an initial £20m.", (20, 25)),
         ("de", "Die Ablöse beträgt bis zu zehn Millionen Euro. Zunächst zahlt Mainz acht Millionen.", (8, 10)),

@@ -36,6 +36,7 @@ class AddOnWords(NamedTuple):
     ceiling: re.Pattern[str]
     initial: re.Pattern[str]
     offers: re.Pattern[str]
+    apart: re.Pattern[str]
 
 
 @lru_cache(maxsize=16)

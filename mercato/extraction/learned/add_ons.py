@@ -43,7 +43,7 @@ def with_add_ons(
         second = _Second(fee, more, sum_, told, trace) if told is next(iter(behind), None) else None
         if second and deal not in LOANS and (whole := second.as_payment()):
             return whole, told
-        if not may_top_up(more, fee, deal):
+        if not may_top_up(more, fee, deal) or _is_apart(told, sum_, trace):
             continue
         whole = topped_up(fee, more, list(behind.values()))
         if second and whole.low == fee.low:
@@ -54,6 +54,19 @@ def with_add_ons(
     return fee, None
 
 
+def _is_apart(told: Mention, fee: Mention, trace: Trace) -> bool:
+    """ "31 milioni, il triplo dei 10 spesi": whether the words of a sum's clause make it another matter."""
+    words, clause = add_on_words(trace.language.code), _clause(told, fee.end if fee.start < told.start else 0, trace)
+    return words.apart.search(clause) is not None and words.called.search(clause) is None
+
+
+def _clause(sum_: Mention, earliest: int, trace: Trace) -> str:
+    """The words around a sum between two marks, from the character `earliest` on."""
+    row = trace.sentences[sum_.sentence].row
+    before = _PARTING.split(trace.text[max(earliest, row.start) : sum_.start])[-1]
+    return before + _PARTING.split(trace.text[sum_.start : row.end])[0]
+
+
 def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Money], trace: Trace) -> bool:
     """ "worth up to £12m. They pay £8m up front": the network may have chosen either for the fee."""
     (above, total), (below, base), words = first, second, add_on_words(trace.language.code)
@@ -61,9 +74,7 @@ def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Mo
         return False
     if not _LEAST_FIXED * total.low <= base.low < total.low:
         return False
-    row = trace.sentences[below.sentence].row
-    before = _PARTING.split(trace.text[max(above.end, row.start) : below.start])[-1]
-    clause = before + _PARTING.split(trace.text[below.start : row.end])[0]
+    clause = _clause(below, above.end, trace)
     is_ceiling = words.ceiling.search(trace.text, max(above.start - _BEFORE, 0), above.start)
     is_another = words.other.search(clause) or words.offers.search(clause)
     return bool(is_ceiling and words.initial.search(clause) and not is_another)

@@ -27,3 +27,5 @@ including: ["including", "includes", "inclusive of"]
 ceiling: ["up to", "could be worth", "could reach", "could rise to", "as much as"]
 initial: ["initial", "initially", "up front", "upfront", "up-front", "guarantee*", "fixed", "base fee"]
 offers: ["bid", "offer", "proposal", "rejected"]
+# In its own clause these make a sum an old fee, a clause or pay, whatever the network says; unless it is `called` add-ons.
+apart: ["twice", "buy-back", "buyback", "buy him back", "release clause", "a year", "a week"]
