@@ -17,6 +17,7 @@ from tests.extraction.reading import reader
         ("Hull bid for Harkin | Football | Sport | Desk", "Desk", None, " | Football | Sport | Desk"),
         ("Ufficiale | Bellandri rinnova | Desk", "Desk", None, " | Desk"),
         ("Harkin set for medical | Arsenal | Desk", "Desk", None, " | Desk"),
+        ("Harkin to Hull City | £40m fee | Deal agreed | Desk", "Desk", None, " | Desk"),
         ("Hull bid for Harkin - Sky Sports", "Desk", None, ""),
         ("Harkin joins from Leeds | Hull City", None, "https://hullcity.example/a", ""),
     ],

@@ -30,6 +30,8 @@ TALKS = {
         ("it", "L'offerta è di 20 milioni più bonus per 5 anni di contratto.", (20, 20)),
         ("en", "The fee is £20m plus £3m in add-ons and £2m more for the agent.", (20, 23)),
         ("it", "Al Lecce finiranno 62 milioni di euro, pari a 52 di sterline.", (62, 62)),
+        ("en", "Hull will pay £40m up front. The deal includes £5m in add-ons.", (40, 45)),
+        ("en", "The fee is £10m. It could rise to £14m and the deal has a buy-back clause.", (10, 14)),
         ("en", "The fee is £25m. It includes £5m in add-ons.", (20, 25)),
         ("en", "The deal is worth up to £25m. Hull will pay an initial £20m.", (20, 25)),
         ("de", "Die Ablöse beträgt bis zu zehn Millionen Euro. Zunächst zahlt Mainz acht Millionen.", (8, 10)),
@@ -67,7 +69,7 @@ def test_in_january_an_offer_refused_last_month_keeps_its_sum() -> None:
 @pytest.mark.parametrize(
     ("language", "text", "deal"),
     [
-        ("de", "Mainz leiht Tom Harkin von Hannover 96 aus und kann ihn danach fest verpflichten.", Deal.LOAN_OPTION),
+        ("it", "L'Atalanta presta Tom Harkin al Lecce a titolo gratuito.", Deal.LOAN),
         ("it", "Il Como prende Tom Harkin in prestito, senza obbligo né diritto di riscatto.", Deal.LOAN),
         ("es", "Tom Harkin llega a Boca a préstamo, sin cargo ni opción de compra.", Deal.LOAN),
         ("pt", "O Santos contratou Tom Harkin por empréstimo, sem passe fixado.", Deal.LOAN),

@@ -57,7 +57,8 @@ def with_add_ons(
 def _is_apart(told: Mention, fee: Mention, trace: Trace) -> bool:
     """ "31 milioni, il triplo dei 10 spesi": whether the words of a sum's clause make it another matter."""
     words, clause = add_on_words(trace.language.code), _clause(told, fee.end if fee.start < told.start else 0, trace)
-    return words.apart.search(clause) is not None and words.called.search(clause) is None
+    is_more = any(one.search(clause) for one in (words.called, words.rising, words.may_reach))
+    return words.apart.search(clause) is not None and not is_more
 
 
 def _clause(sum_: Mention, earliest: int, trace: Trace) -> str:
@@ -76,8 +77,11 @@ def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Mo
         return False
     clause = _clause(below, above.end, trace)
     is_ceiling = words.ceiling.search(trace.text, max(above.start - _BEFORE, 0), above.start)
-    is_another = words.other.search(clause) or words.offers.search(clause)
-    return bool(is_ceiling and words.initial.search(clause) and not is_another)
+    around = _clause(above, 0, trace) + clause
+    is_another = words.offers.search(clause) or words.doubtful.search(clause) or words.other.search(around)
+    named = trace.among(above.end, trace.sentences[below.sentence].row.end)
+    has_person = any(isinstance(one.value, Being) and one.hides > one.start for one in named)
+    return bool(is_ceiling and words.initial.search(clause) and not (is_another or has_person))
 
 
 class _Second:
@@ -89,6 +93,7 @@ class _Second:
         start = max(sum_.end, row.start)
         lead = trace.text[start : told.start]
         self._before_fee = trace.text[trace.sentences[sum_.sentence].row.start : sum_.start]
+        self._around_fee = self._before_fee + _clause(sum_, sum_.start, trace)
         self._before = _PARTING.split(lead)[-1]
         self._after = _PARTING.split(trace.text[told.end : row.end], maxsplit=1)[0]
         self._is_beside = told.sentence == sum_.sentence
@@ -117,7 +122,7 @@ class _Second:
         """The fee with this as its add-ons or its total; else None. The network says `is_likely`."""
         fee, more, words = self._fee, self._more, self._words
         is_called = self._has(words.called)
-        is_included = words.including.search(self._before) and not words.initial.search(self._before_fee)
+        is_included = words.including.search(self._before) and not words.initial.search(self._around_fee)
         is_within = self._has(words.within) or is_included
         if self._is_smaller and is_within and not (self._is_negated or self._is_fee_fixed or self._has(words.on_top)):
             # Add-ons are the lesser part, whichever is named: "45m, of which 42m now and the rest in bonuses".

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from mercato.extraction.grammar.word_lists import any_like
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.learned.wordings import Wording
@@ -73,8 +72,6 @@ def _follows_loan(deal: Deal | None, purchase: Wording, trace: Trace) -> bool:
     """Whether the network has no loan, for the price of the purchase, though the words before it tell of one."""
     before = (mark for one in trace.sentences for mark in told_deals(one.marks) if mark.end <= purchase.start)
     forms = {mark.entry.name for mark in before}
-    if (lending := trace.language.words.get("lending")) and any_like(lending).search(trace.text, 0, purchase.start):
-        forms.add(Deal.LOAN)  # "leiht X vom Y aus": no phrase spans the names
     return deal not in LOANS and Deal.LOAN in forms and Deal.PERMANENT not in forms
 
 

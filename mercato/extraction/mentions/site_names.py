@@ -11,7 +11,7 @@ from mercato.register import NameKind, Register
 
 _LONGEST = 400  # characters of a headline
 _LAST_PART = re.compile(r"(.+) ([-–—|·»]|::) (.{2,60})")
-_SECTION = re.compile(r" \| ([^\s|]+(?: [^\s|]+)?)$")
+_SECTION = re.compile(r" \| ([A-ZÀ-Þ][^\W\d]+(?: [A-ZÀ-Þ][^\W\d]+)?)$")  # "Transfer News", and not "Deal agreed"
 _LEAST_SPACES = 2  # of a headline: before a bar may stand a rubric, and behind it the news
 
 

@@ -2,7 +2,7 @@
 # "dem" and "des" are not dropped. A closing ".|," keeps out what German puts last: "nicht", "für die Startelf".
 lists:
   purchase: ["kaufoption", "kaufrecht"]
-  buy_him: ["kaufen", "fest verpflichten", "fest binden", "fest übernehmen", "definitiv übernehmen", "fix verpflichten", "erwerben"]
+  buy_him: ["kaufen", "fest verpflichten", "fest binden", "fest übernehmen", "erwerben"]
   bei: ["bei", "beim", "bei den"]
   zu: ["zu", "zum", "zur", "nach"]
   von: ["von", "vom", "des"]
@@ -294,15 +294,12 @@ parts:
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   options:
-    - "darf|dürfen|kann|können <club> ihn|den .. für <money> [buy_him]"
-    - "möglichkeit , ihn .. zu verpflichten|kaufen|übernehmen"
     - "kaufoption|kaufrecht"
     - "darf|dürfen|kann|können .. ihn .. [buy_him]"
     - "per option [buy_him]"
     - "darf|dürfen|kann|können .. ihn .. für <money> [buy_him]"
     - "option zur|auf .. übernahme|verpflichtung"
   obligations:
-    - "muss|müssen <club> ihn|den .. für <money> [buy_him]"
     - "kaufpflicht|kaufverpflichtung|kaufzwang"
     - "verpflichtende|verpflichtender|verpflichtenden kaufoption"
     - "zum kauf verpflichtet"
@@ -311,9 +308,6 @@ terms:
     - "muss .. gekauft|fest_verpflichtet werden"
     - "automatisch .. fest verpflichtet"
   later_purchases:
-    - "darf|dürfen|kann|können|muss|müssen .. ihn .. [buy_him]"
-    - "darf|dürfen|kann|können|muss|müssen <club> ihn|den .. für <money> [buy_him]"
-    - "möglichkeit , ihn .. zu verpflichten|kaufen|übernehmen"
     - "darf|dürfen|kann|können .. ihn .. für <money> [buy_him]"
   plain_loans:
     - "ohne|keine|kein|keinerlei anschließende? [purchase]"
@@ -362,8 +356,6 @@ terms:
     - "wäre|hätte [mitte] [gratis] gewesen|gegangen|[frei]"
     - "[gratis] ist|gibt|wird|bekommt .. nicht zu|geben"
   no_fees:
-    - "bereits|schon|bislang .. <money> ausgegeben|eingenommen"
-    - "insgesamt hat|haben <club> .. <money> ausgegeben|eingenommen|investiert"
     - "steigen|stiegen|klettern|wachsen .. ausgaben|transferausgaben|einnahmen|transfereinnahmen .. auf [etwa]? <money>"
     - "steigen|stiegen|klettern|wachsen .. ausgaben|transferausgaben|einnahmen|transfereinnahmen .. <club> auf [etwa]? <money>"
     - "<money> durch|mit|aus verkäufe|verkäufen|spielerverkäufe|spielerverkäufen"

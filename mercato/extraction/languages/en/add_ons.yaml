@@ -25,7 +25,7 @@ instalments: ["instalments of", "installments of", "payments of"]
 including: ["including", "includes", "inclusive of"]
 # Behind a sum that is a `ceiling`, a smaller one that is `initial` is its sure part, unless it is one of earlier `offers`.
 ceiling: ["up to", "could be worth", "could reach", "could rise to", "as much as"]
-initial: ["initial", "initially", "up front", "upfront", "up-front", "guarantee*", "fixed", "base fee"]
-offers: ["bid", "offer", "proposal", "rejected"]
-# In its own clause these make a sum an old fee, a clause or pay, whatever the network says; unless it is `called` add-ons.
+initial: ["initial", "up front", "upfront", "up-front", "guarantee*", "fixed", "base fee"]
+offers: ["bid", "offer*", "approach", "proposal", "rejected"]
+# In its own clause these make a sum an old fee, a clause or pay, whatever the network says; unless it is `called` add-ons, or `rising`.
 apart: ["twice", "buy-back", "buyback", "buy him back", "release clause", "a year", "a week"]

@@ -374,8 +374,7 @@ terms:
     - "option|right to buy [him] back"
     - "can|could|may buy [him] back"
   no_fees:
-    - "<money> summer|january|winter? signing|arrival|buy|recruit from <club> has|is|was|,"
-    - "the <money> summer|january|winter? signing|arrival|buy|recruit has|is|was .. started|struggled|failed|played|scored|made"
+    - "the <money> summer|january|winter? signing|arrival|buy|recruit has struggled|failed|flopped"
     # Pay.
     - "[wages] [set_at] [about]? <money>"
     - "<money> in? [wages]|[pay_off]"

@@ -200,7 +200,7 @@ qualifiers:
 parts:
   offering:
     - "<club> le|ya? busca|buscará una|un nueva|nuevo? cesión|préstamo para <person>"
-    - "<club> ya? no cuenta|contará con el? [position]? <person> [fin]|para_la_próxima_temporada|la_próxima_temporada"
+    - "<club> ya? no cuenta|contará con el? [position]? <person> [fin]|para_la_próxima_temporada|para_la_próxima_campaña|la_próxima_temporada"
   buyers:
     - "con <club> para [vender]"
     - "acordó|acuerda|acordado|pactó|pactado|negocia con <club> [vender]"

@@ -305,6 +305,8 @@ terms:
     - "pode|poderá|poderão|podendo [buy_him]"
     - "o pode|poderá comprar"
     - "direito|opção de o? contratar|contratá-lo em definitivo"
+    - "com valor de compra fixado"
+    - "com direitos fixados"
   obligations:
     - "obrigação|obrigatoriedade|compromisso de compra|[buy_him]"
     - "compra é|será|seria? obrigatória|automática"
