@@ -85,10 +85,10 @@ class Publishers:
         """All of them, as things are or as they stood at a moment. What is given out is not to be changed."""
         with self._lock:
             if document_at(database, self._counted) != self._last:  # a backup has taken the ledger's place
-                self._now, self._counted = {}, 0
+                self._now, self._counted, self._last = {}, 0, None
                 self._days.clear()
-            self._counted = self._count(database, self._now, None, self._counted)
-            self._last = document_at(database, self._counted)
+            if (last := self._count(database, self._now, None, self._counted)) != self._counted:
+                self._counted, self._last = last, document_at(database, last)
             if moment is None:
                 return dict(self._now)
             day = (moment, self._counted)

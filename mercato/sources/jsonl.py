@@ -189,7 +189,9 @@ def declared_in(row: Mapping[str, Any], declared: Declared) -> Declared:
 
 def _language(row: Mapping[str, Any]) -> str | None:
     """The language that a row states, unless that is only what its site's template calls everything."""
-    said, (text, is_page) = field(row, "language"), body_of(row)
+    if (said := field(row, "language")) is None:
+        return None
+    text, is_page = body_of(row)
     return None if isinstance(text, str) and not is_page and is_belied(said, text) else said
 
 

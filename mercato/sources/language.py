@@ -90,10 +90,11 @@ def _by_small_words(text: str) -> str | None:
 
 def _is_loud(text: str) -> bool:
     """Whether a text is in capitals or in Title Case, which leaves only short words small."""
+    if any(len(word[0]) > _SMALL_IN_TITLES for word in _LOWER.finditer(text)):
+        return False
     initials = [word[0] for word in _LINK.sub(" ", text).split() if word[0].isalpha()]
     large = sum(map(str.isupper, initials))
-    is_small = any(len(word) > _SMALL_IN_TITLES for word in _LOWER.findall(text))
-    return not is_small and large >= _LEAST_OWN and large > 2 * (len(initials) - large)
+    return large >= _LEAST_OWN and large > 2 * (len(initials) - large)
 
 
 def _without_given_names(text: str) -> set[str]:

@@ -390,8 +390,8 @@ class SumReader:
         if (match := match or self._number_word.match(text, start)) is None or self.is_count(text, match.end("low")):
             return None
         number = self.number(match["low"])
-        tail = self._add_on_tail.match(text, match.end("low"))
-        if number == 1 and match["low"].isalpha() and tail and " " not in tail[0].strip():
+        tail = self._add_on_tail.match(text, match.end("low")) if number == 1 and match["low"].isalpha() else None
+        if tail and " " not in tail[0].strip():
             return None  # "un bonus": the article
         if number < _WRITTEN_OUT and (number >= 1000 or money.low < _MILLION):
             return None

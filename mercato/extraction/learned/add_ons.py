@@ -57,8 +57,8 @@ def with_add_ons(
 def _is_apart(told: Mention, fee: Mention, trace: Trace) -> bool:
     """ "31 milioni, il triplo dei 10 spesi": whether the words of a sum's clause make it another matter."""
     words, clause = add_on_words(trace.language.code), _clause(told, fee.end if fee.start < told.start else 0, trace)
-    is_more = any(one.search(clause) for one in (words.called, words.rising, words.may_reach))
-    return words.apart.search(clause) is not None and not is_more
+    tell_of_more = words.called, words.rising, words.may_reach
+    return words.apart.search(clause) is not None and not any(one.search(clause) for one in tell_of_more)
 
 
 def _clause(sum_: Mention, earliest: int, trace: Trace) -> str:
@@ -77,11 +77,13 @@ def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Mo
         return False
     clause = _clause(below, above.end, trace)
     is_ceiling = words.ceiling.search(trace.text, max(above.start - _BEFORE, 0), above.start)
+    if not (is_ceiling and words.initial.search(clause)):
+        return False
     around = _clause(above, 0, trace) + clause
     is_another = words.offers.search(clause) or words.doubtful.search(clause) or words.other.search(around)
     named = trace.among(above.end, trace.sentences[below.sentence].row.end)
     has_person = any(isinstance(one.value, Being) and one.hides > one.start for one in named)
-    return bool(is_ceiling and words.initial.search(clause) and not (is_another or has_person))
+    return not (is_another or has_person)
 
 
 class _Second:
@@ -113,7 +115,7 @@ class _Second:
             return None
         if more.low < more.high:  # "61m. That is 45m fixed and 16m in bonuses"
             return replace(fee, low=more.low) if more.high == fee.high else None
-        if self._is_smaller and self._has(words.fixed) and not (self._is_fee_fixed or self._has(words.on_top)):
+        if self._is_smaller and self._has(words.fixed) and not (self._is_fee_fixed or self._is_on_top()):
             return replace(fee, low=more.low) if more.low >= _LEAST_FIXED * fee.low else None
         is_whole = not self._is_smaller and self._has(words.in_all) and _ends_in(words.instalments, self._before_fee)
         return replace(fee, low=more.low, high=more.high) if is_whole else None
@@ -124,7 +126,7 @@ class _Second:
         is_called = self._has(words.called)
         is_included = words.including.search(self._before) and not words.initial.search(self._around_fee)
         is_within = self._has(words.within) or is_included
-        if self._is_smaller and is_within and not (self._is_negated or self._is_fee_fixed or self._has(words.on_top)):
+        if self._is_smaller and is_within and not (self._is_negated or self._is_fee_fixed or self._is_on_top()):
             # Add-ons are the lesser part, whichever is named: "45m, of which 42m now and the rest in bonuses".
             return replace(fee, low=max(more.high, fee.low - more.high)) if is_called else None
         if is_likely:
@@ -132,16 +134,17 @@ class _Second:
         elif more.low < more.high or self._may_be_anothers:
             holds = False
         elif self._is_smaller:
-            holds = is_called and more.high <= _MOST * fee.low and (bool(is_within) or self._has(words.on_top))
+            holds = is_called and more.high <= _MOST * fee.low and (bool(is_within) or self._is_on_top())
         else:
             holds = _ends_in(words.may_reach, self._before) or (is_called and self._has(words.rising))
         return topped_up(fee, more, []) if holds else None
 
     def _has(self, words: re.Pattern[str]) -> bool:
-        clause = self._before + self._after
-        if words is self._words.on_top:  # the "add" of "add-ons" puts nothing on top
-            clause = self._words.called.sub("", clause)
-        return words.search(clause) is not None
+        return words.search(self._before + self._after) is not None
+
+    def _is_on_top(self) -> bool:
+        """The "add" of "add-ons" puts nothing on top."""
+        return self._words.on_top.search(self._words.called.sub("", self._before + self._after)) is not None
 
 
 def _ends_in(words: re.Pattern[str], text: str) -> bool:
