@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from mercato.extraction.grammar.language import load_language
 from tests.extraction.reading import steps
 
 
@@ -42,3 +43,31 @@ def test_a_contract_on_offer_is_not_the_sellers() -> None:
 @pytest.mark.parametrize(("day", "until"), [("2025-04-10", "2026"), ("2025-07-10", "2026"), ("2025-10-10", "2027")])
 def test_next_season_is_the_first_that_has_not_begun(day: str, until: str) -> None:
     assert ends("en", "Tom Harkin's contract at Fulham expires at the end of next season.", day) == {"contract": until}
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "until"),
+    [
+        ("en", "Tom Harkin is under contract at Burnley until June '28.", "2028-06"),
+        ("en", "Tom Harkin's Burnley deal ends in the summer of '27.", "2027"),
+        ("en", "Tom Harkin's Burnley deal runs to the end of the 26/27 season.", "2027"),
+        ("it", "Tom Harkin rinnova con il Genoa fino al '28.", "2028"),
+        ("pt", "O Santos renovou com Tom Harkin até dezembro de 27.", "2027-12"),
+        ("de", "Tom Harkin ist bis zum 30.06.28 an Union Berlin gebunden.", "2028-06"),
+    ],
+)
+def test_a_year_may_have_two_digits(language: str, text: str, until: str) -> None:
+    assert list(ends(language, text).values()) == [until]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "dates"),
+    [
+        ("it", "Il Pisa chiede 25/26 milioni.", []),
+        ("it", "La punta, nata nel '97, segna al 28'.", []),
+        ("es", "Una oferta en junio de 25 millones por el '21'.", ["XXXX-06"]),
+        ("en", "They meet on 24/25 June.", ["XXXX-06-25"]),
+    ],
+)
+def test_other_pairs_of_digits_are_no_year(language: str, text: str, dates: list[str]) -> None:
+    assert [figure.date for figure in load_language(language).figures.read(text) if figure.date] == dates

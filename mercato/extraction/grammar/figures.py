@@ -13,9 +13,12 @@ from mercato.extraction.grammar.sums import SumReader
 from mercato.extraction.grammar.tokens import one_of, without_case_twins
 from mercato.extraction.grammar.word_lists import name_words
 
-_DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d)\b")
+_DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d|[23]\d(?![./]\d))\b")
+_SHORT_SEASON = re.compile(r"(?<![/-])([23]\d)/([23]\d)\b(?![./-]\d)")
+_SHORT_YEAR = r"[23]\d(?![\w'’%]|[.,]\d)"  # others are mostly years of birth or minutes of play
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
 _CURRENCY_REACH = 150
+_MONTH_REACH = 16  # characters, to the end of " de septiembre"
 _NAME_REACH = 12  # characters, up to the capital of "van der Meulen"
 
 
@@ -47,6 +50,8 @@ class FigureReader:
         self.loose = LooseFigures(data, self.sums)
         self._candidate = self._candidate_pattern()
         self._date = self._date_pattern(data)
+        leads = "|".join(rf"(?<=\b{re.escape(words)} ['’])" for words in data.get("before_short_years", ()))
+        self._short_year = re.compile(rf"(?:{leads or '(?!)'}){_SHORT_YEAR}", re.I)
 
     def _candidate_pattern(self) -> re.Pattern[str]:
         """Where a figure may begin: a digit with its currency before it, a number word, a month; in lower-case text.
@@ -94,9 +99,11 @@ class FigureReader:
     def _date_pattern(self, data: Mapping[str, Any]) -> re.Pattern[str]:
         months, nth = one_of(self.months), one_of(data.get("day_suffixes", ()))
         links = rf"(?:\s(?:{one_of(data['date_links'])}))?" if data.get("date_links") else ""
+        short = rf"{links}\s['’](?={_SHORT_YEAR})|{links.removesuffix('?') or '(?!)'}\s(?={_SHORT_YEAR}(?:[.,;)]|$))"
         return re.compile(
             rf"\b(?:(?P<day>[0-3]?\d)(?:{nth}|\.?[º°]|\.)?{links}\s)?(?P<month>{months})\b\.?"
-            rf"(?:\s(?P<day2>[0-3]?\d)(?:{nth})?\b(?!\d),?)?(?:{links},?\s(?P<year>20[0-4]\d|19[5-9]\d))?"
+            rf"(?:\s(?P<day2>[0-3]?\d)(?:{nth})?\b(?!\d),?)?"
+            rf"(?:{links},?\s(?P<year>20[0-4]\d|19[5-9]\d)|(?:{short})(?P<short>\d\d))?"
             rf"|\b(?P<alone>20[0-4]\d|19[5-9]\d)\b(?![-–/]\d{{2,4}}\b)|\b(?P<season>20[0-4]\d)[-–/](?P<seasonend>\d{{2,4}})\b",
             re.I,
         )
@@ -142,12 +149,25 @@ class FigureReader:
             unit = next(name for name in ("year", "month") if match[name])
             number = self.sums.number(match["n"]) + (0.5 if match["half"] or match["later"] else 0)
             return Figure(ItemKind.LENGTH, start, match.end(), number=number, word=unit)
+        return self._date_at(text, start)
+
+    def _date_at(self, text: str, start: int) -> Figure | None:
+        """A year has two digits only in a day, a season, or behind words that ask for one: "until '28"."""
         if (match := _DAY.match(text, start)) is not None:
-            return Figure(ItemKind.DATE, start, match.end(), date=f"{match[3]}-{match[2]:0>2}-{match[1]:0>2}")
+            return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[3][-2:]}-{match[2]:0>2}-{match[1]:0>2}")
+        if (match := self._short_year.match(text, start)) is not None:
+            return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[0]}")
+        if (match := _SHORT_SEASON.match(text, start)) is not None and self._is_season(match):
+            return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[0]}")
         if (match := self._date.match(text, start)) is not None and (date := self._date_of(match)) is not None:
             closes = match[0].endswith(".") and not self._is_clipped(match["month"])  # the sentence's own stop
             return Figure(ItemKind.DATE, start, match.end() - closes, date=date)
         return None
+
+    def _is_season(self, match: re.Match[str]) -> bool:
+        """ "25/26" is one, unless these are two days of a month."""
+        behind = match.string[match.end() : match.end() + _MONTH_REACH].lower().split()[:2]
+        return int(match[2]) - int(match[1]) == 1 and not any(word.strip(".,") in self.months for word in behind)
 
     def _is_clipped(self, month: str) -> bool:
         return any(name.startswith(month.lower()) for name in self.months if len(name) > len(month))
@@ -161,7 +181,7 @@ class FigureReader:
         month = self.months[match["month"].lower()]
         if not match["month"][0].isupper() and self.sums.decimal == ".":
             return None  # English months have a capital; "may" is a verb
-        year, day = match["year"], match["day"] or match["day2"]
+        year, day = match["year"] or (match["short"] and f"20{match['short']}"), match["day"] or match["day2"]
         if match[0] in self._first_names and _opens_name(match.string, match.end()):
             return None  # "Jan Elvedi", "Julio Enciso", "Jan van Dorp"
         text = f"{year or 'XXXX'}-{month:02d}"

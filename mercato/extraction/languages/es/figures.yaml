@@ -110,3 +110,5 @@ times:
 # Months that are a first name before a word with a capital.
 months_as_names: ["Julio"]
 add_on_fillers: ["son", "son en", "serían", "serán"]
+# Behind these and an apostrophe two digits are a year.
+before_short_years: ["hasta", "verano del"]
