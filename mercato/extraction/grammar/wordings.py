@@ -64,7 +64,18 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
 
 
-_FILES = ("wordings", "owners", "offices", "ellipses", "landmarks", "denials", "oppositions", "eves", "credits")
+_FILES = (
+    "wordings",
+    "owners",
+    "offices",
+    "ellipses",
+    "landmarks",
+    "denials",
+    "oppositions",
+    "eves",
+    "credits",
+    "renewals",
+)
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
@@ -77,6 +88,7 @@ MEANINGS = {
     "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED), Trait.CAVEAT),
     "unanswered": _qualifying(_DEALS, (_S.INTEREST, *_OVER), (_S.BID,)),
     "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID), _AHEAD),
+    "on_the_way": _qualifying((ClaimKind.MOVE, ClaimKind.EXIT), (_S.DONE,), _OPEN, Trait.AFFIRMS | Trait.OPENS),
     "untouched": _qualifying(_MOVES, (_S.TALKS, _S.DENIED), (_S.INTEREST,)),
     "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), _AHEAD),
     "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS | Trait.ANY_SUITOR),
@@ -153,6 +165,8 @@ MEANINGS = {
     "races_lost": _EVE,
     "trials": _EVE,
     "farewells": _EVE,
+    "earlier": Meaning("renewals"),
+    "running_ends": Meaning("renewals"),
     "stories": Meaning("credits"),
     "citations": Meaning("credits"),
     "refuting": Meaning("credits", Trait.AFFIRMS),
@@ -162,6 +176,7 @@ MEANINGS = {
     "alike": Meaning("ellipses", Trait.HAPPENS),
     "unlike": Meaning("ellipses"),
     "same_club": Meaning("ellipses"),
+    "free_loans": Meaning("terms"),
     "later_purchases": Meaning("terms"),
     "no_deals": Meaning("terms"),
     "no_fees": Meaning("terms"),

@@ -13,6 +13,7 @@ from mercato.extraction.learned.odds import Odds
 from mercato.extraction.learned.offices import settle_offices
 from mercato.extraction.learned.oppositions import settle_oppositions
 from mercato.extraction.learned.owners import settle_owners
+from mercato.extraction.learned.renewals import settle_renewals
 from mercato.extraction.learned.respective import align_parallels
 from mercato.extraction.learned.signings import settle_signing
 from mercato.extraction.learned.tags import settle_tags
@@ -29,3 +30,4 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     align_conjuncts(odds)
     align_parallels(odds)
     fill_ellipses(odds, wordings)
+    settle_renewals(odds, wordings)

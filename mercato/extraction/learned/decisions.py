@@ -246,7 +246,7 @@ class Decisions:
         if sum_ and stage not in (*SETTLED, *ENDS):
             sum_ = self._qualifiers.last_offer(candidate, sum_, terms.values())
         sum_ = loan_fee(sum_, terms.values()) if sum_ and deal in LOANS else sum_
-        date = self._term(terms, str, _BELONGS) if dated else None
+        date = (self._odds.ends_at.get(at) or self._term(terms, str, _BELONGS)) if dated else None
         ruled = known.until if known and dated and known.until not in [m.value for m in other_expiries] else None
         fee, until = fee_of(sum_, known), str(date.value) if date else ruled
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)

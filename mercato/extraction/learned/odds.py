@@ -12,6 +12,7 @@ from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.wordings import Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.layers import STAGES, Scores
+from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.votes import sureness, voice_in
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
@@ -50,6 +51,8 @@ class Odds:
         """For a step that is not said again, the words in its place: "the same goes for"."""
         self.lent_by: dict[int, ClubName] = {}
         """For a loan that follows a purchase, the buyer: it does not set out from the person's home."""
+        self.ends_at: dict[int, Mention] = {}
+        """For a contract that the networks have overlooked, the date on which it ends."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF
         self.his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
         for at, candidate in enumerate(candidates.all):

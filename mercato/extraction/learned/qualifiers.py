@@ -14,7 +14,7 @@ from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading, Trace
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.names import ClubName
-from mercato.extraction.phrases.nodes import PARTING_WORDS, Node, parts_clauses
+from mercato.extraction.phrases.nodes import PARTING_WORDS, Node, NodeKind, parts_clauses
 from mercato.model import ENDS, STEP_KINDS, Money, Stage
 
 _ALIVE = ("undenied", "end_denied")
@@ -131,6 +131,8 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
     match wording.name:
         case "unannounced":  # "verlängert wohl nicht"
             return stage not in ENDS or not any(one.negated and meets(*one.span, [wording]) for one in sentence.events)
+        case "on_the_way" if not _opens(wording, sentence):  # "Officiel : X vers Rennes"
+            return False
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key
@@ -149,6 +151,12 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
         case "given_up" | "denied" | "refused" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
+
+
+def _opens(wording: Wording, sentence: Reading) -> bool:
+    """Whether no more than a club and marks stand before the words."""
+    before = (node for node in sentence.nodes if node.end <= wording.start)
+    return all(node.kind in (NodeKind.CLUB, NodeKind.MARK) for node in before)
 
 
 def _ends_at(stage: Stage, told: Reading) -> bool:

@@ -325,6 +325,10 @@ terms:
     - "seit anfang|ende|vergangenem <date>"
   wage_shares:
     - "<percent> des|seines|vom gehalts|gehaltes|gehalt|salärs"
+  free_loans:
+    - "kostenlos|ablösefrei .. ausgeliehen|verliehen|ausleihen|verleihen|leihen"
+    - "leiht|verleiht .. kostenlos|ablösefrei"
+    - "kostenlos|ablösefrei auf leihbasis"
   no_deals:
     - "steht fest"
     - "stehe fest"

@@ -65,6 +65,9 @@ qualifiers:
     - "refuse|refuses|refusing|refused to give up"
     - "no intention of giving up on"
     - "no nearer to"
+  on_the_way:
+    - "<person> heading to|for <club>"
+    - "<person> further away? from <club>"
   unannounced:
     - "[not] yet been? official|announced"
     - "[not] official|announced yet"
@@ -343,6 +346,12 @@ terms:
   wage_shares:
     - "<percent> of .. wage|wages|salary|pay"
     - "<percent> of .. <money> .. wage|wages|salary|pay"
+  free_loans:
+    - "on a free loan"
+    - "on loan ,? for free|nothing"
+    - "on loan ,? free of charge"
+    - "on loan ,? without a fee"
+    - "loan|loaned .. for no fee"
   no_deals:
     - "tax-free"
     - "tax free"

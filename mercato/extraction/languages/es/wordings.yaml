@@ -1,5 +1,6 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
+  sin_pagar: ["sin coste", "sin costo", "sin cargo", "a coste cero", "a costo cero", "gratis", "gratuitamente"]
   purchase: ["opción de compra", "cláusula de compra", "derecho de compra", "opción a compra"]
   buy_him: ["comprarlo", "comprarla", "comprarle", "adquirirlo", "adquirirla", "quedárselo", "quedársela"]
   aún: ["aún", "aun", "todavía"]
@@ -81,6 +82,8 @@ qualifiers:
     - "puede|podría [romperse]"
     - "no se ha roto|caído [fin]"
     - "no está roto|rota|caído|caída|descartado|descartada [fin]"
+  on_the_way:
+    - "<person> ,? camino de|del <club>"
   unannounced:
     - "[aún] no [anunciado] [fin]"
     - "[aún] no es oficial"
@@ -353,6 +356,9 @@ terms:
     - "a partir de|del <date>"
   wage_shares:
     - "<percent> de|del .. salario|sueldo|ficha"
+  free_loans:
+    - "cedido|cedida|cesión|préstamo|cede|ceden|cedió|cederá|presta|prestó .. ,|y? [sin_pagar]"
+    - "cedido|cedida|cesión|préstamo .. <club> .. ,|y? [sin_pagar]"
   no_deals:
     - "libre|libres de impuestos"
     - "vía libre"

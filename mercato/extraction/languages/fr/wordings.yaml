@@ -1,5 +1,6 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
+  sans_frais: ["sans indemnité", "gratuitement", "gratuit", "sans contrepartie financière"]
   purchase: ["option d' achat", "clause d' achat"]
   buy_him: ["l' acheter", "l' acquérir", "le recruter définitivement", "le conserver définitivement"]
   a: ["à", "au", "aux"]
@@ -71,6 +72,10 @@ qualifiers:
     - "refuse|refusent de renoncer à <person>"
     - "menace|menacent de se retirer"
     - "pas plus près de"
+  on_the_way:
+    - "<person> ,? vers <club>"
+    - "<person> ,? bientôt à|au|chez <club>"
+    - "<person> de plus en plus loin de|du|d' <club>"
   unannounced:
     - "[pas_encore] officiel|officielle"
     - "[pas_encore] officialisé|annoncé l'|la|le|son|sa arrivée|venue|signature|transfert|prolongation"
@@ -323,6 +328,9 @@ terms:
     - "à partir de|du|d' <date>"
   wage_shares:
     - "<percent> de|du .. salaire|émoluments"
+  free_loans:
+    - "prêté|prêtée|prête .. ,|et? [sans_frais]"
+    - "prêt sec? ,|et? [sans_frais]"
   no_deals:
     - "champ libre"
     - "voie libre"

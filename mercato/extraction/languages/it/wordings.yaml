@@ -1,5 +1,6 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
+  senza_costi: ["a costo zero", "a zero", "gratis", "gratuitamente"]
   purchase: ["diritto di riscatto", "opzione di riscatto", "opzione d' acquisto", "opzione di acquisto"]
   buy_him: ["riscattarlo", "riscattarla", "acquistarlo", "acquistarla", "comprarlo", "comprarla"]
   a: ["a", "al", "alla", "all'", "allo", "ai"]
@@ -67,6 +68,8 @@ qualifiers:
     - "tutt' altro che tramontata|tramontato|saltata|saltato|sfumata|sfumato|fatta|conclusa|concluso"
     - "non si arrende|arrendono|rassegna per <person>"
     - "per|prima di? poter? [prendere] <person> ,? <club> [deve] prima? [vendere]"
+  on_the_way:
+    - "<person> ,? verso <club>"
   unannounced:
     - "non è ancora ufficiale"
     - "non ha|è ancora stato? annunciato|ufficializzato <person>|[da]|[fine]"
@@ -327,6 +330,8 @@ terms:
     - "dal mese di <date>"
   wage_shares:
     - "<percent> di|del|dello|dell' suo? ricco? ingaggio|stipendio"
+  free_loans:
+    - "prestito|presta|prestato .. ,|e? [senza_costi]"
   no_deals:
     - "scambio di documenti"
     - "scambio dei documenti"

@@ -1,5 +1,6 @@
 # Wordings that settle a matter whatever the network says. No article stands before <club>, <person> or <outlet>.
 lists:
+  sem_pagar: ["sem custos", "sem custo", "a custo zero", "de graça", "sem contrapartida financeira"]
   purchase: ["opção de compra", "cláusula de compra", "direito de compra", "valor de compra"]
   buy_him: ["comprá-lo", "comprá-la", "adquiri-lo", "adquiri-la", "o comprar", "o adquirir"]
   em: ["no", "na"]
@@ -82,6 +83,8 @@ qualifiers:
     - "<club> ainda? não atira|atirou|deita|deitou a toalha ao chão por"
     - "não|nunca deixa|deixou de interessar ao|à|aos|às <club>"
     - "não|nunca deixa|deixou de ser um? alvo|hipótese do|da|dos|das|para reforçar? <club>"
+  on_the_way:
+    - "<person> fica|está? cada_vez? mais longe|distante de|do|da <club>"
   unannounced:
     - "[negocio]|acordo|renovação [partes]? ainda não é oficial"
     - "[negocio]|acordo|renovação|<person> [partes]? ainda não foi anunciado|anunciada|oficializado|oficializada"
@@ -332,6 +335,9 @@ terms:
     - "a partir de <date>"
   wage_shares:
     - "<percent> de|do|dos seu|seus? salário|salários|ordenado|ordenados|vencimento|vencimentos"
+  free_loans:
+    - "empréstimo|emprestado|emprestada|cedido|cedida|cedência|empresta|emprestou .. ,|e? [sem_pagar]"
+    - "empréstimo|emprestado|emprestada|cedido|cedida .. <club> .. ,|e? [sem_pagar]"
   no_deals:
     - "livre|livres de impostos"
     - "caminho|via|terreno|pista livre"

@@ -1,0 +1,27 @@
+"""A loan that costs nothing, and a free transfer beside a loan."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "deal"),
+    [
+        ("en", "Everton have signed Tom Harbin on a free loan.", "loan"),
+        ("es", "Raúl Quintanar llega cedido al Getafe sin coste.", "loan"),
+        ("es", "Raúl Quintanar llega cedido al Getafe sin coste y con opción de compra.", "loan+option"),
+        ("it", "Marco Bellandri arriva al Genoa in prestito a costo zero.", "loan"),
+        ("fr", "Théo Marvenne rejoint Rennes en prêt, sans indemnité.", "loan"),
+        ("pt", "Caio Brandelo chega ao Santos por empréstimo, sem custos.", "loan"),
+        ("de", "Der VfB Stuttgart leiht Jonas Hellberg ablösefrei aus.", "loan"),
+        ("es", "Tras su cesión llega gratis al Getafe Raúl Quintanar.", "free"),
+        ("it", "Dopo il prestito Marco Bellandri a zero al Genoa", "free"),
+        ("pt", "O Santos contrata em definitivo o emprestado Caio Brandelo a custo zero.", "free"),
+        ("de", "Jonas Hellberg wird vom VfB Stuttgart ablösefrei verpflichtet und verliehen.", "free"),
+    ],
+)
+def test_what_a_loan_costs_does_not_make_it_a_transfer(language: str, text: str, deal: str) -> None:
+    assert [claim.deal for claim in steps(text, "2025-07-10", language)] == [deal]

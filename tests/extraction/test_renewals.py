@@ -1,0 +1,67 @@
+"""Renewals that are no news, and the contracts that they tell of."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+WANTED = {
+    "en": "Everton want Burnley's Tom Harbin. ",
+    "de": "Stuttgart will Jonas Hellberg von Union Berlin. ",
+    "it": "La Roma vuole Marco Bellandri del Pisa. ",
+    "es": "El Sevilla quiere a Raúl Quintanar, del Levante. ",
+    "fr": "Rennes suit Théo Marvenne, le milieu de Lorient. ",
+    "pt": "O Benfica quer Caio Brandelo, do Braga. ",
+}
+
+
+def ends(language: str, text: str) -> dict[str, str | None]:
+    return {claim.kind.value: claim.until for claim in steps(text, "2025-07-10", language)}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "The midfielder extended his contract until 2028 last year."),
+        ("en", "He signed a new deal until 2028 last autumn."),
+        ("de", "Erst im Winter hatte er seinen Vertrag bis 2028 verlängert."),
+        ("de", "Anfang des Jahres verlängerte er seinen Vertrag bis 2028."),
+        ("it", "In primavera aveva firmato il rinnovo fino al 2028."),
+        ("es", "El jugador había renovado en primavera hasta 2028."),
+        ("fr", "En début d'année, il a prolongé son contrat jusqu'en 2028."),
+        ("pt", "O médio renovou no inverno até 2028."),
+    ],
+)
+def test_an_old_renewal_is_no_stay_and_tells_how_long_he_is_bound(language: str, text: str) -> None:
+    assert ends(language, WANTED[language] + text) == {"move": None, "contract": "2028"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("de", "Der im Winter verletzte Jonas Hellberg hat bei Union Berlin bis 2028 verlängert."),
+        ("de", "Im Winter noch Reservist, hat Jonas Hellberg bei Union Berlin bis 2028 verlängert."),
+        ("en", "Tom Harbin has agreed a new Burnley contract starting in the autumn."),
+        ("fr", "Courtisé cet hiver, Théo Marvenne a prolongé à Lorient jusqu'en 2028."),
+        ("fr", "Arrivé cet hiver à Lorient Théo Marvenne prolonge jusqu'en 2028."),
+    ],
+)
+def test_the_time_of_something_else_leaves_a_renewal_news(language: str, text: str) -> None:
+    assert list(ends(language, text)) == ["stay"]
+
+
+def test_the_end_of_todays_deal_is_not_that_of_the_old_renewal() -> None:
+    text = "Raúl Quintanar, que ya había renovado en 2020, ha firmado hoy con el Levante hasta 2029."
+    assert "contract" not in ends("es", text)
+
+
+@pytest.mark.parametrize(
+    ("text", "until"),
+    [
+        ("Union Berlin will den bis 2026 gültigen Vertrag von Jonas Hellberg verlängern.", "2026"),
+        ("Jonas Hellberg hat seinen 2026 auslaufenden Vertrag bei Union Berlin verlängert.", None),
+    ],
+)
+def test_the_contract_that_is_to_be_renewed_runs_until_it_is(text: str, until: str | None) -> None:
+    assert ends("de", text).get("contract") == until
