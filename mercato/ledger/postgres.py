@@ -168,7 +168,8 @@ class Postgres(Database):
         """Start a transaction that may write, when no other writer is at it."""
         try:
             # Read committed: what is read after the lock is taken holds all that earlier writers committed.
-            self.execute("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE")
+            # No READ WRITE: it would override a user or a database that is set to read-only.
+            self.execute("BEGIN ISOLATION LEVEL READ COMMITTED")
             self._in_transaction = True
             self._take(f"SELECT pg_advisory_xact_lock({_LOCK})")
         except BaseException:
@@ -346,7 +347,7 @@ _EXPLANATIONS = (
         "42501",
         "the database user has no right to do this. GRANT it (docs/ledger.md has the roles), or give another user",
     ),
-    ("25006", "the server takes no writes, it may be a standby. Give the address of the one that does"),
+    ("25006", "the server takes no writes: it is a standby, or set to read-only. Give an address that may write"),
     (_LOCK_NOT_AVAILABLE, "another program keeps a table locked, as an upgrade does. Try again when it is done"),
     ("58", f"the server's disk failed. {KEPT} Look at the server's log"),
     ("XX", "the database is damaged. Keep a copy, look at the server's log, and restore it from a backup"),

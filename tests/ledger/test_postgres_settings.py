@@ -1,0 +1,34 @@
+"""What a server's keeper may have set: no writes, a limit on statements, schemas and who may enter them."""
+
+from __future__ import annotations
+
+import pytest
+
+from mercato.errors import LedgerBusy, LedgerError, NoRight
+from mercato.ledger import Ledger
+from tests.ledger.cluster import Cluster
+from tests.ledger.made import claim, document
+
+psycopg = pytest.importorskip("psycopg")
+
+
+def _run(address: str, *statements: str) -> None:
+    with psycopg.connect(address, autocommit=True) as connection:
+        for statement in statements:
+            connection.execute(statement.encode())
+
+
+def _filled(address: str) -> str:
+    with Ledger.open(address) as ledger:
+        ledger.append(document(), [claim(document())])
+    return address
+
+
+def test_who_is_set_to_read_only_reads_and_writes_nothing(cluster: Cluster) -> None:
+    address = _filled(cluster.new_address())
+    with Ledger.open(f"{address}%20-cdefault_transaction_read_only%3Don") as ledger:
+        with pytest.raises(NoRight, match=r"takes no writes.*read-only"):
+            ledger.append(document(key="more"), [])
+        assert len(ledger.claims(person="perin")) == 1
+    with Ledger.open(address) as ledger:
+        assert ledger.append(document(key="more"), []).document_new
