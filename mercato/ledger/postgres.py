@@ -35,6 +35,7 @@ _SAFE_SETTINGS = (
 # SQLSTATEs of a statement that failed because of the server's disk.
 _DISK_FULL = "53100"
 _LOCK_NOT_AVAILABLE = "55P03"
+_CANCELLED = "57014"
 _NO_RIGHT = ("42501", "25006")
 
 
@@ -279,17 +280,18 @@ class Postgres(Database):
         try:
             self._run(sql)
         except self._psycopg.Error as error:
-            if error.sqlstate != _LOCK_NOT_AVAILABLE:
+            if error.sqlstate not in (_LOCK_NOT_AVAILABLE, _CANCELLED):
                 raise self._explained(error) from error
             if self._in_transaction:
                 self._connection.execute("ROLLBACK")
-            raise LedgerBusy(self._busy_message()) from None
+            waited = "as long as the server let it" if error.sqlstate == _CANCELLED else f"{self._wait:g} s"
+            raise LedgerBusy(self._busy_message(waited)) from None
 
-    def _busy_message(self) -> str:
+    def _busy_message(self, waited: str) -> str:
         holder = self.execute(_HOLDER)
         who = f"user {holder[0][0]} (the server's process {holder[0][1]})" if holder else "another process"
         return (
-            f"{self.place}: {who} is writing to this ledger, waited {self._wait:g} s. "
+            f"{self.place}: {who} is writing to this ledger, waited {waited}. "
             "Try again when it is done; reading needs no waiting."
         )
 
@@ -349,6 +351,7 @@ _EXPLANATIONS = (
     ),
     ("25006", "the server takes no writes: it is a standby, or set to read-only. Give an address that may write"),
     (_LOCK_NOT_AVAILABLE, "another program keeps a table locked, as an upgrade does. Try again when it is done"),
+    (_CANCELLED, f"the server stopped it. {KEPT} If by a time limit: ALTER ROLE NAME SET statement_timeout = 0"),
     ("58", f"the server's disk failed. {KEPT} Look at the server's log"),
     ("XX", "the database is damaged. Keep a copy, look at the server's log, and restore it from a backup"),
     ("23", "the ledger refused a row"),

@@ -32,3 +32,20 @@ def test_who_is_set_to_read_only_reads_and_writes_nothing(cluster: Cluster) -> N
         assert len(ledger.claims(person="perin")) == 1
     with Ledger.open(address) as ledger:
         assert ledger.append(document(key="more"), []).document_new
+
+
+def test_a_wait_that_the_server_cuts_short_is_still_a_wait_for_a_writer(cluster: Cluster) -> None:
+    address = _filled(cluster.new_address())
+    with Ledger.open(address) as one, Ledger.open(address) as other:
+        other.database.execute("SET statement_timeout = 500")
+        with one.writing(), pytest.raises(LedgerBusy, match=r"user mercato .* is writing.*as long as the server let"):
+            other.append(document(key="more"), [])
+        assert other.append(document(key="more"), []).document_new
+
+
+def test_a_slow_statement_that_the_server_cuts_short_names_the_limit_and_no_writer(cluster: Cluster) -> None:
+    with Ledger.open(cluster.new_address()) as ledger:
+        ledger.database.execute("SET statement_timeout = 50")
+        with pytest.raises(LedgerError, match=r"are kept.*ALTER ROLE NAME SET statement_timeout") as raised:
+            ledger.database.execute("SELECT pg_sleep(5)")
+        assert not isinstance(raised.value, LedgerBusy)
