@@ -27,6 +27,11 @@ _HOLDER = f"""SELECT a.usename, a.pid FROM pg_locks l JOIN pg_stat_activity a ON
     WHERE l.locktype = 'advisory' AND l.granted AND l.classid = {0x6D657263} AND l.pid <> pg_backend_pid()
     AND a.datname = current_database()
     AND l.objid::bigint = (hashtext(current_schema())::bigint & 4294967295) LIMIT 1"""
+# A ledger further down the search path, behind a schema that is first only because it has the user's name.
+_HIDDEN = """SELECT c.relnamespace::regnamespace::text, quote_ident(current_schema()) FROM pg_class c
+    JOIN pg_proc p ON p.pronamespace = c.relnamespace AND p.proname = 'mercato_forbid_change'
+    WHERE c.oid = to_regclass('migration') AND c.relnamespace <> to_regnamespace(quote_ident(current_schema()))
+    AND current_schema() = current_user AND strpos(current_setting('search_path'), '$user') > 0"""
 # What the server's settings have to be, and what is at stake.
 _SAFE_SETTINGS = (
     ("fsync", "on", "a power cut can take acknowledged documents and damage the database"),
@@ -100,7 +105,15 @@ class Postgres(Database):
                 "Make one with `createdb --encoding=UTF8 --template=template0 NAME`."
             )
         if connection.execute("SELECT current_schema()").fetchone() == (None,):
-            raise LedgerError(f"{self.place}: the search path names no schema that exists. Make it: CREATE SCHEMA.")
+            raise LedgerError(
+                f"{self.place}: the search path names no schema that exists and that this user may enter. Make it "
+                "(CREATE SCHEMA), or let the user in (GRANT USAGE; docs/ledger.md has the roles)."
+            )
+        if hidden := connection.execute(_HIDDEN).fetchone():
+            raise LedgerError(
+                f"{self.place}: the user's own schema hides the ledger in schema {hidden[0]}. Add to the address "
+                f"?options=-csearch_path%3D{hidden[0]} for that ledger, or ...search_path%3D{hidden[1]} for a new one."
+            )
         # A server or user set to acknowledge before the disk has it would break the ledger's promise.
         connection.execute(
             "SELECT set_config('synchronous_commit', 'on', false) "
