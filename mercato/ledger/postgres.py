@@ -63,7 +63,7 @@ class Postgres(Database):
             connection: Connection[tuple[object, ...]] = self._psycopg.connect(
                 self._address, autocommit=True, **self._defaults()
             )
-        except self._psycopg.Error as error:
+        except (self._psycopg.Error, UnicodeError) as error:
             raise LedgerError(
                 f"{self.place}: no connection to the database ({_first_line(error)}). Check the address "
                 "(postgresql://user@host:5432/database) and the password, that the server runs and that the database "

@@ -219,3 +219,10 @@ def test_the_doctor_looks_at_a_server(cluster: Cluster) -> None:
     assert "1 claim," in findings["ledger", "contents"].value
     assert findings["places", "ledger"].value == shown(address)
     assert ("ledger", "durability") not in findings
+
+
+@pytest.mark.parametrize("rest", ["db..example/news", "127.0.0.1:1/caf%E9", "127.0.0.1:1/caf\udce9"])
+def test_an_address_that_can_not_be_spelt_is_a_clear_error(rest: str) -> None:
+    with pytest.raises(LedgerError, match="Check the address") as raised:
+        Ledger.open(f"postgresql://me:secret@{rest}")
+    assert "secret" not in str(raised.value)
