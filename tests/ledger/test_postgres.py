@@ -226,3 +226,16 @@ def test_an_address_that_can_not_be_spelt_is_a_clear_error(rest: str) -> None:
     with pytest.raises(LedgerError, match="Check the address") as raised:
         Ledger.open(f"postgresql://me:secret@{rest}")
     assert "secret" not in str(raised.value)
+
+
+@pytest.mark.parametrize("command", [["doctor"], ["ledger", "upgrade"], ["ledger"], ["claims", "--limit"]])
+def test_a_misplaced_address_is_told_without_password(command: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+    assert main([*command, "postgresql://me:secret@db/news"]) == 2
+    told = capsys.readouterr().err
+    assert "postgresql://me@db/news" in told
+    assert "secret" not in told
+
+
+def test_another_misplaced_word_is_told_as_it_is(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["doctor", "me:too@desk"]) == 2
+    assert "me:too@desk" in capsys.readouterr().err

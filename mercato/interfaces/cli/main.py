@@ -154,8 +154,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except MercatoError as error:
         return _say(str(error), error.exit_code)
     except click.ClickException as error:
-        error.show()
-        return error.exit_code
+        return _misused(error, sys.argv[1:] if arguments is None else arguments)
     except click.Abort as error:
         return _aborted(error)
     except KeyboardInterrupt:
@@ -168,6 +167,19 @@ def main(arguments: Sequence[str] | None = None) -> int:
     finally:
         _close_quietly()
     return code if isinstance(code, int) else 0
+
+
+def _misused(error: click.ClickException, arguments: Sequence[str]) -> int:
+    """Click repeats an argument that it has no place for, which may be a ledger's address with its password."""
+    from mercato.ledger.address import shown
+
+    told = io.StringIO()
+    error.show(told)
+    text = told.getvalue()
+    for address in (argument for argument in arguments if "://" in argument):
+        text = text.replace(address, shown(address))
+    click.echo(text, err=True, nl=False)
+    return error.exit_code
 
 
 def _aborted(error: click.Abort) -> int:
