@@ -28,6 +28,7 @@ from mercato.sources.page_head import PageHead, letters, read_head
 from mercato.sources.pieces import Piece, cut
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
+from mercato.sources.slides import slides_of, with_slides
 from mercato.sources.standfirsts import top_lines
 from mercato.sources.tables import lines_of, repeat_spanning_cells
 from mercato.sources.text_boxes import join_text_boxes
@@ -99,20 +100,30 @@ def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_P
         drop_teasers(tree)
         head = read_head(_own_only(tree), address)
         _drop_hidden(tree)  # only now: date and author are often declared there
+        runs = slides_of(tree)
         join_posts(tree)
-        drop_links(tree)
-        keep_captions(tree)
-        keep_posts(tree)
-        keep_text_widgets(tree)
-        untag_sentences(tree)
-        repeat_spanning_cells(tree)
+        _prepare(tree)
         join_text_boxes(tree)
         top = [_flat(line) for line in top_lines(tree, head.description)]
-        return head, _under(top, head.title or "", _main_parts(tree, address)), tree.get("lang")
+        parts = _main_parts(tree, address)
+        for slides in runs:
+            _prepare(slides.page)
+            parts = with_slides(parts, _main_parts(slides.page, address), slides.is_claimed)
+        return head, _under(top, head.title or "", parts), tree.get("lang")
     except DocumentSkipped:
         raise
     except Exception as error:
         raise skipped(name, Reason.BROKEN_PAGE, f"The parser gave up with {type(error).__name__}") from error
+
+
+def _prepare(tree: Any) -> None:
+    """Take out what the search for the main text would keep wrongly, and keep what it would lose."""
+    drop_links(tree)
+    keep_captions(tree)
+    keep_posts(tree)
+    keep_text_widgets(tree)
+    untag_sentences(tree)
+    repeat_spanning_cells(tree)
 
 
 def _main_parts(tree: Any, address: str | None) -> list[_Part]:
