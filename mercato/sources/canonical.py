@@ -28,6 +28,7 @@ _WORDS = re.compile(r"(?:\d[-_])?[^\W\d_]+(?:[-_](?:[^\W\d_]+|\d\d?))*")
 _BETWEEN_WORDS = re.compile(r"[-_/]")
 # What is hung on an article's address for another form of it.
 _FORM = re.compile(r"(?:index\.)?(?:amp|print|lite)(?:\.html|/\d\d?)?")
+_SAME_TEXT = re.compile(r"comment|(?<!\d)0?[01]$")  # in the mark of a page
 _ID = re.compile(r"[a-z]{0,3}[\da-f-]{5,40}")
 _ID_NAME = re.compile(r"(?:(?i:article|story|news|post|item)_?)?(?i:id)")
 _HEADLINE_WORDS = 3
@@ -163,6 +164,24 @@ def leads_away(asked: str, other: str) -> bool:
     if slip and slip["lists"] != path.partition("/")[0] and not path.endswith(other_path.rpartition("/")[2]):
         return True
     return path.startswith(f"{other_path}/") and _is_section(other_path, path[len(other_path) + 1 :])
+
+
+def is_further_page(address: str, first: str) -> bool:
+    """Whether an address is another but for the number of a later page: `/2/`, `/seite-2`, `?page=2`.
+
+    A page of comments is none: it shows the same article again.
+    """
+    try:
+        later, one = urlsplit(address), urlsplit(first)
+    except ValueError:
+        return False
+    path, above = later.path.rstrip("/"), one.path.rstrip("/")
+    if path == above:
+        added = set(parse_qsl(later.query)) - set(parse_qsl(one.query))
+        marks = [f"{name.lower()}-{value}" for name, value in added]
+    else:
+        marks = [path.removeprefix(f"{above}/")] if path.startswith(f"{above}/") else []
+    return any(cues().further_page.fullmatch(mark) and not _SAME_TEXT.search(mark) for mark in marks)
 
 
 def _is_section(above: str, rest: str) -> bool:

@@ -12,7 +12,7 @@ from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
 from mercato.sources.bylines import author_in, moment_in, publisher
-from mercato.sources.canonical import leads_away, original_of
+from mercato.sources.canonical import is_further_page, leads_away, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import parse_moment
 from mercato.sources.decoding import decode, page_charset
@@ -310,7 +310,8 @@ def _published(head: PageHead, date_line: Moment | None, declared: Declared) -> 
 def _canonical(named: str | None, asked: str | None, key: str) -> str | None:
     """The address that the page names as its own, unless it was asked for at another site: anybody can name any.
 
-    Nor is it the front page or the section, which some templates name on all their pages.
+    Nor is it the front page or the section, which some templates name on all their pages, nor the first page of
+    several: a later one would pass for its new version, and take back what it says.
     """
     if named is None:
         return asked
@@ -318,7 +319,7 @@ def _canonical(named: str | None, asked: str | None, key: str) -> str | None:
         return None if leads_away(key, named) else named
     one, other = _host(named), _host(asked)
     same_site = one == other or one.endswith(f".{other}") or other.endswith(f".{one}")
-    return named if same_site and not leads_away(asked, named) else asked
+    return named if same_site and not leads_away(asked, named) and not is_further_page(asked, named) else asked
 
 
 def _host(address: str) -> str:

@@ -152,3 +152,17 @@ def test_the_only_story_may_be_that_of_another_page() -> None:
 def test_the_only_story_counts_under_what_may_be_a_second_address(named: str, address: str | None) -> None:
     head = linked(headline="A keeper is wanted", url=named, datePublished="2025-06-09T10:00:00Z")
     assert str(read(head, address).published) == "2025-06-09T10:00:00Z"
+
+
+@pytest.mark.parametrize(
+    ("behind", "is_own"),
+    [
+        *((mark, True) for mark in ("2/", "page/11", "seite-3", "?page=2", "?from=top&pagina=10")),
+        *((mark, False) for mark in ("1/", "?page=1", "comment-page-2/", "?from=2", "amp/", "812345")),
+    ],
+)
+def test_a_later_page_is_no_version_of_the_first(behind: str, is_own: bool) -> None:
+    first = "https://desk.example/news/who-could-leave/"
+    html = f'<html><head><link rel="canonical" href="{first}"></head><body><p>Roma want Nico Varenga.</p></body></html>'
+    document = document_from_html(html.encode(), key=first + behind, declared=Declared(address=first + behind))
+    assert document.key == (first + behind if is_own else first)
