@@ -44,11 +44,15 @@ class Entry:
     guid: str | None = None
 
     @property
+    def has_page(self) -> bool:
+        """False for an item without a link: its `address` is one that `address_without_page` made up."""
+        return "#" not in self.address
+
+    @property
     def stamp(self) -> str:
         """A digest of what the source says of the article: another stamp later means that the article was changed."""
         # Not the summary: many sources put counters there that change by the minute.
-        said = (self.title, str(self.updated or ""), str(self.published or ""), self.body)
-        return hashlib.sha256("\0".join(part or "" for part in said).encode("utf-8", "replace")).hexdigest()[:16]
+        return _digest((self.title, str(self.updated or ""), str(self.published or ""), self.body))
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,7 +60,7 @@ class Listing:
     """What one look at a source gave: its entries in its order, and further lists that it names.
 
     `pause` is the time in seconds that the source asks to be left alone for, 0 where it asks for nothing.
-    `left_out` counts the items of a feed that have no address of their own: none, or that of another.
+    `left_out` counts the items of a feed that have the address of another, or neither a link nor a guid or a text.
     """
 
     entries: tuple[Entry, ...]
@@ -74,6 +78,19 @@ def entry_address(link: str | None, base: str) -> str | None:
         return canonical_address(urljoin(base, link.strip()))
     except ValueError:
         return None
+
+
+def address_without_page(base: str, *marks: str | None) -> str | None:
+    """What an item without a link is known by: the site of its feed at `base`, and a digest of its `marks`.
+
+    Not the feed's own address, which may hold a secret. No canonical address has a fragment, so none is the same.
+    """
+    site = entry_address("/", base)
+    return site and f"{site}#{_digest(marks)}"
+
+
+def _digest(said: Iterable[str | None]) -> str:
+    return hashlib.sha256("\0".join(part or "" for part in said).encode("utf-8", "replace")).hexdigest()[:16]
 
 
 def once(entries: Iterable[Entry], limit: int = MAX_ENTRIES) -> tuple[Entry, ...]:

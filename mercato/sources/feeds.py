@@ -11,12 +11,13 @@ from mercato.errors import described
 from mercato.model import Moment
 from mercato.sources.canonical import is_search_service, target_of
 from mercato.sources.dates import parse_moment
-from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, once
+from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, address_without_page, entry_address, once
 from mercato.sources.skips import Reason, skipped
 
 _TAG = re.compile(r"<[^<>]{0,2000}>")
 _BEHIND_MAILBOX = re.compile(r"^[^\s@]+@\S+ \((.+)\)$")  # how RSS wants an author written
 _REST_OF_MAILBOX = re.compile(r"^[a-z]+(?: \(|$)")  # of "@desk.football" the library leaves "ball" in the name
+_BARE_ID = re.compile(rb"<(guid|id)>(?=\s{0,80}[\w-]{1,200}\s{0,80}</)")
 _MAX_SUMMARY, _MAX_TITLE = 2_000, 400
 _MINUTE = 60.0
 _LONGEST_PAUSE = 24 * 3600.0
@@ -32,6 +33,7 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
     if b"<description" in data or b"<summary" in data:
         # The library takes an item's second description for its content, be it the caption of a picture.
         data = data.replace(b"media:description", b"media:caption")
+    data = _BARE_ID.sub(rb'<\1 isPermaLink="false">', data)  # the library would make a link of "771"
     try:
         # A stream, as a string or bytes would be tried as an address or a file name first.
         parsed = feedparser.parse(
@@ -56,11 +58,16 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
 
 
 def _entry(one: Any, base: str, language: str | None, whole: bool) -> Entry | None:
+    content = max((part.get("value") or "" for part in one.get("content", ())), key=len, default="")
+    title, description = plain(one.get("title"), _MAX_TITLE), _text(one.get("summary"))
+    guid, published = plain(one.get("id")), _moment(one, "published")
     address = entry_address(_link(one), base)
+    if address is None and (content or description or (guid and title)):
+        # A guid alone won't do, as some feeds use one again; whether it is the same item is told as for a new link.
+        marks = (guid, title, str(published)) if guid else (title, content or description)
+        address, content = address_without_page(base, *marks), content or description or title or ""
     if address is None:
         return None
-    contents = [part.get("value") or "" for part in one.get("content", ())]
-    title, description = plain(one.get("title"), _MAX_TITLE), _text(one.get("summary"))
     outlet = _part(one.get("source"), "title")
     if title and outlet and is_search_service(address):
         title = title.removesuffix(f" - {outlet}")
@@ -69,14 +76,14 @@ def _entry(one: Any, base: str, language: str | None, whole: bool) -> Entry | No
     return Entry(
         address=target_of(address),
         title=title,
-        published=_moment(one, "published"),
+        published=published,
         updated=_moment(one, "updated"),
         author=_authors(one),
         language=language,
         summary=plain(one.get("summary"), _MAX_SUMMARY),
-        body=max(contents, key=len, default="") or (description if whole else None),
+        body=content or (description if whole else None),
         outlet=outlet,
-        guid=plain(one.get("id")),
+        guid=guid,
     )
 
 

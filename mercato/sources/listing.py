@@ -57,7 +57,8 @@ def read_entry(entry: Entry, declared: Declared) -> Document:
     known = dataclasses.replace(declared, title=declared.title or entry.title, author=declared.author or entry.author)
     is_page = is_html(body)
     page = as_page(body) if is_page else body.encode("utf-8", "replace")
-    return with_canonical_key(read_bytes(page, entry.address, known, key=entry.address, charset="utf-8", page=is_page))
+    document = read_bytes(page, entry.address, known, key=entry.address, charset="utf-8", page=is_page)
+    return with_canonical_key(document) if entry.has_page else document
 
 
 def with_canonical_key(document: Document) -> Document:

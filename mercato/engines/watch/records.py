@@ -65,9 +65,9 @@ class Health:
 
 
 def packed(entry: Entry, with_body: bool) -> bytes:
-    """An entry as the state keeps it."""
+    """An entry as the state keeps it; one without a page has nothing but its body to be read from."""
     fields = msgspec.to_builtins(entry)
-    if not with_body:
+    if not with_body and entry.has_page:
         fields["body"] = None
     return msgspec.json.encode({name: value for name, value in fields.items() if value is not None})
 
