@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import islice
 
 from mercato.model import Block, BlockKind
-from mercato.sources.bylines import is_top_line
+from mercato.sources.bylines import is_top_line, stamp_at
 from mercato.sources.cues import Cues, cues
 from mercato.sources.furniture import mark_furniture
 from mercato.sources.pieces import MAX_CAPTION, MAX_REQUEST, Piece, cut, is_credit, may_be_caption
@@ -61,6 +61,7 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
     _mark_items(text, pieces, kinds)
     mark_furniture(text, pieces, kinds, words)
     _mark_date_lines(text, pieces, kinds)  # those that a menu has pushed down
+    _mark_stamps(text, pieces, kinds)
     _mark_links(text, pieces, kinds, words)
     _mark_top(text, pieces, kinds)
     _mark_headings(text, pieces, kinds)
@@ -120,6 +121,16 @@ def _mark_date_lines(text: str, pieces: Sequence[Piece], kinds: list[BlockKind |
             kinds[at] = BlockKind.DATELINE
         else:
             is_in_body = is_in_body or line.endswith(".")
+
+
+def _mark_stamps(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:
+    """The stamp under a post is not read. It dates a text that is that post, and no article that shows one."""
+    stamps = [at for at, piece in enumerate(pieces) if stamp_at(text, piece.start, piece.end) == piece.start]
+    for at in stamps:
+        kinds[at] = kinds[at] or BlockKind.BOILERPLATE
+    is_post = len(text) <= _MAX_POST and not {BlockKind.HEADLINE, BlockKind.DATELINE}.intersection(kinds)
+    if is_post and stamps == [len(pieces) - 1]:
+        kinds[-1] = BlockKind.DATELINE
 
 
 def _mark_labelled_captions(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:

@@ -11,7 +11,10 @@ from mercato.sources.dates import parse_moment
 
 MAX_LINE = 120
 _PARTS = re.compile(r" [|·•] ")
-_CLOCK_FIRST = re.compile(r"^(\d\d?:\d\d(?: [AaPp]\.? ?[Mm]\.?)?) · ([^·]+?)(?= ·|$)")  # as under a post
+_CLOCK = r"\d\d?:\d\d(?: [AaPp]\.? ?[Mm]\.?)?"
+_CLOCK_FIRST = re.compile(rf"^({_CLOCK}) · ([^·]+?)(?= ·|$)")  # as under a post
+# Behind time and day may stand how often a post was seen: "1.2M Views", "3,4 Mio. Mal angezeigt".
+_STAMP = re.compile(rf"(?<!\S){_CLOCK} · [^·]{{6,30}}?(?: ·(?: \d\S*(?: [^\s·]+){{0,3}})?)? *$")
 _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
 
@@ -35,6 +38,12 @@ def is_top_line(line: str, first: bool = False) -> bool:
         return False
     rest = line[byline.end() :]
     return not rest or (rest[:2].strip() in tuple(_BETWEEN) and all(not word.islower() for word in rest.split()))
+
+
+def stamp_at(text: str, start: int, end: int) -> int | None:
+    """Where a post's stamp begins, if these characters end in one: "3:14 PM · Jul 4, 2025 · 1.2M Views"."""
+    found = _STAMP.search(text, max(start, end - MAX_LINE), end)
+    return found.start() if found and moment_of(found[0].strip(_BETWEEN)) else None
 
 
 def moment_in(text: str, blocks: tuple[Block, ...]) -> Moment | None:

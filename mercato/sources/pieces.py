@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from mercato.model import BlockKind
+from mercato.sources.bylines import stamp_at
 from mercato.sources.cues import Cues, cues
 
 # Longer blocks are prose, whatever they begin with; captions of agencies stay well below.
@@ -41,9 +42,11 @@ def cut(text: str, start: int, words: Cues) -> Iterator[Piece]:
         if number == 0 and (dated := words.dated.match(text, begin, end)):
             yield Piece(begin, dated.end(), BlockKind.DATELINE)
             begin = _skip_spaces(text, dated.end(), end)
-        for piece in _around_adverts(text, begin, end, words):
+        stamp = stamp_at(text, begin + 1, end) or end
+        for piece in _around_adverts(text, begin, stamp, words):
             for item in (piece,) if piece.kind else _items(text, piece):
                 yield from (item,) if item.kind else _without_trailer(text, item, words)
+        yield from trimmed(text, stamp, end, BlockKind.BOILERPLATE)
 
 
 def is_credit(line: str) -> bool:

@@ -108,3 +108,22 @@ def test_a_date_above_an_article(top: str, published: str) -> None:
 )
 def test_sentences_are_joined_below_their_headline_and_lists_are_not(broken: str, whole: str) -> None:
     assert read(f"A bid is made\n{broken}") == f"A bid is made\n{whole}"
+
+
+STAMP = "3:14 PM · Jul 4, 2025 · 1.2M Views"
+
+
+@pytest.mark.parametrize("post", ["Fulham have agreed a deal, here we go! ", "Fulham have agreed a deal.\n" * 7])
+@pytest.mark.parametrize("stamp", [STAMP, "15:14 · 4. Juli 2025 · 3,4 Mio. Mal angezeigt", "3:14 PM · Jul 4, 2025"])
+def test_the_stamp_under_a_post_is_its_date_and_no_news(post: str, stamp: str) -> None:
+    assert read(post + stamp) == post.strip()
+    assert str(document_from_text(post + stamp, key="test").published) == "2025-07-04T15:14Z"
+
+
+def test_a_post_that_an_article_shows_does_not_date_it() -> None:
+    assert document_from_text(f"{PROSE} {STAMP}", key="test", title="Fulham make their move").published is None
+
+
+@pytest.mark.parametrize("news", ["Latest 15:14 · Fulham sign Harkin", "At 15:14 · Jul 4, 2025 · Fulham sign Harkin"])
+def test_news_behind_a_time_is_no_stamp(news: str) -> None:
+    assert read(f"{ARTICLE}\n{news}") == f"{ARTICLE}\n{news}"
