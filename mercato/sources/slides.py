@@ -22,10 +22,12 @@ _HEADINGS = ("h2", "h3", "h4")
 _BETWEEN = ("p", *_HEADINGS)  # what belongs to the list where it stands between two slides
 _LEAST_SLIDES = 3
 _MOST_RUNS = 8  # each costs a search for the main text
+_MOST_TRIED = 64  # runs; each costs a look at all boxes around it
+_MOST_LETTERS = 200_000  # each sentence is searched for in all others
 _LEAST_SENTENCE = 30  # letters; fewer may stand in a slide and elsewhere too
 _WRAPPERS = 3  # boxes between slides and the label above them
 _MARGINS = ("aside", "nav", "footer")
-_APART = re.compile(r"related|recommend|teaser|promo|newsletter|footer|author|(?<!\S)(?:sidebar|widget)", re.IGNORECASE)
+_APART = re.compile(r"(?i)related|recommend|teaser|promo|newsletter|footer|author|faq|(?<!\S)(?:sidebar|widget)")
 _OF_SLIDES = re.compile(r"slide|galler|listicle", re.IGNORECASE)
 _STAYS_HERE = re.compile(r"^(?:#|$|javascript:|mailto:)|/share|/intent/|\.(?:jpe?g|png|webp)(?:\?|$)", re.IGNORECASE)
 _NAME = re.compile(r"[^\W\da-z]\S*(?: [^\W\da-z]\S*){1,2}")
@@ -33,7 +35,7 @@ _NAME = re.compile(r"[^\W\da-z]\S*(?: [^\W\da-z]\S*){1,2}")
 
 @dataclass(frozen=True, slots=True)
 class Slides:
-    """One run of slides as a `page` of its own; `is_claimed` where place, name or number make it the article's."""
+    """One run of slides as a `page` of its own; `is_claimed` where place, name and number make it the article's."""
 
     page: Any
     is_claimed: bool
@@ -56,22 +58,34 @@ def slides_of(tree: Any) -> list[Slides]:
 def with_slides(parts: list[Part], slides: list[Part], is_claimed: bool) -> list[Part]:
     """The main text with all of the slides, in the place of what it has of them.
 
-    Where it has nothing of them they must be claimed, and be most of the text: a gallery may only adorn a report.
+    To bring sentences that it lacks they must be claimed, and be most of the text: a gallery may only adorn a report.
+    It stays as it is where other words stand among theirs, or where one of their sentences would be read twice.
     """
     own, theirs = ([letters(words) for _, words in some] for some in (parts, slides))
     each, text, whole = set(theirs), "".join(own), "".join(theirs)
-    if each <= set(own):
+    if each <= set(own) or len(text) + len(whole) > _MOST_LETTERS:
         return parts
-    known = [at for at, words in enumerate(own) if len(words) >= _LEAST_SENTENCE and (words in each or words in whole)]
+    first, end = _place(own, each, whole)
+    rest = "".join([*own[:first], *own[end:]])
+    sentences = [words for words in theirs if len(words) >= _LEAST_SENTENCE]
+    if any(words not in whole for words in own[first:end]) or any(words in rest for words in sentences):
+        return parts
+    may_add = is_claimed and len(whole) > len(rest)
+    is_known = first < end and all(words in text for words in sentences)
+    return [*parts[:first], *slides, *parts[end:]] if may_add or is_known else parts
+
+
+def _place(own: list[str], each: set[str], whole: str) -> tuple[int, int]:
+    """From where to where the main text has words of the slides; its end if it has none."""
+    known = [at for at, words in enumerate(own) if len(words) >= _LEAST_SENTENCE and words in whole]
     if not known:
-        is_lumped = any(len(words) >= _LEAST_SENTENCE and words in text for words in theirs)
-        return [*parts, *slides] if is_claimed and not is_lumped and len(whole) > len(text) else parts
-    first = known[-1]
-    doubled = {*known, *(at for at, words in enumerate(own) if words in each)}
-    while first - 1 in doubled:
+        return len(own), len(own)
+    first, end = known[0], known[-1] + 1
+    while first and own[first - 1] in each:
         first -= 1
-    rest = [(at, part) for at, part in enumerate(parts) if at not in doubled]
-    return [*(part for at, part in rest if at < first), *slides, *(part for at, part in rest if at > first)]
+    while end < len(own) and own[end] in each:
+        end += 1
+    return first, end
 
 
 def _runs(tree: Any, headline: Any) -> Iterator[list[Any]]:
@@ -85,7 +99,7 @@ def _runs(tree: Any, headline: Any) -> Iterator[list[Any]]:
     runs: dict[tuple[Any, ...], list[Any]] = {}
     for frame in framed:
         runs.setdefault((frame.getparent(), frame.tag, *frame.get("class", "").split()[:1]), []).append(frame)
-    for run in (run for run in runs.values() if len(run) >= _LEAST_SLIDES):
+    for run in islice((run for run in runs.values() if len(run) >= _LEAST_SLIDES), _MOST_TRIED):
         around = list(takewhile(lambda box: box not in above, run[0].iterancestors()))
         if any(map(_is_apart, around)) or any(map(_is_under_label, [run[0], *around[:_WRAPPERS]])):
             continue
@@ -139,10 +153,11 @@ def _leads_to_story(link: Any) -> bool:
 
 
 def _is_claimed(run: list[Any], headline: Any) -> bool:
-    if next(headline.iterancestors("article"), None) in run[0].iterancestors("article"):
-        return True
-    is_counted = str(len(run)) in headline.text_content().split()
-    return is_counted or any(_OF_SLIDES.search(_called(box)) for box in (run[0], run[0].getparent()))
+    """One sign is too little: questions and offers lie in the article too, and any carousel calls its boxes slides."""
+    words, count = headline.text_content().split(), str(len(run))
+    is_inside = next(headline.iterancestors("article"), None) in run[0].iterancestors("article")
+    is_called = any(_OF_SLIDES.search(_called(box)) for box in (run[0], run[0].getparent()))
+    return words[:1] == [count] or sum((is_inside, is_called, count in words)) > 1
 
 
 def _page_of(run: list[Any]) -> Any:

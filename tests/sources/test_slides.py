@@ -6,7 +6,7 @@ import pytest
 from trafilatura import load_html
 
 from mercato.sources.html import document_from_html
-from mercato.sources.slides import slides_of
+from mercato.sources.slides import Part, slides_of, with_slides
 
 TITLE = "3 players who could leave in January"
 INTRO = [
@@ -97,3 +97,53 @@ def test_boxes_below_the_article_that_nothing_calls_its_own_are_not_read() -> No
 def test_a_gallery_that_only_adorns_a_report_is_not_read() -> None:
     report = [*INTRO, *(f"On day {day} of the talks the two boards met again, and parted late." for day in range(5))]
     assert read(beside=f'<div class="gallery">{boxes(PLAIN)}</div>', intro=report) == report
+
+
+@pytest.mark.parametrize(
+    ("beside", "below", "title"),
+    [
+        (f'<div class="outbrain">{boxes(PLAIN)}</div>', "", "Clubs must sell"),
+        (f'<section class="faq">{boxes(PLAIN)}</section>', "", TITLE),
+        ("", boxes('<div class="swiper-slide"><h3>{name}</h3><p>{news}</p></div>'), "Clubs must sell"),
+        ("", f'<div id="privacy" class="slide-in">{boxes(PLAIN)}</div>', "Clubs must sell"),
+        ("", boxes(PLAIN), "Clubs have 3 weeks to sell"),
+    ],
+)
+def test_one_sign_does_not_make_boxes_the_articles(beside: str, below: str, title: str) -> None:
+    assert read(beside=beside, below=below, title=title) == INTRO
+
+
+def test_two_signs_do() -> None:
+    assert read(beside=f'<div class="gallery">{boxes(PLAIN)}</div>', title="Who could leave") == [*INTRO, *SLIDES]
+
+
+def test_a_row_of_stories_that_shows_this_one_too_stays_out_of_it() -> None:
+    row = PLAIN.format(name="Clubs must sell", news=INTRO[0]) + boxes(PLAIN)
+    assert read(below=f"<div>{row}</div>", title="Clubs must sell") == INTRO
+
+
+def parts(*lines: str) -> list[Part]:
+    return [(None, line) for line in lines]
+
+
+def test_what_stands_between_slides_is_not_moved() -> None:
+    first, *others = NEWS.values()
+    text = parts(INTRO[0], first, INTRO[1], *others)
+    assert with_slides(text, parts(*SLIDES), True) == text
+
+
+def test_a_line_that_the_slides_have_too_stays_in_the_text_above() -> None:
+    above, slides = parts("Verdict: likely", INTRO[0]), parts(*SLIDES, "Verdict: likely")
+    assert with_slides([*above, *parts(*NEWS.values())], slides, True) == [*above, *slides]
+
+
+def test_a_huge_page_is_not_compared_sentence_by_sentence() -> None:
+    text = parts(*INTRO)
+    assert with_slides(text, parts(*SLIDES * 1000), True) == text
+
+
+def test_the_search_for_slides_ends_after_many_runs_that_are_none() -> None:
+    others = "".join(f'<div class="c{at // 3}"><h3>A name</h3></div>' for at in range(300))
+    assert not slides_of(
+        load_html(f"<html><body><article><h1>A list</h1>{others}{boxes(PLAIN)}</article></body></html>")
+    )
