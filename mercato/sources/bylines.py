@@ -43,7 +43,11 @@ def is_top_line(line: str, first: bool = False) -> bool:
 def stamp_at(text: str, start: int, end: int) -> int | None:
     """Where a post's stamp begins, if these characters end in one: "3:14 PM · Jul 4, 2025 · 1.2M Views"."""
     found = _STAMP.search(text, max(start, end - MAX_LINE), end)
-    return found.start() if found and moment_of(found[0].strip(_BETWEEN)) else None
+    if found is None or not moment_of(found[0].strip(_BETWEEN)):
+        return None
+    # Without a count of views, a time behind a small word is the sentence's own: "booked for 15:00 · 4 July 2025".
+    word = text[max(start, end - MAX_LINE) : found.start()].rstrip().rpartition(" ")[2]
+    return None if found[0].count("·") == 1 and word.isalpha() and word.islower() else found.start()
 
 
 def moment_in(text: str, blocks: tuple[Block, ...]) -> Moment | None:

@@ -127,3 +127,9 @@ def test_a_post_that_an_article_shows_does_not_date_it() -> None:
 @pytest.mark.parametrize("news", ["Latest 15:14 · Fulham sign Harkin", "At 15:14 · Jul 4, 2025 · Fulham sign Harkin"])
 def test_news_behind_a_time_is_no_stamp(news: str) -> None:
     assert read(f"{ARTICLE}\n{news}") == f"{ARTICLE}\n{news}"
+
+
+def test_the_time_that_a_sentence_ends_in_does_not_date_it() -> None:
+    post = "Fulham have agreed a deal. The medical is booked for 15:00 · 4 July 2025"
+    assert read(post) == post
+    assert document_from_text(post, key="test").published is None
