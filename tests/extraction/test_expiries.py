@@ -71,3 +71,15 @@ def test_a_year_may_have_two_digits(language: str, text: str, until: str) -> Non
 )
 def test_other_pairs_of_digits_are_no_year(language: str, text: str, dates: list[str]) -> None:
     assert [figure.date for figure in load_language(language).figures.read(text) if figure.date] == dates
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "until"),
+    [
+        ("es", "Tom Harkin se va cedido al Getafe tras renovar hasta 2029.", None),
+        ("it", "Tom Harkin al Torino in prestito con obbligo di riscatto, contratto fino al 2030.", None),
+        ("it", "Tom Harkin al Torino in prestito fino al 2027 con obbligo di riscatto.", "2027"),
+    ],
+)
+def test_a_loan_does_not_end_with_a_contract_years_ahead(language: str, text: str, until: str | None) -> None:
+    assert ends(language, text)["move"] == until

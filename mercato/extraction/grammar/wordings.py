@@ -75,12 +75,14 @@ _FILES = (
     "eves",
     "credits",
     "renewals",
+    "prospects",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
 _OPEN, _OVER = LADDER[:-1], (_S.DONE, *ENDS)
 _TURN = Trait.HAPPENS | Trait.OVERTAKES
 _AHEAD = Trait.AFFIRMS | Trait.CAVEAT
+_FORETOLD = Trait.AFFIRMS | Trait.HAPPENS | Trait.OPENS
 _EVE = Meaning("eves", Trait.HAPPENS | Trait.AFFIRMS)
 
 MEANINGS = {
@@ -88,7 +90,9 @@ MEANINGS = {
     "unannounced": _qualifying(_DEALS, _OVER, (_S.ADVANCED, _S.AGREED), Trait.CAVEAT),
     "unanswered": _qualifying(_DEALS, (_S.INTEREST, *_OVER), (_S.BID,)),
     "far_off": _qualifying(_DEALS, (*AT_HAND, _S.WITHDRAWN), (_S.INTEREST, _S.TALKS, _S.BID), _AHEAD),
-    "on_the_way": _qualifying((ClaimKind.MOVE, ClaimKind.EXIT), (_S.DONE,), _OPEN, Trait.AFFIRMS | Trait.OPENS),
+    "on_the_way": _qualifying((ClaimKind.MOVE, ClaimKind.EXIT), (_S.DONE,), _OPEN, _FORETOLD),
+    "to_come": _qualifying((*_DEALS, ClaimKind.EXIT), (_S.DONE,), (_S.ADVANCED, _S.AGREED), _FORETOLD),
+    "mooted": _qualifying((ClaimKind.MOVE, ClaimKind.EXIT), (_S.DONE, _S.AGREED), (_S.INTEREST,), _FORETOLD),
     "untouched": _qualifying(_MOVES, (_S.TALKS, _S.DENIED), (_S.INTEREST,)),
     "planned": _qualifying(_DEALS, (_S.BID, _S.ADVANCED), (_S.INTEREST, _S.TALKS), _AHEAD),
     "refused": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.REJECTED,), _TURN | Trait.AFFIRMS | Trait.ANY_SUITOR),
@@ -110,6 +114,8 @@ MEANINGS = {
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "absences": Meaning("parts"),
     "ailments": Meaning("parts", Trait.AFFIRMS),
+    "option_years": Meaning("parts", Trait.NO_STAY),
+    "outings": Meaning("parts"),
     "academies": Meaning("parts"),
     "buyers": Meaning("parts"),
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),

@@ -14,7 +14,7 @@ from mercato.extraction.learned.candidates import Candidate
 from mercato.extraction.learned.trace import Mention, Trace
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS
-from mercato.model import LOANS, Claim, ClaimKind, EvidenceRole
+from mercato.model import LOANS, Claim, ClaimKind, Deal, EvidenceRole
 
 Told = tuple[Candidate, Claim]
 _REACH = 50  # characters from the words for a contract to its end
@@ -22,6 +22,7 @@ _LINK = len(" to ") + 1  # characters from a time back into the one that it is l
 _PERIOD = re.compile(r"\d{4}(?:[-/–]\d{2,4})?")
 _SEASON_ENDS = 6  # the month that a bare year mostly means
 _LONGEST_LOAN = 14  # months: a season, announced some weeks ahead
+_NO_LOAN = 30  # months: two seasons and a half, which hardly a loan of the corpus outlasts
 _RUNNING = 0.6  # a contract that is less sure is mostly the new one; chosen on the texts that were learned from
 _NOT_OFFERED = 0.8  # likewise, beside a buyer's
 
@@ -43,9 +44,23 @@ def expiries_of_others(trace: Trace, wordings: Sequence[Wording]) -> dict[ClaimK
     return {
         ClaimKind.STAY: old,
         ClaimKind.CONTRACT: offered | signed,
-        ClaimKind.MOVE: old | offered | starts,
+        ClaimKind.MOVE: old | offered | starts | _beyond_any_loan(trace),
         ClaimKind.EXIT: starts,
     }
+
+
+def _beyond_any_loan(trace: Trace) -> set[Mention]:
+    """Dates years ahead, in a text that has a contract for them to end: a renewed one, or that of a sure purchase."""
+    day, marks = trace.resolver.day, (mark for sentence in trace.sentences for mark in sentence.marks)
+    renews = any(event.frame == "renew" for event in trace.events)
+    if day is None or not (renews or any(mark.entry.name == Deal.LOAN_OBLIGATION for mark in marks)):
+        return set()
+    return {m for m in trace.mentions if isinstance(m.value, str) and _months_to(m.value, day) > _NO_LOAN}
+
+
+def _months_to(until: str, day: datetime.date) -> int:
+    year, _, month = until.partition("-")
+    return 12 * (int(year) - day.year) + int(month[:2] or _SEASON_ENDS) - day.month
 
 
 def only_tells_when(trace: Trace) -> bool:
@@ -136,9 +151,7 @@ def loan_or_renewal(told: Sequence[Told], day: datetime.date | None) -> list[Tol
     def is_the_others(candidate: Candidate, claim: Claim) -> bool:
         if not claim.until or (candidate.being, claim.until) not in both:
             return False
-        year, _, month = claim.until.partition("-")
-        months = 12 * (int(year) - day.year) + int(month[:2] or _SEASON_ENDS) - day.month
-        return claim.deal in LOANS if months > _LONGEST_LOAN else claim.kind is ClaimKind.STAY
+        return claim.deal in LOANS if _months_to(claim.until, day) > _LONGEST_LOAN else claim.kind is ClaimKind.STAY
 
     return [(c, _without_expiry(claim) if is_the_others(c, claim) else claim) for c, claim in told]
 

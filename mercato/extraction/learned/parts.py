@@ -40,6 +40,7 @@ class Parts:
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
             "offering": self._offering, "partings": self._parting, "sporting": self._sporting,
             "academies": self._academy, "taken_from": self._taken, "absences": self._absence,
+            "outings": self._absence, "option_years": self._option_year,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -159,9 +160,12 @@ class Parts:
                 self._odds.claimed[move] = -math.inf
 
     def _absence(self, wording: Wording) -> None:
-        """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit."""
-        words, is_hurt = self._said["absences"], self._said["ailments"] and not self._said["no_absences"]
-        if is_hurt and all(meets(*event.span, words) for event in self._trace.events):
+        """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit.
+
+        Nor is leaving the camp or being spared the sack one by itself.
+        """
+        words, is_hurt = self._said[wording.name], self._said["ailments"] and not self._said["no_absences"]
+        if (is_hurt or wording.name == "outings") and all(meets(*one.span, words) for one in self._trace.events):
             for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
                 self._odds.claimed[leaving] = -math.inf
 
@@ -245,6 +249,14 @@ class Parts:
             self._odds.hand_over(stay, club)
             for leaving in self._odds.likely(being, _EXIT):
                 self._odds.claimed[leaving] = -math.inf
+
+    def _option_year(self, wording: Wording) -> None:
+        """The option of a further year makes no renewal of what the rules have read as a signing beside it."""
+        club = self._odds.likeliest_home(self._odds.subject(wording))
+        signing = self._candidates.all[club].proposed if club is not None else None
+        row = self._trace.sentences[wording.sentence].row
+        if signing and signing.stage is Stage.DONE and row.start <= signing.evidence[0].span.start < row.end:
+            self._newcomer(wording)
 
     def _signature(self, wording: Wording) -> None:
         """A contract that is not called new is a newcomer's, where the register has his career and him elsewhere."""

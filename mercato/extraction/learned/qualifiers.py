@@ -133,6 +133,8 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return stage not in ENDS or not any(one.negated and meets(*one.span, [wording]) for one in sentence.events)
         case "on_the_way" if not _opens(wording, sentence):  # "Officiel : X vers Rennes"
             return False
+        case "to_come" | "mooted" if any(e.stage is stage and e.span[1] <= wording.start for e in sentence.events):
+            return False  # "Leeds sack X with Hull to appoint him"
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key

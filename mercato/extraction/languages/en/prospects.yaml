@@ -1,0 +1,18 @@
+# Words of a deed for what is still to come, only spoken of, or no transfer; written as the wordings of wordings.yaml.
+lists:
+  soon: ["tomorrow", "next week", "in the coming days", "in the next few days"]
+qualifiers:
+  to_come:
+    - "<club> to announce|confirm|sack|dismiss|appoint"
+    - "<club> to part ways|company"
+    - "<person> to be announced|confirmed|sacked|appointed"
+    - "signs|joins for? <club> [soon] ."
+  mooted:
+    - "fans|supporters demand|want .. sacked|sacking|resignation"
+parts:
+  outings:
+    - "leaves|left <club> 's? pre-season? tour|camp|training"
+    - "survives|survived|avoids|avoided|escapes|escaped the? sack|sacking|axe|dismissal"
+  option_years:
+    - "option of|for a|an|one? further|extra|additional|more|another <length>|year|season"
+    - "option to extend"

@@ -1,0 +1,86 @@
+"""Words of a deed for what is still to come, only spoken of, or no transfer at all."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+
+def told(language: str, text: str) -> list[str]:
+    return [f"{claim.kind} {claim.stage}" for claim in steps(text, "2025-07-10", language)]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("en", "Arsenal to announce signing of Tom Varley on Monday", "move"),
+        ("en", "Leeds to sack Tom Varley", "exit"),
+        ("it", "Milan, domani l'annuncio ufficiale di Marco Belloni", "move"),
+        ("es", "Pablo Cerdán firma mañana con el Betis", "move"),
+        ("de", "Schalke-Trainer Jonas Weidner vor Entlassung", "exit"),
+        ("fr", "Lucas Perrault signe demain à Rennes", "move"),
+        ("pt", "Tiago Valadão assina amanhã pelo Benfica", "move"),
+    ],
+)
+def test_what_is_to_come_is_close_and_not_done(language: str, text: str, kind: str) -> None:
+    assert told(language, text) in ([f"{kind} advanced"], [f"{kind} agreed"])
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("it", "Marco Belloni indicato come nuovo allenatore del Genoa", "move"),
+        ("es", "La afición del Getafe pide la destitución de Pablo Cerdán", "exit"),
+        ("de", "Schalke berät über Entlassung von Trainer Jonas Weidner", "exit"),
+        ("fr", "Lucas Perrault pressenti comme nouvel entraîneur de Nantes", "move"),
+        ("pt", "Torcida do Santos pede demissão de Tiago Valadão", "exit"),
+    ],
+)
+def test_what_is_tipped_or_demanded_is_talk(language: str, text: str, kind: str) -> None:
+    assert told(language, text) == [f"{kind} interest"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Leeds boss Tom Varley survives the sack"),
+        ("it", "Marco Belloni lascia il ritiro del Genoa"),
+        ("es", "Pablo Cerdán evita la destitución en el Getafe"),
+        ("de", "Jonas Weidner verlässt Trainingslager von Schalke 04"),
+        ("fr", "Lucas Perrault a quitté l'entraînement de Metz"),
+        ("pt", "Tiago Valadão abandona estágio do Braga"),
+    ],
+)
+def test_who_leaves_the_camp_or_is_spared_has_not_left(language: str, text: str) -> None:
+    assert told(language, text) == []
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("en", "Leeds sack Tom Varley with Leeds to announce successor soon", "exit"),
+        ("it", "Il Genoa ha esonerato Marco Belloni: domani l'annuncio del successore", "exit"),
+        ("es", "El Betis ficha a Pablo Cerdán y lo presenta mañana", "move"),
+        ("pt", "Torcida protesta e Tiago Valadão pede demissão do Santos", "exit"),
+    ],
+)
+def test_a_deed_beside_such_words_stays_done(language: str, text: str, kind: str) -> None:
+    assert told(language, text) == [f"{kind} done"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("en", "Tom Varley signs for Leeds until 2027 with the option of a further year.", "move"),
+        ("it", "Marco Belloni firma con il Torino fino al 2027 con opzione per un altro anno.", "move"),
+        ("es", "Pablo Cerdán firma con el Getafe hasta 2027 con opción de ampliar un año más.", "move"),
+        ("de", "Neuzugang Jonas Weidner unterschreibt bei Mainz bis 2027 mit Option auf Verlängerung.", "move"),
+        ("fr", "Lucas Perrault rejoint Nantes jusqu'en 2027, avec une année supplémentaire en option.", "move"),
+        ("pt", "Tiago Valadão assina pelo Braga até 2027 com mais um ano de opção.", "move"),
+        ("fr", "Lucas Perrault prolonge à Nantes jusqu'en 2027, avec une année en option.", "stay"),
+        ("it", "Belloni allunga con il Torino fino al 2027, con opzione per un altro anno. Ieri la firma.", "stay"),
+    ],
+)
+def test_the_option_of_a_further_year_makes_no_renewal(language: str, text: str, kind: str) -> None:
+    assert told(language, text) == [f"{kind} done"]
