@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -11,9 +11,10 @@ from mercato.model import AT_HAND, SETTLED, Claim, ClaimKind, Stage
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
-from mercato.rumours import conflicts, echoes
+from mercato.rumours import conflicts
 from mercato.rumours.closing import with_one_signing, with_rivals
 from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
+from mercato.rumours.copies import Copies, traced_with
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry, born_about
 from mercato.rumours.ids import merged_keys, rumour_id, with_aliases
@@ -26,11 +27,9 @@ from mercato.rumours.paths import (
     origin_nodes,
     origin_of,
     path_of,
-    traced,
     with_stand_in,
 )
 from mercato.rumours.posts import with_post
-from mercato.rumours.prints import Print
 from mercato.rumours.roles import reports_of
 from mercato.rumours.terms import (
     conditions_of,
@@ -42,9 +41,6 @@ from mercato.rumours.terms import (
     without_other_deals,
 )
 
-COPY_WITHIN = timedelta(days=21)
-"""Copies are made while a story is news; leaving out distant pairs keeps long files cheap."""
-_MANY_FRESH, _MANY_PAIRS = 5, 2_500  # for fewer, making an index takes longer than comparing all
 _SIGNING = timedelta(days=7)
 
 
@@ -76,52 +72,11 @@ class _Facts:
     """His club, where it goes without saying."""
 
 
-def copies_among(
-    entries: Iterable[Entry],
-    prints: Mapping[str, Print],
-    fresh: frozenset[str],
-    known: Mapping[tuple[str, str], float],
-) -> dict[tuple[str, str], float]:
-    """The pairs of documents of which one copies the other: known ones, and those with a document in `fresh`."""
-    claims: dict[str, list[Entry]] = {}
-    for entry in entries:
-        claims.setdefault(entry.source.id, []).append(entry)
-    documents = sorted(claims)
-    marks = {id_: echoes.claim_marks(e.claim for e in claims[id_]) for id_ in documents if id_ in prints}
-    found = {
-        pair: score for pair, score in known.items() if pair[0] in claims and pair[1] in claims and not fresh & {*pair}
-    }
-    for new, other in _to_compare(prints, marks, fresh):
-        one, another = claims[new][0], claims[other][0]
-        if abs(one.when.latest - another.when.latest) > COPY_WITHIN or one.source.key == another.source.key:
-            continue
-        likeness = echoes.compare(prints[new], prints[other], (marks[new], marks[other]))
-        if likeness.copied:
-            a, b = sorted((new, other))
-            found[a, b] = round(likeness.score, 4)
-    return dict(sorted(found.items()))
-
-
-def _to_compare(
-    prints: Mapping[str, Print], marks: Mapping[str, frozenset[str]], fresh: frozenset[str]
-) -> Iterator[tuple[str, str]]:
-    """The pairs with a document in `fresh`, each once; of many, only those that may be copies."""
-    ids, suspects = list(marks), None
-    if len(fresh) >= _MANY_FRESH and len(fresh) * len(ids) >= _MANY_PAIRS:
-        from mercato.rumours.suspects import Suspects  # most commands do without numpy
-
-        suspects = Suspects([prints[id_] for id_ in ids], list(marks.values()))
-    for place, new in enumerate(ids):
-        if new in fresh:
-            others = [ids[other] for other in suspects.of(place)] if suspects else ids
-            yield from ((new, other) for other in others if other not in fresh or other > new)
-
-
 def build_file(
     person: str,
     window: str,
     entries: Iterable[Entry],
-    copies: Mapping[tuple[str, str], float],
+    copies: Copies,
     earlier: Mapping[Pair, Earlier],
     names: Names,
 ) -> list[Rumour]:
@@ -180,7 +135,7 @@ def _is_signature(stay: Entry, arriving: Iterable[Entry]) -> bool:
     return stay.claim.stage is Stage.DONE and any(move.club == stay.club for move in near)
 
 
-def origins_of(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> conflicts.Origins:
+def origins_of(ordered: Sequence[Entry], copies: Copies, names: Names) -> conflicts.Origins:
     """On whose word each document of some entries speaks."""
     reports = {r.document_id: r for r in _traced(ordered, copies, names)}
     return {
@@ -189,9 +144,7 @@ def origins_of(ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float]
     }
 
 
-def _person_facts(
-    ordered: Sequence[Entry], copies: Mapping[tuple[str, str], float], buyer: _Club | None, names: Names
-) -> _Facts:
+def _person_facts(ordered: Sequence[Entry], copies: Copies, buyer: _Club | None, names: Names) -> _Facts:
     origins = origins_of(ordered, copies, names)
     contract, clash = conflicts.contract_conflict(conflicts.contract_values(ordered, origins))
     club = conflicts.club_conflict(conflicts.club_values(ordered, origins, names))
@@ -226,12 +179,12 @@ def _last_buyer(before: Sequence[Rumour], window: str) -> _Club | None:
     return (last.club, last.club_name) if is_sale else None
 
 
-def _traced(entries: Iterable[Entry], copies: Mapping[tuple[str, str], float], names: Names) -> list[Sourced]:
+def _traced(entries: Iterable[Entry], copies: Copies, names: Names) -> list[Sourced]:
     """A report for each document, with whom it rests on."""
     groups: dict[str, list[Entry]] = {}
     for entry in entries:
         groups.setdefault(entry.source.id, []).append(entry)
-    return traced(groups.values(), copies, names)
+    return traced_with(list(groups.values()), copies, names)
 
 
 def _rumour(
@@ -240,7 +193,7 @@ def _rumour(
     pair: Pair,
     entries: Sequence[Entry],
     everything: Sequence[Entry],
-    copies: Mapping[tuple[str, str], float],
+    copies: Copies,
     person_facts: _Facts,
     earlier: Earlier | None,
     names: Names,

@@ -18,6 +18,7 @@ _REACH = 300  # characters to either side of some words in which the ends of the
 _ASIDES = (ClaimKind.CONTRACT, ClaimKind.PRICE)  # they are among the facts of each report on their person
 _TEASER = 1_000  # characters; a shorter text may be only the beginning of what had been published
 _MENDED = 0.85  # so much of a sentence is left when a name in it is put right
+_COPIED = 3  # earlier texts, besides the first
 _FOLLOWED = timedelta(days=7)  # after a longer pause nobody can say when a page has grown
 _AT_ONCE = timedelta(days=2)  # what is put right later may have been put right by events
 
@@ -53,10 +54,18 @@ class Since:
     """`first_text` is the id of the earliest text of its article that said the same as a claim.
 
     `added` is between which instants the claim came into the article, where that was after the article's date.
+    `replaced` are the earlier texts of the article in which copies are looked for.
     """
 
     first_text: str | None = None
     added: TimeRange | None = None
+    replaced: tuple[DocumentHead, ...] = ()
+
+
+def replaced_by(texts: Texts) -> tuple[DocumentHead, ...]:
+    """Of the texts that the newest has replaced at its outlet the last few, and the first: a live blog has hundreds."""
+    heads = [head for head, _ in texts[1:] if head.outlet == texts[0][0].outlet]
+    return (*heads[:-1][:_COPIED], *heads[-1:])
 
 
 def all_dated(claims: Sequence[Claim], versions: Sequence[Version]) -> dict[str, Since]:

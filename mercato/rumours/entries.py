@@ -62,6 +62,11 @@ class Entry:
         return self.since.added if self.since else None
 
     @property
+    def replaced(self) -> tuple[DocumentHead, ...]:
+        """Earlier texts of its article, which others may have copied."""
+        return self.since.replaced if self.since else ()
+
+    @property
     def has_publisher(self) -> bool:
         """Whether anything tells who published it; a saved page may not."""
         return bool(self.source.address or self.source.outlet)

@@ -10,7 +10,8 @@ import msgspec
 from mercato.ledger.dialect import Database
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
-from mercato.rumours.build import build_file, copies_among
+from mercato.rumours.build import build_file
+from mercato.rumours.copies import copies_among, texts_of
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.finding import key_rows
 from mercato.rumours.hindsight import with_hindsight
@@ -107,9 +108,7 @@ class Filing:
             key: [placed_in(self.entries.get(number) or made_now[number], key[1]) for number in sorted(held)]
             for key, held in people.claims.items()
         }
-        documents = [{entry.source.id for entry in held} for held in files.values()]
-        compared = sorted(set().union(*(held for held in documents if len(held) > 1)))
-        prints = self._prints.keep(compared)
+        prints = self._prints.keep(sorted({id_ for held in files.values() for id_ in texts_of(held)}))
         made = _Made(gone=set(people.bodies))
         for key in sorted(files, key=lambda f: (f[0], order(f[1]))):
             self._build_one(key, files[key], prints, people, made)
@@ -143,6 +142,8 @@ class Filing:
         compared = _DOCUMENTS.decode(kept[0]) if kept else {}
         known = {(a, b): score for a, b, score in _COPIES.decode(kept[1])} if kept else {}
         new = frozenset(id_ for id_, numbers in documents.items() if compared.get(id_) != numbers)
+        # An old text that is read late leaves the claims of its article as they were.
+        new |= {entry.source.id for entry in entries if entry.replaced and entry.number in self.entries}
         copies = copies_among(entries, prints if len(documents) > 1 else {}, new, known)
         pairs = [(a, b, score) for (a, b), score in copies.items()]
         row = (_json(dict(sorted(documents.items()))), _json(pairs))

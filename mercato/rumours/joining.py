@@ -7,7 +7,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
-from mercato.rumours.build import Earlier, Pair, build_file, copies_among
+from mercato.rumours.build import Earlier, Pair, build_file
+from mercato.rumours.copies import copies_among, texts_of
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.hindsight import with_hindsight
 from mercato.rumours.names import Names
@@ -29,7 +30,7 @@ def join(rows: Iterable[ClaimRow], maker: EntryMaker, prints: Prints) -> list[Ru
     for person, window in sorted(files, key=lambda f: (f[0], order(f[1]))):
         held = files[person, window]
         documents = frozenset(e.source.id for e in held)
-        copies = copies_among(held, prints(sorted(documents)) if len(documents) > 1 else {}, documents, {})
+        copies = copies_among(held, prints(texts) if (texts := texts_of(held)) else {}, documents, {})
         before = by_person.setdefault(person, [])
         before += build_file(person, window, held, copies, earlier_of(before), maker.names)
     return [rumour for theirs in by_person.values() for rumour in with_hindsight(theirs)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from itertools import islice, product
@@ -16,7 +17,7 @@ from mercato.ledger.queries import Where, chosen_reading, latest_version, visibl
 from mercato.ledger.rows import HEAD_COLUMNS, document_head
 from mercato.model import Block, Claim
 from mercato.model.folding import fold
-from mercato.rumours.edits import Since, Texts, Version, all_dated, carried, is_dated_alike, with_times
+from mercato.rumours.edits import Since, Texts, Version, all_dated, carried, is_dated_alike, replaced_by, with_times
 
 T = TypeVar("T")
 State = tuple[object, ...]
@@ -113,9 +114,10 @@ def _dated(
     for head, held in edited.items():
         texts = history(database, head.key)
         heads = {one.id: one for one, _ in texts}
-        found = follow(texts[list(heads).index(head.id) :], [row.claim for row in held])
+        until_then = texts[list(heads).index(head.id) :]
+        found, replaced = follow(until_then, [row.claim for row in held]), replaced_by(until_then)
         for row in held:
-            since = found[row.claim.id]
+            since = replace(found[row.claim.id], replaced=replaced)
             yield ClaimRow(row.number, row.claim, with_times(head, heads.get(since.first_text or ""), since), since)
 
 

@@ -195,3 +195,38 @@ def test_an_earlier_text_that_is_read_anew_counts_as_read_now(desk: Desk) -> Non
     desk.ledger.append(next(desk.ledger.documents()).document, [], at("2025-07-01T10"), replace(READER, version="2"))
     desk.sees("07-01T13", "AS", None, BID)
     assert desk.rumour().changed_at == at("2025-07-01T11")
+
+
+TOLD = "Scouts have been to see him six times since the spring, and the coach has asked the board for one more forward."
+RETOLD = "Officials drove north on Tuesday and stayed for dinner, but came home late at night with nothing in writing."
+OWN = "Those close to the striker expect a long summer, as his club has no need of money and no wish to lose its best."
+
+
+@pytest.mark.parametrize(
+    ("other", "date", "text", "origins"),
+    [
+        (TOLD, "07-01T08:00Z", RETOLD, ["Marca"]),
+        (TOLD, "07-02T08:00Z", RETOLD, ["Marca"]),
+        (TOLD, "07-02T08:00Z", TOLD, ["Marca"]),
+        (OWN, "07-01T08:00Z", RETOLD, ["Marca", "Bild"]),
+    ],
+    ids=["rewritten", "and dated anew", "a new step in the old text", "no copy"],
+)
+def test_a_copy_is_no_origin_once_its_model_has_changed(
+    desk: Desk, other: str, date: str, text: str, origins: list[str]
+) -> None:
+    desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", BID, TOLD)
+    desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, other)
+    desk.sees("07-01T13:00", "Bild", "07-01T11:00Z", BID, other, "More soon.")
+    desk.sees("07-02T09:00", "Marca", date, OFF, text)
+    rumour = desk.rumour()
+    assert [node.name for node in rumour.independent_origins] == origins
+    assert rumour.lead.first == ("Marca",)
+    assert rumour.stage is Stage.REJECTED or other == OWN
+
+
+def test_who_rewrites_his_copy_is_not_its_model(desk: Desk) -> None:
+    desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", BID, TOLD)
+    desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD)
+    desk.sees("07-02T09:00", "Bild", "07-01T11:00Z", BID, OWN)
+    assert [node.name for node in desk.rumour().independent_origins] == ["Marca", "Bild"]
