@@ -31,7 +31,7 @@ class RumourStatus(StrEnum):
 
 _STATUS_MEANINGS = {
     RumourStatus.OPEN: "It can still happen in its window, and nobody has ended it.",
-    RumourStatus.OFF: "The latest word is a refusal, a withdrawal, a denial, a new contract, or another's appointment.",
+    RumourStatus.OFF: "The latest word is a refusal, a withdrawal, a denial, that he stays, or another's appointment.",
     RumourStatus.DONE: "It is reported or listed as completed, or later reports have the person at that club.",
     RumourStatus.ELSEWHERE: "The person is reported or listed to have moved to another club, or gone, by that window.",
     RumourStatus.WINDOW_CLOSED: "Its window closed without a report that it was completed.",
@@ -195,6 +195,7 @@ class Rumour:
     `loan_return`: a text tells it as a return from loan, and none as a purchase.
     `contract_borrowed`: its `contract` is of an earlier window, by a text that tells of this one too.
     `born_about` is the person's year of birth by the ages in this window's texts.
+    `called_off_by` is for an exit the id of a stay that is told since its last report, short of a signed contract.
     """
 
     id: str
@@ -246,6 +247,7 @@ class Rumour:
     contract_borrowed: bool = False
     born_about: str = ""
     promoted_at: datetime | None = None
+    called_off_by: str | None = None
 
     @property
     def home(self) -> str:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from mercato.model import SETTLED, ClaimKind, Deal, Stage
+from mercato.model import SETTLED, Certainty, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
@@ -21,6 +21,7 @@ _AT_ONCE = timedelta(days=3)
 """Nobody is bought twice in so short a time; weeks later he may have been sold on."""
 _LONGEST_LOAN = timedelta(days=760)  # two seasons
 _STILL_CALLED_THEIRS = timedelta(days=30)
+_DECIDED = (Stage.ADVANCED, Stage.AGREED)  # of a stay: less is a wish or talks, more is a new contract
 _NEW_CLUB = "new club"
 
 
@@ -93,6 +94,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
         elsewhere=closing[0].id if closing else None,
         was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
+        called_off_by=next((other.id for other in others if _keeps(other, rumour)), None),
     )
 
 
@@ -161,6 +163,18 @@ def _binds(done: Rumour, rumour: Rumour) -> bool:
     return (
         done.kind is ClaimKind.STAY and business_of(done).excludes(business_of(rumour)) and _is_overtaken(rumour, done)
     )
+
+
+def _keeps(stay: Rumour, rumour: Rumour) -> bool:
+    """Whether the latest word on an exit is that he stays. A named suitor may go on trying, so no move ends by it."""
+    if (stay.kind, rumour.kind, stay.club) != (ClaimKind.STAY, ClaimKind.EXIT, rumour.club):
+        return False
+    is_firm = stay.stage in _DECIDED and not (stay.conditions or stay.may_be_misread)
+    if not is_firm or rumour.stage in SETTLED or not business_of(stay).excludes(business_of(rumour)):
+        return False
+    since = (one for one in stay.reports if one.is_news and one.when.latest > rumour.last_news.when.latest)
+    words = [one for one in since if one.stage in _DECIDED and one.certainty in (Certainty.REPORTED, Certainty.FACT)]
+    return bool(words) and Signing(words[-1:]).overtakes(rumour.reports)
 
 
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:

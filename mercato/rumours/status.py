@@ -58,7 +58,7 @@ def status_of(rumour: Rumour, day: date) -> RumourStatus:
         # The deadline ends a move, but bears a stay out. It is not done: talk of a stay may be of a contract, and
         # a move may have gone unreported.
         return RumourStatus.NO_MOVE_KNOWN if rumour.kind is ClaimKind.STAY else RumourStatus.WINDOW_CLOSED
-    return RumourStatus.OFF if rumour.stage in ENDS else RumourStatus.OPEN
+    return RumourStatus.OFF if rumour.stage in ENDS or rumour.called_off_by else RumourStatus.OPEN
 
 
 def _out_by(when: TimeRange, moment: datetime) -> datetime:

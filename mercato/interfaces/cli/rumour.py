@@ -98,6 +98,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
         yield "a club has announced it"
     if found.renewed and not found.came_true:
         yield f"a new contract was signed after its last report: {found.renewed[:SHORT_ID]}"
+    if found.called_off_by and not found.came_true:
+        yield f"that he stays was told after its last report: {found.called_off_by[:SHORT_ID]}"
     if found.taken:
         yield f"another was appointed after its last report: {found.taken[:SHORT_ID]}"
     if found.outcome:

@@ -1,0 +1,48 @@
+"""Talk that is ended by the word on another rumour, though nothing is signed."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.model import Certainty, ClaimKind, Condition, Deal
+from mercato.register import Register
+from tests.rumours.made import move
+from tests.rumours.test_paths import ADA
+from tests.rumours.test_turns import bound, statuses, step, tell
+
+LEAVES = move(ADA, None, "Roma", kind=ClaimKind.EXIT)
+STAYS = bound(ClaimKind.STAY, "Roma", None, "advanced")
+
+
+@pytest.mark.parametrize(
+    ("leaves", "day", "stays", "status"),
+    [
+        (LEAVES, "10", STAYS, "off"),
+        (LEAVES, "10", bound(ClaimKind.STAY, "Roma", None, "agreed"), "off"),
+        (LEAVES, "10", bound(ClaimKind.STAY, "Roma", None, "talks"), "open"),
+        (LEAVES, "10", bound(ClaimKind.STAY, "Lyon", None, "advanced"), "open"),
+        (LEAVES, "10", STAYS | {"certainty": Certainty.SPECULATED}, "open"),
+        (LEAVES, "10", STAYS | {"condition": Condition("if they qualify")}, "open"),
+        (LEAVES, "05", STAYS, "open"),
+        (LEAVES | {"deal": Deal.LOAN}, "10", STAYS, "open"),
+        (move(ADA, None, "Roma", "agreed", kind=ClaimKind.EXIT), "10", STAYS, "open"),
+    ],
+)
+def test_a_decision_to_stay_ends_the_talk_of_an_exit(
+    ledger: Ledger, register: Register, leaves: dict[str, Any], day: str, stays: dict[str, Any], status: str
+) -> None:
+    tell(ledger, ("04", "AS", step("interest")), ("05", "Marca", leaves), (day, "Bild", stays))
+    found = statuses(ledger, register)
+    assert (found["exit Roma"], found["move Arsenal"]) == (status, "open")
+
+
+@pytest.mark.parametrize(("cites", "status"), [((), "open"), (("Marca",), "off")])
+def test_an_exit_that_is_told_anew_is_open_again(
+    ledger: Ledger, register: Register, cites: tuple[str, ...], status: str
+) -> None:
+    again = move(ADA, None, "Roma", kind=ClaimKind.EXIT, cites=cites)
+    tell(ledger, ("05", "Marca", LEAVES), ("10", "Bild", STAYS), ("12", "AS", again))
+    assert statuses(ledger, register)["exit Roma"] == status
