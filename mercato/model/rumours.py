@@ -195,7 +195,8 @@ class Rumour:
     `loan_return`: a text tells it as a return from loan, and none as a purchase.
     `contract_borrowed`: its `contract` is of an earlier window, by a text that tells of this one too.
     `born_about` is the person's year of birth by the ages in this window's texts.
-    `called_off_by` is for an exit the id of a stay that is told since its last report, short of a signed contract.
+    `called_off_by` is for an exit the id of a stay that is told since its last report, short of a signed contract;
+    for a move that of the other half of its swap, which has fallen through since.
     """
 
     id: str

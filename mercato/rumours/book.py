@@ -14,7 +14,7 @@ from mercato.errors import LedgerBusy, LedgerError, Misused, NotFound
 from mercato.ledger import ClaimFilter, Ledger, LedgerView
 from mercato.ledger.names import NameRole
 from mercato.ledger.search import ids_begun
-from mercato.model import ClaimKind, ClubRef, Deal
+from mercato.model import ClubRef
 from mercato.model.folding import fold
 from mercato.model.reports import Report
 from mercato.model.rumours import Rival, Rumour, RumourStatus
@@ -41,6 +41,7 @@ from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
 from mercato.rumours.status import Standing, standing, status_of
 from mercato.rumours.store import Due, RumourStore
+from mercato.rumours.swaps import other_halves, with_halves
 from mercato.rumours.verdicts import judged, verdicts
 
 _SHOWN = 5
@@ -153,12 +154,21 @@ class RumourBook:
             if is_candidate(rumour):
                 made = (one for window in around(rumour.window) for one in appointments(rumour.club, window))
                 rumour = with_appointments(rumour, made)
-            yield with_outcome(rumour, moves, self.names)
+            yield with_outcome(with_halves(rumour, other_halves(rumour, self._as_joined)), moves, self.names)
+
+    def _in_memory(self) -> list[Rumour] | None:
+        """All rumours, where those at hand have not come from the tables."""
+        return self._made if self._made is not None and (self.moment or not self._store.is_current) else None
+
+    def _as_joined(self, asked: RumourFilter) -> Iterator[Rumour]:
+        """Those that a filter lets through, without what has come of them."""
+        some = self._in_memory() or self._sieve.candidates(self._store, asked)
+        return (rumour for rumour in some if self._sieve.fits(rumour, asked))
 
     def _appointments(self, club: str, window: str) -> list[Rumour]:
-        """Those of a club in a window, from where the rumours at hand have come."""
-        if self._made is not None and (self.moment or not self._store.is_current):
-            return [r for r in self._made if r.club == club and r.window == window and r.is_appointment]
+        """Those of a club in a window."""
+        if made := self._in_memory():
+            return [r for r in made if r.club == club and r.window == window and r.is_appointment]
         return list(self._store.iterate(key=appointed_key_of(club, window)))
 
     def rumour(self, prefix: str) -> Rumour:
@@ -185,15 +195,7 @@ class RumourBook:
 
     def in_exchange(self, rumour: Rumour) -> list[tuple[Rumour, RumourStatus]]:
         """The other half of a swap with its status now: who would go the opposite way, by a report on both."""
-        if Deal.SWAP not in rumour.deals or rumour.kind is not ClaimKind.MOVE or not rumour.home:
-            return []
-        documents = {report.document_id for report in rumour.reports}
-        back = self.iterate(RumourFilter(to=rumour.from_names[0], from_=rumour.club_name, window=rumour.window))
-        return [
-            (one, status_of(one, self.now.date()))
-            for one in back
-            if one.person != rumour.person and any(r.document_id in documents for r in one.reports)
-        ]
+        return [(one, status_of(one, self.now.date())) for one in other_halves(rumour, self.iterate)]
 
     def changes(self, since: datetime, asked: RumourFilter | None = None) -> list[Change]:
         """The reports with news that became known since, latest first; of the rumours that a filter lets through."""

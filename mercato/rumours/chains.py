@@ -186,7 +186,7 @@ class _Graph:
         if rumour.elsewhere or rumour.stage in ENDS:
             return EventState.BROKEN, "went elsewhere" if rumour.elsewhere else f"{rumour.stage}"
         if rumour.called_off_by and not rumour.renewed:
-            return EventState.BROKEN, "is to stay"
+            return EventState.BROKEN, "is to stay" if rumour.kind is ClaimKind.EXIT else "the swap is off"
         if rumour.renewed or rumour.taken:
             return EventState.BROKEN, "has signed a new contract" if rumour.renewed else "another was appointed"
         stays = self._stay(rumour.person, rumour.club if rumour.kind is ClaimKind.EXIT else rumour.home)

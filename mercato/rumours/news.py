@@ -72,7 +72,7 @@ def facts_of(report: Sourced, also: Iterable[Claim], names: Names) -> frozenset[
 
 def _facts(claim: Claim, names: Names) -> Iterable[str]:
     if claim.deal:
-        yield _deal_fact(claim.deal)
+        yield deal_fact(claim.deal)
     if claim.post is Post.COACH:  # a caretaker's promotion brings no new stage
         yield f"for good, {claim.stage}"
     if claim.from_:
@@ -101,13 +101,14 @@ def from_fact(club: str) -> str:
     return f"from {club}"
 
 
-def _deal_fact(deal: Deal) -> str:
+def deal_fact(deal: Deal) -> str:
+    """The fact that a deal would have this form."""
     return f"deal {deal.value}"
 
 
 def _with_implied(facts: frozenset[str]) -> frozenset[str]:
     """Who has told of a loan with an option or an obligation has told of a loan."""
-    return facts if facts.isdisjoint(map(_deal_fact, LOANS)) else facts | {_deal_fact(Deal.LOAN)}
+    return facts if facts.isdisjoint(map(deal_fact, LOANS)) else facts | {deal_fact(Deal.LOAN)}
 
 
 def _sums(claim: Claim) -> set[Money]:

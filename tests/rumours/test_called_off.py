@@ -9,7 +9,7 @@ import pytest
 from mercato.ledger import Ledger
 from mercato.model import Certainty, ClaimKind, Condition, Deal
 from mercato.register import Register
-from tests.rumours.made import move
+from tests.rumours.made import book, move, say
 from tests.rumours.test_paths import ADA
 from tests.rumours.test_turns import bound, statuses, step, tell
 
@@ -46,3 +46,33 @@ def test_an_exit_that_is_told_anew_is_open_again(
     again = move(ADA, None, "Roma", kind=ClaimKind.EXIT, cites=cites)
     tell(ledger, ("05", "Marca", LEAVES), ("10", "Bild", STAYS), ("12", "AS", again))
     assert statuses(ledger, register)["exit Roma"] == status
+
+
+HERS, HIS = step("talks", deal=Deal.SWAP), move("Carl Holt", "Roma", "Arsenal", "talks", deal=Deal.SWAP)
+
+
+@pytest.mark.parametrize("moment", ["2099-07-30", None])
+@pytest.mark.parametrize(
+    ("beside", "day", "other", "status"),
+    [
+        ([], "02", HERS, "off"),
+        ([], "20", HERS, "open"),
+        ([], "02", step("interest"), "open"),
+        ([move("Ivo Marsh", "Roma", "Arsenal", deal=Deal.SWAP)], "02", HERS, "open"),
+    ],
+    ids=["a swap alone", "told again", "wanted for herself", "another may go instead"],
+)
+def test_a_swap_falls_through_as_a_whole(
+    ledger: Ledger,
+    register: Register,
+    beside: list[dict[str, Any]],
+    day: str,
+    other: dict[str, Any],
+    status: str,
+    moment: str | None,
+) -> None:
+    say(ledger, "2099-07-05", "AS", HERS, HIS, *beside)
+    say(ledger, f"2099-07-{day}", "Marca", other)
+    say(ledger, "2099-07-10", "Bild", move("Carl Holt", "Roma", "Arsenal", "withdrawn"))
+    held = book(ledger, register, moment)
+    assert [held.standing(one).status for one in held.rumours() if one.person_name == ADA] == [status]

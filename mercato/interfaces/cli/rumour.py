@@ -16,7 +16,7 @@ from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.cli.person import show_prices
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.windows import assumed_close
-from mercato.model import Stage
+from mercato.model import ClaimKind, Stage
 from mercato.model.counting import counted
 
 if TYPE_CHECKING:
@@ -99,7 +99,8 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
     if found.renewed and not found.came_true:
         yield f"a new contract was signed after its last report: {found.renewed[:SHORT_ID]}"
     if found.called_off_by and not found.came_true:
-        yield f"that he stays was told after its last report: {found.called_off_by[:SHORT_ID]}"
+        since = "that he stays was told" if found.kind is ClaimKind.EXIT else "the other half of the swap fell through"
+        yield f"{since} after its last report: {found.called_off_by[:SHORT_ID]}"
     if found.taken:
         yield f"another was appointed after its last report: {found.taken[:SHORT_ID]}"
     if found.outcome:
