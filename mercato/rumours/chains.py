@@ -17,7 +17,7 @@ from mercato.model.rumours import ConditionLink, Rumour
 from mercato.register.positions import may_replace
 from mercato.rumours.chain_parts import Chain, ChainEvent, ChainLink, EventState
 from mercato.rumours.closing import business_of
-from mercato.rumours.conditions import Awaited, awaited, stay_holds
+from mercato.rumours.conditions import Awaited, asks_for_a_sale, awaited, stay_holds
 from mercato.rumours.names import Names
 
 
@@ -61,7 +61,7 @@ class _Graph:
         cause, club, club_name = self.cause(said, person, rumour)
         if self._is_outlived(self.events[cause], rumour):
             self._freed.add(effect)
-        if club == rumour.club and rumour.kind is ClaimKind.MOVE and self._may_succeed(rumour, person):
+        if club == rumour.club and rumour.kind is ClaimKind.MOVE and self._may_succeed(rumour, person, said):
             need = self.need(rumour.club, club_name or rumour.club_name, person, rumour)
             self.link(cause, need, said.origin)
             self.link(need, effect, said.origin)
@@ -71,11 +71,11 @@ class _Graph:
             if rumour.kind is ClaimKind.MOVE:
                 self.link(effect, self.need(key, name, rumour.person, rumour))
 
-    def _may_succeed(self, rumour: Rumour, leaver: str) -> bool:
+    def _may_succeed(self, rumour: Rumour, leaver: str, said: ConditionLink) -> bool:
         """Whether a move may fill somebody's place. A striker who is sold for a goalkeeper only brings the money."""
         comes, goes = _position(rumour.position), self._position_of(leaver)
-        is_other_line = bool(comes and goes) and not rumour.post and not may_replace(comes, goes)
-        return not is_other_line and self.names.may_succeed(rumour.person, leaver)
+        is_for_the_money = not may_replace(comes, goes) if comes and goes else asks_for_a_sale(said)
+        return (bool(rumour.post) or not is_for_the_money) and self.names.may_succeed(rumour.person, leaver)
 
     def _position_of(self, person: str) -> str:
         known = self.of_person.get(person)

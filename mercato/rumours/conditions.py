@@ -7,7 +7,9 @@ from datetime import datetime
 from typing import NamedTuple
 
 from mercato.model import SETTLED, ClaimKind, Condition, Stage, rung
+from mercato.model.folding import fold
 from mercato.model.rumours import ConditionLink
+from mercato.rumours.names import words_in
 
 
 class Awaited(NamedTuple):
@@ -36,3 +38,8 @@ def awaited(
 def stay_holds(stage: Stage | None, since: datetime, away: Iterable[tuple[Stage | None, datetime]]) -> bool:
     """Whether a new contract rules out his leaving: it is agreed, and no step `away` since is a bid or more."""
     return stage in SETTLED and not any(rung(step) >= rung(Stage.BID) and at > since for step, at in away)
+
+
+def asks_for_a_sale(said: ConditionLink) -> bool:
+    """Whether its words are of a club that has to sell, not of a place that falls vacant."""
+    return not words_in("selling.txt").isdisjoint(fold(said.text).split())

@@ -265,7 +265,7 @@ def _bears(club: Club, forms: Iterable[str]) -> bool:
 def club_parts(key: str) -> tuple[tuple[str, ...], frozenset[str]]:
     """The words that name a club, and those that may be left out."""
     words = key.removeprefix(PLAIN).replace(".", "").split()
-    forms = frozenset(word for word in words if word in _words_in("club_forms.txt") or _NUMBER.fullmatch(word))
+    forms = frozenset(word for word in words if word in words_in("club_forms.txt") or _NUMBER.fullmatch(word))
     return tuple(word for word in words if word not in forms), forms
 
 
@@ -293,7 +293,7 @@ def is_own_site(club: ClubRef, outlet: str, register: Register) -> bool:
 def name_words(name: str) -> tuple[str, ...]:
     """A person's name as folded words, without particles and what is put behind it: "Donny van de Beek" has two."""
     words = [word for word in _NOT_WORD.split(fold(name)) if word]
-    kept = [word for word in words if word not in _words_in("particles.txt") and word not in NAME_SUFFIXES]
+    kept = [word for word in words if word not in words_in("particles.txt") and word not in NAME_SUFFIXES]
     return tuple(kept or words)
 
 
@@ -327,7 +327,8 @@ def word_rows(name: str) -> list[list[str]]:
 
 
 @cache
-def _words_in(name: str) -> frozenset[str]:
+def words_in(name: str) -> frozenset[str]:
+    """All words of such a table."""
     return frozenset(word for row in word_rows(name) for word in row)
 
 

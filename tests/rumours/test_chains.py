@@ -207,3 +207,22 @@ def test_a_stay_that_breaks_a_departure_breaks_the_sales_too(
     *_, sale, need = chain.events
     assert (sale.words, sale.state) == (f"{SECOND} from Roma to Lyon", state)
     assert need.state is (EventState.HANGS_ON_BROKEN if state is EventState.BROKEN else EventState.OPEN)
+
+
+@pytest.mark.parametrize(
+    ("words", "position", "needs_one"),
+    [
+        ("must sell Kane first", None, False),
+        ("doit d'abord vendre Kane", None, False),
+        ("must sell Kane first", "striker", True),
+        ("if Kane leaves", None, True),
+    ],
+)
+def test_who_must_be_sold_first_gets_no_successor_unless_positions_say_so(
+    ledger: Ledger, register: Register, words: str, position: str | None, needs_one: bool
+) -> None:
+    (striker,) = register.people_called("Harry Kane")
+    sold = Condition(words, None, ClaimKind.EXIT, PersonRef(striker.name, striker.id), from_=ClubRef("Lyon"))
+    facts = PersonFacts(position=position)
+    say(ledger, "2024-07-01", "Marca", move(SECOND, "Lyon", condition=sold, person_facts=facts))
+    assert bool(needs(ledger, register, "2024-07-15")) is needs_one
