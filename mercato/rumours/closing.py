@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from mercato.model import SETTLED, Certainty, ClaimKind, Deal, Stage
+from mercato.model import AT_HAND, SETTLED, Certainty, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
@@ -94,7 +94,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
         elsewhere=closing[0].id if closing else None,
         was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
-        called_off_by=next((other.id for other in others if _keeps(other, rumour)), None),
+        called_off_by=next((other.id for other in others if _keeps(other, rumour, others)), None),
     )
 
 
@@ -165,7 +165,7 @@ def _binds(done: Rumour, rumour: Rumour) -> bool:
     )
 
 
-def _keeps(stay: Rumour, rumour: Rumour) -> bool:
+def _keeps(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> bool:
     """Whether the latest word on an exit is that he stays. A named suitor may go on trying, so no move ends by it."""
     if (stay.kind, rumour.kind, stay.club) != (ClaimKind.STAY, ClaimKind.EXIT, rumour.club):
         return False
@@ -174,7 +174,9 @@ def _keeps(stay: Rumour, rumour: Rumour) -> bool:
         return False
     since = (one for one in stay.reports if one.is_news and one.when.latest > rumour.last_news.when.latest)
     words = [one for one in since if one.stage in _DECIDED and one.certainty in (Certainty.REPORTED, Certainty.FACT)]
-    return bool(words) and Signing(words[-1:]).overtakes(rumour.reports)
+    moves = (one for one in others if one.kind is ClaimKind.MOVE and one.stage in (Stage.BID, *AT_HAND))
+    told = [*rumour.reports, *(report for move in moves for report in move.reports if report.is_news)]
+    return bool(words) and Signing(words[-1:]).overtakes(told)
 
 
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:

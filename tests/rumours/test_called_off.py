@@ -76,3 +76,13 @@ def test_a_swap_falls_through_as_a_whole(
     say(ledger, "2099-07-10", "Bild", move("Carl Holt", "Roma", "Arsenal", "withdrawn"))
     held = book(ledger, register, moment)
     assert [held.standing(one).status for one in held.rumours() if one.person_name == ADA] == [status]
+
+
+@pytest.mark.parametrize(
+    ("day", "stage", "status"), [("20", "agreed", "open"), ("20", "interest", "off"), ("07", "bid", "off")]
+)
+def test_a_sale_that_is_under_way_since_outdates_the_decision_to_stay(
+    ledger: Ledger, register: Register, day: str, stage: str, status: str
+) -> None:
+    tell(ledger, ("05", "Marca", LEAVES), ("10", "Bild", STAYS), (day, "AS", step(stage)))
+    assert statuses(ledger, register)["exit Roma"] == status
