@@ -23,14 +23,16 @@ def with_directions(entries: Sequence[Entry], earlier: Iterable[Rumour], names: 
     """A person's entries. A move to his own club is turned round where others tell that deal; mere talk is left out.
 
     Who was on loan may well go back to his own club, or be bought by the one that he is at: nothing is changed. Nor is
-    a club's own word.
+    a club's own word, but for a denial.
     """
     moves = [entry for entry in entries if entry.claim.kind is ClaimKind.MOVE]
     joining = {club: [move for move in moves if move.club == club] for club in {entry.home for entry in entries}}
     homeward = [move for some in joining.values() if some and _is_his(some, entries) for move in some]
-    if not homeward or any(rumour.is_loan for rumour in earlier):
+    denials = [move for some in joining.values() if _deny_the_opposite(some, moves) for move in some]
+    if not (homeward or denials) or any(rumour.is_loan for rumour in earlier):
         return list(entries)
-    mended = {move.number: _mended(move, moves) for move in homeward if not sourced([move], names).is_clubs_word}
+    misread = (*denials, *(move for move in homeward if not sourced([move], names).is_clubs_word))
+    mended = {move.number: _mended(move, moves) for move in misread}
     return [one for entry in entries if (one := mended.get(entry.number, entry))]
 
 
@@ -49,6 +51,15 @@ def _is_his(joining: Sequence[Entry], entries: Sequence[Entry]) -> bool:
     if any(joining[-1].when.latest - entry.when.latest > _SAME_NEWS for entry in gone):
         return False
     return there[0].when.latest - joining[0].when.latest <= _SAME_NEWS
+
+
+def _deny_the_opposite(joining: Sequence[Entry], moves: Sequence[Entry]) -> bool:
+    """Whether a move is only ever denied, and was told the other way round before: a denial names no buyer."""
+    if not joining or any(one.claim.stage is not Stage.DENIED or one.home != joining[0].home for one in joining):
+        return False
+    opposite = [move for move in moves if (move.club, move.home) == (joining[0].home, joining[0].club)]
+    is_talk = all(move.claim.stage is not Stage.DONE for move in opposite)
+    return is_talk and any(move.when.latest <= joining[0].when.latest for move in opposite)
 
 
 def _mended(entry: Entry, moves: Sequence[Entry]) -> Entry | None:

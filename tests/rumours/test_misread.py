@@ -72,3 +72,20 @@ def test_what_no_text_surely_says_is_marked(
     assert ("may be misread" in news_line(rumour, rumour.reports[0])) is is_marked
     assert record(rumour, standing)["may_be_misread"] is is_marked
     assert not replace(rumour, outcome=RumourOutcome(True, "Leeds United", None, "a list")).may_be_misread
+
+
+@pytest.mark.parametrize(
+    ("first", "day", "seller", "joined"),
+    [
+        (SALE, "07-02", "Leeds United", True),
+        (SALE, "07-02", "Chelsea", False),
+        (SALE, "08-02", "Leeds United", False),
+        (move(HER, "Leeds United", "Genk", "done"), "07-02", "Leeds United", False),
+    ],
+    ids=["the same deal", "another club", "weeks later", "no way back"],
+)
+def test_a_denial_that_is_read_the_wrong_way_round_ends_the_deal_that_was_told(
+    ledger: Ledger, register: Register, first: dict[str, Any], day: str, seller: str, joined: bool
+) -> None:
+    found = told(ledger, register, ("07-01", first), (day, move(HER, "Genk", seller, "denied")))
+    assert found == ({"Leeds United": 2} if joined else {"Leeds United": 1, "Genk": 1})
