@@ -120,14 +120,18 @@ def _may_be_at(rumour: Rumour, club: str) -> bool:
 def _sought(
     book: RumourBook, name: str, ins: Iterable[Rumour], window: str | None, earliest: str | None
 ) -> Iterable[Sought]:
-    """Positions of those whom the club is linked with, and the needs that chains of conditions open."""
+    """Positions of those whom the club is linked with, and the needs that chains open and none of these is for."""
     found: dict[str, list[str]] = {}
+    listed: set[str | None] = set()
     for rumour in ins:
         if rumour.position and not rumour.loan_return and status_of(rumour, book.now.date()) is RumourStatus.OPEN:
             found.setdefault(rumour.position, []).append(rumour.person_name)
+            listed.add(rumour.id)
     key = book.club_key(name)
     for chain in book.chains(name, window=window, not_before=earliest):
+        named = {event.key for event in chain.events if event.rumour in listed}
         for event in chain.events:
-            if event.position and event.club == key and event.state is EventState.OPEN:
+            is_open = event.position and event.club == key and event.state is EventState.OPEN
+            if is_open and named.isdisjoint(chain.effects(event.key)):
                 found.setdefault(event.position, [])
     return [Sought(position, tuple(dict.fromkeys(people))) for position, people in sorted(found.items())]

@@ -6,7 +6,7 @@ import pytest
 
 from mercato.errors import NotFound
 from mercato.ledger import Ledger
-from mercato.model import PersonFacts
+from mercato.model import ClaimKind, ClubRef, Condition, PersonFacts, PersonRef
 from mercato.register import Register
 from mercato.rumours.club_view import Sought, club_view
 from mercato.rumours.verdicts import VerdictKind, record
@@ -64,3 +64,16 @@ def test_the_position_of_a_stranger_is_what_most_texts_say(ledger: Ledger, regis
         facts = PersonFacts(position=position)
         say(ledger, f"2024-07-0{day}", "Marca", move("Ada Novello", "Arsenal", person_facts=facts))
     assert club_view(book(ledger, register, "2024-07-05"), "Arsenal").sought == (Sought("winger", ("Ada Novello",)),)
+
+
+@pytest.mark.parametrize(
+    ("stage", "sought"), [("talks", Sought("forward", ("Ada Novello",))), ("withdrawn", Sought("striker", ()))]
+)
+def test_a_need_stands_without_names_only_where_nobody_is_wanted_for_it(
+    ledger: Ledger, register: Register, stage: str, sought: Sought
+) -> None:
+    (striker,) = register.people_called("Harry Kane")
+    goes = Condition("if he goes", None, ClaimKind.EXIT, PersonRef(striker.name, striker.id), from_=ClubRef("Arsenal"))
+    wanted = move("Ada Novello", "Arsenal", stage=stage, condition=goes, person_facts=PersonFacts(position="forward"))
+    say(ledger, "2024-07-01", "Marca", wanted)
+    assert club_view(book(ledger, register, "2024-07-05"), "Arsenal").sought == (sought,)
