@@ -28,7 +28,7 @@ def with_directions(entries: Sequence[Entry], earlier: Iterable[Rumour], names: 
     moves = [entry for entry in entries if entry.claim.kind is ClaimKind.MOVE]
     joining = {club: [move for move in moves if move.club == club] for club in {entry.home for entry in entries}}
     homeward = [move for some in joining.values() if some and _is_his(some, entries) for move in some]
-    denials = [move for some in joining.values() if _deny_the_opposite(some, moves) for move in some]
+    denials = [move for some in joining.values() if _deny_the_opposite(some, entries) for move in some]
     if not (homeward or denials) or any(rumour.is_loan for rumour in earlier):
         return list(entries)
     misread = (*denials, *(move for move in homeward if not sourced([move], names).is_clubs_word))
@@ -53,11 +53,14 @@ def _is_his(joining: Sequence[Entry], entries: Sequence[Entry]) -> bool:
     return there[0].when.latest - joining[0].when.latest <= _SAME_NEWS
 
 
-def _deny_the_opposite(joining: Sequence[Entry], moves: Sequence[Entry]) -> bool:
+def _deny_the_opposite(joining: Sequence[Entry], entries: Sequence[Entry]) -> bool:
     """Whether a move is only ever denied, and was told the other way round before: a denial names no buyer."""
     if not joining or any(one.claim.stage is not Stage.DENIED or one.home != joining[0].home for one in joining):
         return False
-    opposite = [move for move in moves if (move.club, move.home) == (joining[0].home, joining[0].club)]
+    buyer, seller = joining[0].club, joining[0].home
+    if len({e.source.id for e in entries if e.home == seller}) > len({e.source.id for e in entries if e.home == buyer}):
+        return False  # most have him where the denial has: the other text is the misread one
+    opposite = [e for e in entries if (e.claim.kind, e.club, e.home) == (ClaimKind.MOVE, seller, buyer)]
     is_talk = all(move.claim.stage is not Stage.DONE for move in opposite)
     return is_talk and any(move.when.latest <= joining[0].when.latest for move in opposite)
 

@@ -89,3 +89,9 @@ def test_a_denial_that_is_read_the_wrong_way_round_ends_the_deal_that_was_told(
 ) -> None:
     found = told(ledger, register, ("07-01", first), (day, move(HER, "Genk", seller, "denied")))
     assert found == ({"Leeds United": 2} if joined else {"Leeds United": 1, "Genk": 1})
+
+
+def test_a_denial_that_others_bear_out_is_not_turned_by_a_misread_text(ledger: Ledger, register: Register) -> None:
+    misread, denial = move(HER, "Genk", "Leeds United", "talks"), move(HER, "Leeds United", "Genk", "denied")
+    found = told(ledger, register, ("07-01", move(HER, "Lyon", "Genk")), ("07-02", misread), ("07-03", denial))
+    assert found == {"Lyon": 1, "Leeds United": 2}
