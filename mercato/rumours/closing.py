@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from mercato.model import AT_HAND, SETTLED, Certainty, ClaimKind, Deal, Stage
@@ -174,9 +174,16 @@ def _keeps(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> bool:
         return False
     since = (one for one in stay.reports if one.is_news and one.when.latest > rumour.last_news.when.latest)
     words = [one for one in since if one.stage in _DECIDED and one.certainty in (Certainty.REPORTED, Certainty.FACT)]
-    moves = (one for one in others if one.kind is ClaimKind.MOVE and one.stage in (Stage.BID, *AT_HAND))
+    moves = [one for one in others if one.kind is ClaimKind.MOVE and one.stage in (Stage.BID, *AT_HAND)]
+    if not words or _ends_by(words[-1], rumour.closes) or any(move.stage is Stage.AGREED for move in moves):
+        return False
     told = [*rumour.reports, *(report for move in moves for report in move.reports if report.is_news)]
-    return bool(words) and Signing(words[-1:]).overtakes(told)
+    return Signing(words[-1:]).overtakes(told)
+
+
+def _ends_by(stay: Report, deadline: date) -> bool:
+    """Whether he only stays until then: "to the end of the season" is what is said of one who leaves in the summer."""
+    return bool(stay.until_year) and f"{stay.until_year}-06" <= deadline.isoformat()
 
 
 def _is_overtaken(rumour: Rumour, done: Rumour) -> bool:

@@ -26,6 +26,8 @@ STAYS = bound(ClaimKind.STAY, "Roma", None, "advanced")
         (LEAVES, "10", bound(ClaimKind.STAY, "Lyon", None, "advanced"), "open"),
         (LEAVES, "10", STAYS | {"certainty": Certainty.SPECULATED}, "open"),
         (LEAVES, "10", STAYS | {"condition": Condition("if they qualify")}, "open"),
+        (LEAVES, "10", STAYS | {"until": "2024"}, "open"),
+        (LEAVES, "10", STAYS | {"until": "2025"}, "off"),
         (LEAVES, "05", STAYS, "open"),
         (LEAVES | {"deal": Deal.LOAN}, "10", STAYS, "open"),
         (move(ADA, None, "Roma", "agreed", kind=ClaimKind.EXIT), "10", STAYS, "open"),
@@ -79,7 +81,8 @@ def test_a_swap_falls_through_as_a_whole(
 
 
 @pytest.mark.parametrize(
-    ("day", "stage", "status"), [("20", "agreed", "open"), ("20", "interest", "off"), ("07", "bid", "off")]
+    ("day", "stage", "status"),
+    [("20", "agreed", "open"), ("07", "agreed", "open"), ("20", "interest", "off"), ("07", "bid", "off")],
 )
 def test_a_sale_that_is_under_way_since_outdates_the_decision_to_stay(
     ledger: Ledger, register: Register, day: str, stage: str, status: str
