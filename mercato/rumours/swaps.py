@@ -24,13 +24,13 @@ def other_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]
 def with_halves(rumour: Rumour, halves: Sequence[Rumour]) -> Rumour:
     """A move that was only ever told as a swap is off once all who were to go the other way are.
 
-    Who is also wanted for himself may still come for money, or for somebody else.
+    Who is also wanted for himself, or has money offered on top, may still come for money, or for somebody else.
     """
-    if not halves or rumour.stage in (*ENDS, Stage.DONE) or any(one.stage not in ENDS for one in halves):
+    have_failed = bool(halves) and all(one.stage in ENDS and not one.came_true for one in halves)
+    if not have_failed or rumour.stage in (*ENDS, Stage.DONE) or rumour.fees:
         return rumour
-    shared = {report.document_id for one in halves for report in one.reports}
     last = max(halves, key=lambda one: (one.turned_at, one.id))
     end = [report for report in last.reports if report.document_id == last.timeline[-1].document_id]
-    is_swap = all(one.document_id in shared or deal_fact(Deal.SWAP) in one.facts for one in rumour.reports)
+    is_swap = all(deal_fact(Deal.SWAP) in one.facts for one in rumour.reports)
     is_over = rumour.last_news.when.latest < last.turned_at and Signing(end).overtakes(rumour.reports)
     return replace(rumour, called_off_by=last.id) if is_swap and is_over and rumour.deals[0] is Deal.SWAP else rumour

@@ -89,3 +89,24 @@ def test_a_sale_that_is_under_way_since_outdates_the_decision_to_stay(
 ) -> None:
     tell(ledger, ("05", "Marca", LEAVES), ("10", "Bild", STAYS), (day, "AS", step(stage)))
     assert statuses(ledger, register)["exit Roma"] == status
+
+
+@pytest.mark.parametrize(
+    ("first", "beside"),
+    [(step("bid", 100, deal=Deal.SWAP), []), (HERS, [step("talks")])],
+    ids=["money and a player", "the talks go on without him"],
+)
+def test_a_purchase_outlives_the_refusal_of_who_was_thrown_in(
+    ledger: Ledger, register: Register, first: dict[str, Any], beside: list[dict[str, Any]]
+) -> None:
+    say(ledger, "2024-07-05", "AS", first, HIS)
+    say(ledger, "2024-07-10", "AS", move("Carl Holt", "Roma", "Arsenal", "rejected"), *beside)
+    assert statuses(ledger, register) == {"move Arsenal": "open", "move Roma": "off"}
+
+
+def test_a_half_that_has_come_true_after_all_calls_nothing_off(ledger: Ledger, register: Register) -> None:
+    say(ledger, "2024-07-05", "AS", HERS, HIS)
+    say(ledger, "2024-07-10", "AS", move("Carl Holt", "Roma", "Arsenal", "rejected"))
+    for outlet in ("AS", "Bild"):
+        say(ledger, "2025-01-10", outlet, move("Carl Holt", "Lyon", "Roma"))
+    assert not any(one.called_off_by for one in book(ledger, register).rumours())
