@@ -42,4 +42,5 @@ def stay_holds(stage: Stage | None, since: datetime, away: Iterable[tuple[Stage 
 
 def asks_for_a_sale(said: ConditionLink) -> bool:
     """Whether its words are of a club that has to sell, not of a place that falls vacant."""
-    return not words_in("selling.txt").isdisjoint(fold(said.text).split())
+    words = fold(said.text).split()
+    return not (words_in("selling.txt").isdisjoint(words) or words_in("having_to.txt").isdisjoint(words))

@@ -216,6 +216,7 @@ def test_a_stay_that_breaks_a_departure_breaks_the_sales_too(
         ("doit d'abord vendre Kane", None, False),
         ("must sell Kane first", "striker", True),
         ("if Kane leaves", None, True),
+        ("if they sell Kane", None, True),
     ],
 )
 def test_who_must_be_sold_first_gets_no_successor_unless_positions_say_so(
