@@ -22,10 +22,10 @@ _MANY_FRESH, _MANY_PAIRS = 5, 2_500  # for fewer, making an index takes longer t
 _FORMERLY = "formerly "
 
 
-def texts_of(entries: Iterable[Entry]) -> list[str]:
+def texts_of(entries: Sequence[Entry]) -> list[str]:
     """The ids of the texts whose prints `copies_among` needs for a file; none where it has one document."""
-    documents = {entry.source.id: entry for entry in entries}
-    replaced = (head.id for entry in documents.values() for head in entry.replaced)
+    documents = {entry.source.id for entry in entries}
+    replaced = (head.id for entry in entries for head in entry.replaced)
     return sorted({*documents, *replaced}) if len(documents) > 1 else []
 
 
@@ -34,7 +34,7 @@ def copies_among(entries: Iterable[Entry], prints: Mapping[str, Print], fresh: f
     claims: dict[str, list[Entry]] = {}
     for entry in entries:
         claims.setdefault(entry.source.id, []).append(entry)
-    old = {head.id: (head, held[0]) for held in claims.values() for head in held[0].replaced}
+    old = {head.id: (head, held[0]) for held in claims.values() for one in held for head in one.replaced}
     now = {id_: id_ for id_ in claims} | {id_: entry.source.id for id_, (_, entry) in old.items()}
     marks = {id_: echoes.claim_marks(e.claim for e in claims[now[id_]]) for id_ in sorted(now) if id_ in prints}
     settled = claims.keys() - fresh
@@ -44,7 +44,7 @@ def copies_among(entries: Iterable[Entry], prints: Mapping[str, Print], fresh: f
         one, another = claims[now[a]][0], claims[now[b]][0]
         if b in old or one.source.key == another.source.key:
             continue
-        if not (_may_have_copied(another, old[a][0]) if a in old else _is_near(another, one.when.latest)):
+        if not (_may_have_copied(another, old[a][0], one) if a in old else _is_near(another, one.when.latest)):
             continue
         likeness = echoes.compare(prints[new], prints[other], (marks[new], marks[other]))
         if likeness.copied:
@@ -57,10 +57,13 @@ def _is_near(entry: Entry, moment: datetime) -> bool:
     return abs(entry.when.latest - moment) <= COPY_WITHIN
 
 
-def _may_have_copied(entry: Entry, old: DocumentHead) -> bool:
+def _may_have_copied(entry: Entry, old: DocumentHead, model: Entry) -> bool:
     """Whether a replaced text was out before an entry's article, which may itself have been dated anew."""
     out, *own = ((published(head).latest, head.seen_at) for head in (old, entry.source, *entry.replaced))
-    return out < min(own) and _is_near(entry, out[0])
+    # An edit keeps its article's date, though it may have been made from the other.
+    is_edit = model.since is not None and old.id != model.since.oldest
+    is_older = out < min(own) and (not is_edit or old.seen_at < min(map(min, own)))
+    return is_older and _is_near(entry, out[0])
 
 
 def _to_compare(
@@ -85,10 +88,11 @@ def traced_with(documents: Sequence[Sequence[Entry]], copies: Copies, names: Nam
     """
     places = {entries[0].source.id: place for place, entries in enumerate(documents)}
     likeness = {pair: score for pair, score in copies.items() if not pair[0].startswith(_FORMERLY)}
+    told_before = {entry.source.id for entries in documents for entry in entries if entry.replaced}
     later: dict[str, int] = {}
     for (first, copy), score in copies.items():
         model = first.removeprefix(_FORMERLY)
-        if model != first and model in places and copy in places:
+        if model != first and model in told_before and copy in places:
             pair = min(model, copy), max(model, copy)
             if places[model] < places[copy]:
                 likeness.setdefault(pair, score)
@@ -100,6 +104,7 @@ def traced_with(documents: Sequence[Sequence[Entry]], copies: Copies, names: Nam
 
 
 def _crediting(report: Sourced, model: Sourced) -> Sourced:
-    if report.copy or report.cites or report.gathered or report.official or report.own in model.keys:
+    """Whom the model names by now, its old text need not have named: they may have spoken after the copy."""
+    if report.copy or report.cites or report.gathered or report.official or model.cites or report.own == model.own:
         return report
     return replace(report, keys=(*model.keys, report.own), names=(*model.names, report.own_name))

@@ -54,18 +54,20 @@ class Since:
     """`first_text` is the id of the earliest text of its article that said the same as a claim.
 
     `added` is between which instants the claim came into the article, where that was after the article's date.
-    `replaced` are the earlier texts of the article in which copies are looked for.
+    `replaced` are the earlier texts of the article that told its story too, in which copies are looked for.
+    `oldest` is the id of the text that was seen first, whenever it was read.
     """
 
     first_text: str | None = None
     added: TimeRange | None = None
     replaced: tuple[DocumentHead, ...] = ()
+    oldest: str | None = None
 
 
-def replaced_by(texts: Texts) -> tuple[DocumentHead, ...]:
+def replaced_by(texts: Texts) -> Texts:
     """Of the texts that the newest has replaced at its outlet the last few, and the first: a live blog has hundreds."""
-    heads = [head for head, _ in texts[1:] if head.outlet == texts[0][0].outlet]
-    return (*heads[:-1][:_COPIED], *heads[-1:])
+    own = [one for one in texts[1:] if one[0].outlet == texts[0][0].outlet]
+    return (*own[:-1][:_COPIED], *own[-1:])
 
 
 def all_dated(claims: Sequence[Claim], versions: Sequence[Version]) -> dict[str, Since]:

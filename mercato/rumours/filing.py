@@ -143,7 +143,7 @@ class Filing:
         known = {(a, b): score for a, b, score in _COPIES.decode(kept[1])} if kept else {}
         new = frozenset(id_ for id_, numbers in documents.items() if compared.get(id_) != numbers)
         # An old text that is read late leaves the claims of its article as they were.
-        new |= {entry.source.id for entry in entries if entry.replaced and entry.number in self.entries}
+        new |= {entry.source.id for entry in entries if entry.since and entry.number in self.entries}
         copies = copies_among(entries, prints if len(documents) > 1 else {}, new, known)
         pairs = [(a, b, score) for (a, b), score in copies.items()]
         row = (_json(dict(sorted(documents.items()))), _json(pairs))

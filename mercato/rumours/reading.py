@@ -55,7 +55,7 @@ class _Dates(msgspec.Struct):
 
 def claims_in_force(database: Database, moment: datetime | None = None) -> Iterator[ClaimRow]:
     """The claims of each article's last text in its chosen reading, at a moment."""
-    return _dated(database, _claims(database, moment, None), partial(_followed, database, moment))
+    return _dated(database, _claims(database, moment, None), partial(_followed, database, moment), moment)
 
 
 def claims_taken(database: Database, articles: Sequence[str]) -> Iterator[ClaimRow]:
@@ -102,7 +102,10 @@ def claims_dropped(database: Database, articles: Sequence[str]) -> Iterator[Clai
 
 
 def _dated(
-    database: Database, rows: Iterable[ClaimRow], follow: Callable[[Texts, Sequence[Claim]], dict[str, Since]]
+    database: Database,
+    rows: Iterable[ClaimRow],
+    follow: Callable[[Texts, Sequence[Claim]], dict[str, Since]],
+    moment: datetime | None = None,
 ) -> Iterator[ClaimRow]:
     """Those of an edited article with the times since which it has said them."""
     edited: dict[DocumentHead, list[ClaimRow]] = {}
@@ -115,9 +118,15 @@ def _dated(
         texts = history(database, head.key)
         heads = {one.id: one for one, _ in texts}
         until_then = texts[list(heads).index(head.id) :]
-        found, replaced = follow(until_then, [row.claim for row in held]), replaced_by(until_then)
+        claims = [row.claim for row in held]
+        found = follow(until_then, claims)
+        replaced = {
+            claim.id: tuple(version.head for version in versions if version.like(claim))
+            for his, versions in _by_person(database, moment, replaced_by(until_then), claims)
+            for claim in his
+        }
         for row in held:
-            since = replace(found[row.claim.id], replaced=replaced)
+            since = replace(found[row.claim.id], replaced=replaced[row.claim.id], oldest=texts[-1][0].id)
             yield ClaimRow(row.number, row.claim, with_times(head, heads.get(since.first_text or ""), since), since)
 
 

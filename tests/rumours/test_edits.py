@@ -15,7 +15,7 @@ from mercato.model.rumours import Rumour
 from mercato.register import Register
 from mercato.rumours import edits
 from mercato.sources import document_from_text
-from tests.rumours.made import READER, at, book, move
+from tests.rumours.made import READER, at, book, move, say
 
 BID, AGAIN, OFF = "Arsenal bid for Watkins.", "Arsenal are back with an offer.", "Villa refuse to sell Watkins."
 POSTS = "Nothing has happened yet. " * 50
@@ -229,4 +229,39 @@ def test_who_rewrites_his_copy_is_not_its_model(desk: Desk) -> None:
     desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", BID, TOLD)
     desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD)
     desk.sees("07-02T09:00", "Bild", "07-01T11:00Z", BID, OWN)
+    assert [node.name for node in desk.rumour().independent_origins] == ["Marca", "Bild"]
+
+
+@pytest.mark.parametrize("date", ["07-01T08:00Z", "07-02T08:00Z"])
+def test_who_is_copied_by_an_edit_stays_an_origin(desk: Desk, date: str) -> None:
+    desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", BID, OWN)
+    desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD)
+    desk.sees("07-01T14:00", "Marca", "07-01T08:00Z", BID, TOLD)
+    desk.sees("07-02T09:00", "Marca", date, BID, RETOLD)
+    assert [node.name for node in desk.rumour().independent_origins] == ["Marca", "Bild"]
+
+
+def test_a_story_that_a_copy_added_is_its_own(desk: Desk) -> None:
+    desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", TOLD, OWN)
+    desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", TOLD, OWN, BID)
+    desk.sees("07-02T09:00", "Marca", "07-02T08:00Z", BID, RETOLD)
+    assert desk.rumour().lead.first == ("Bild",)
+
+
+def test_a_copy_does_not_rest_on_whom_its_model_names_days_later(ledger: Ledger, register: Register) -> None:
+    bid, agreed = (move("Ollie Watkins", "Arsenal", stage=stage) for stage in ("bid", "agreed"))
+    say(ledger, "2025-07-01", "Marca", bid, text=TOLD + OWN, key="one page")
+    say(ledger, "2025-07-02", "Bild", bid, text=f"{TOLD}{OWN} More soon.")
+    say(ledger, "2025-07-05", "AS", agreed)
+    cited = move("Ollie Watkins", "Arsenal", stage="agreed", cites=("AS",))
+    say(ledger, "2025-07-06", "Marca", cited, text=RETOLD, key="one page")
+    (rumour,) = book(ledger, register).rumours()
+    assert "AS" not in rumour.lead.first
+
+
+def test_an_edit_that_is_read_before_the_first_text_is_still_an_edit(desk: Desk) -> None:
+    desk.sees("07-01T14:00", "Marca", "07-01T08:00Z", BID, TOLD)
+    desk.sees("07-01T09:00", "Marca", "07-01T08:00Z", BID, OWN)
+    desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD)
+    desk.sees("07-02T09:00", "Marca", "07-01T08:00Z", BID, RETOLD)
     assert [node.name for node in desk.rumour().independent_origins] == ["Marca", "Bild"]
