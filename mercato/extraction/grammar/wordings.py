@@ -157,6 +157,7 @@ MEANINGS = {
     "captains": Meaning("offices"),
     "associates": Meaning("landmarks"),
     "stand_ins": Meaning("landmarks"),
+    "successors": Meaning("landmarks"),
     "opponents": Meaning("landmarks"),
     "contests": Meaning("landmarks"),
     "not_but": Meaning("oppositions", Trait.HAPPENS),

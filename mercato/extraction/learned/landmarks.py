@@ -26,6 +26,7 @@ _BETWEEN = 2  # words between a step and who takes it: "sign a former"
 def settle_landmarks(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Takes the steps from those who are named for nothing else. In place."""
     _people(odds, [one for one in wordings if one.name in ("associates", "stand_ins")])
+    _succeeded(odds, [one for one in wordings if one.name == "successors"])
     races = {one.sentence for one in wordings if one.name == "contests"}
     _clubs(odds, [one for one in wordings if one.name == "opponents" and one.sentence not in races])
 
@@ -36,6 +37,18 @@ def _clubs(odds: Odds, wordings: Sequence[Wording]) -> None:
     for at, candidate in enumerate(odds.candidates.all):
         if candidate.club and candidate.club.key in idle:
             odds.claimed[at] = odds.home[at] = -math.inf
+
+
+def _succeeded(odds: Odds, wordings: Sequence[Wording]) -> None:
+    """In "Leeds sign X's replacement" X does not join Leeds; where these are all the names of a text."""
+    being = wordings[0].last(Being) if wordings else None
+    clubs, mentions = odds.clubs(being), odds.candidates.mentions
+    if being is None or odds.candidates.people != [being] or len(clubs) != 1:
+        return
+    ((move, club),) = clubs.items()
+    is_before = mentions[club.key][0].start < wordings[0].start
+    if is_before and all(meets(one.start, one.end, wordings) for one in mentions[being]):
+        odds.claimed[move] = -math.inf
 
 
 def _people(odds: Odds, wordings: Sequence[Wording]) -> None:

@@ -162,12 +162,14 @@ class Parts:
     def _absence(self, wording: Wording) -> None:
         """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit.
 
-        Nor is leaving the camp or being spared the sack one by itself.
+        Nor is leaving the camp, coming back from a holiday or being spared the sack any step by itself.
         """
         words, is_hurt = self._said[wording.name], self._said["ailments"] and not self._said["no_absences"]
         if (is_hurt or wording.name == "outings") and all(meets(*one.span, words) for one in self._trace.events):
-            for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
-                self._odds.claimed[leaving] = -math.inf
+            being = self._odds.subject(wording)
+            back = (at for at in self._odds.likely(being, _MOVE) if wording.name == "outings" and wording.named)
+            for wrong in (*self._odds.likely(being, _EXIT), *back):
+                self._odds.claimed[wrong] = -math.inf
 
     def _only_club(self, being: Being | None, wording: Wording) -> int | None:
         """The move to the one club of a brief text, if that stands beside the words and may be his own."""

@@ -3,6 +3,8 @@ lists:
   kin: ["fan", "bruder", "schwester", "sohn", "tochter", "cousin", "neffe", "enkel", "kumpel", "freund", "mitspieler", "ex-mitspieler", "teamkollege", "teamkollegen", "landsmann", "schützling", "entdecker"]
   which: ["kleiner", "kleinen", "jüngerer", "jüngeren"]
 landmarks:
+  successors:
+    - "nachfolger|ersatz von|für <person>"
   associates:
     - "<person> 's|-? [which]? [kin]"
     - "[kin] von <person>"

@@ -4,6 +4,8 @@ lists:
   which: ["former", "old", "younger", "little", "older", "elder", "teenage", "eldest", "youngest", "best", "close"]
   player: ["player", "striker", "forward", "winger", "midfielder", "defender", "keeper", "star", "talent", "teenager", "wonderkid"]
 landmarks:
+  successors:
+    - "<person> 's? replacement|successor|alternative"
   associates:
     - "<person> 's|' [which]? [kin]"
     - "[kin] of <person>"

@@ -9,12 +9,15 @@ lists:
     "expecting", "braced for", "say no to", "said no to"]
   offer: ["offer", "offers", "bid", "bids", "approach", "approaches", "enquiry", "enquiries", "inquiry", "inquiries"]
   extend: ["extend", "extends", "extended", "extending", "renew", "renews", "renewed", "prolong", "prolonged"]
+  arrange: ["confirm", "announce", "agree", "complete", "finalise", "seal", "sanction", "close in on", "edge closer to", "working on", "in talks over"]
   spell: ["spell", "deal", "stay", "move"]
   # What may stand before an offer. A gap there would let in "agree to raise their offer".
   such: ["a", "an", "the", "another", "any", "two", "three", "four", "several", "multiple", "first", "second", "third", "opening",
     "initial", "new", "fresh", "further", "improved", "late", "formal", "official", "written", "firm", "big", "huge", "record",
     "club-record", "big-money", "six-figure", "seven-figure", "loan", "transfer", "<money>", "<demonym>", "<competition>"]
 owners:
+  sales:
+    - "<club> [arrange] <money>? <person> 's? loan|permanent? exit|sale|departure"
   sellers:
     - "<club> [have]? [now]? [answer] [such]? [such]? [such]? [offer] for|about"
     - "<club> [have]? [now]? [answer] [such]? [such]? [such]? [offer] of|worth|from .. for|about"

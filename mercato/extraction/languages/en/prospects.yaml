@@ -11,6 +11,7 @@ qualifiers:
     - "fans|supporters demand|want .. sacked|sacking|resignation"
 parts:
   outings:
+    - "returns|returned to <club> for pre-season|preseason"
     - "leaves|left <club> 's? pre-season? tour|camp|training"
     - "survives|survived|avoids|avoided|escapes|escaped the? sack|sacking|axe|dismissal"
   option_years:

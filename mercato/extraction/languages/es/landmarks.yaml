@@ -4,6 +4,8 @@ lists:
   which: ["menor", "mayor", "pequeño", "íntimo"]
   player: ["jugador", "delantero", "extremo", "central", "portero", "talento", "joven"]
 landmarks:
+  successors:
+    - "sustituto|recambio|relevo|heredero|sucesor de <person>"
   associates:
     - "[kin] [which]? de <person>"
     - "<person> , el? [kin] [which]? de <person>"

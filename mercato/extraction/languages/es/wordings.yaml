@@ -224,6 +224,7 @@ parts:
   exit_off:
     - "se frustra|frustró|cae|cayó|ha_frustrado|ha_caído la salida de <person> del|de <club>"
   signed_on:
+    - "<person> firma|firmó su primer contrato profesional con <club>"
     - "<person> firma|firmó|ha_firmado por otra_temporada|otro_año|<length>_más con <club>"
   sporting:
     - "gol|tanto|doblete|triplete firmado por <person>"

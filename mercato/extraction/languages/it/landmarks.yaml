@@ -4,6 +4,8 @@ lists:
   which: ["minore", "maggiore", "di squadra", "di nazionale"]
   player: ["attaccante", "difensore", "centrocampista", "portiere", "bomber", "talento", "gioiello"]
 landmarks:
+  successors:
+    - "sostituto|erede|successore di <person>"
   associates:
     - "[kin] [which]? di <person>"
     - "<person> , il? [kin] [which]? di <person>"

@@ -12,6 +12,7 @@ qualifiers:
     - "<person> indicato|dato|accreditato come nuovo|prossimo"
 parts:
   outings:
+    - "rientra|torna .. dopo le vacanze|ferie"
     - "lascia|lasciato|abbandona|abbandonato il|l' ritiro|allenamento"
     - "evita|scampa|evitato l'|all' esonero"
   option_years:

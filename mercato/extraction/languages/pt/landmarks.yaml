@@ -4,6 +4,8 @@ lists:
   which: ["mais novo", "mais velho", "caçula"]
   player: ["jogador", "atacante", "avançado", "meia", "médio", "volante", "zagueiro", "lateral", "goleiro", "jovem"]
 landmarks:
+  successors:
+    - "substituto|sucessor de <person>"
   associates:
     - "[kin] [which]? de <person>"
     - "<person> , o? [kin] [which]? de <person>"

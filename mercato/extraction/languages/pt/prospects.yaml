@@ -10,6 +10,7 @@ qualifiers:
     - "torcida|torcedores|adeptos do_<club>|da_<club>? pede|pedem|exige|exigem a? demissão|saída"
 parts:
   outings:
+    - "regressa|retorna|volta .. após as? férias"
     - "abandona|abandonou|deixa|deixou o|a? estágio|treino|concentração"
     - "escapa|escapou da|à demissão"
   option_years:

@@ -215,6 +215,7 @@ parts:
     - "<club> rejeitou|rejeita|recusou|recusa|negou o? pedido de saída|rescisão"
     - "<club> rejeitou|rejeita|recusou|recusa|negou o? pedido de <person> para sair|ser_negociado .|,"
   signed_on:
+    - "<person> assina|assinou o? primeiro contrato profissional com <club>"
     - "assina|assinou por mais <length>|uma_temporada|uma_época|um_ano com|pelo|pela <club>"
   sporting:
     - "golo|gol|bis assinado por <person>"
