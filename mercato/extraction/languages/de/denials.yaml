@@ -16,6 +16,7 @@ qualifiers:
     - "trotz .. dementi|dementis"
   end_denied:
     - "<club> gibt|geben noch? nicht auf .|:|und"
+    - "<club> gibt|geben bei|im_poker_um|im_werben_um|im_rennen_um|im_kampf_um|die_hoffnung_auf? .. <person> noch|weiter|weiterhin|noch_lange? nicht auf .|:|und"
     - "schließt|schließen .. vorstoß|verpflichtung|transfer|wechsel [namen] nicht aus"
     - "[dementiert] [ein]? abbruch|scheitern|platzen|rückzug"
     - "noch_nicht|keineswegs|keinesfalls gescheitert|geplatzt|aufgegeben|vom_tisch"

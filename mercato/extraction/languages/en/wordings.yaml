@@ -43,6 +43,7 @@ qualifiers:
   unsettled:
     - "[not] yet signed|accepted|agreed|closed|completed|finalised"
     - "[is_not] yet done [stop]"
+    - "[has_not] signed [who] yet ."
     - "yet to accept|sign|agree"
     - "yet to put pen to paper"
     - "still [not] signed"

@@ -18,6 +18,7 @@ qualifiers:
   end_denied:
     - "[dément] avoir refusé|rejeté|décliné [le] offre|proposition de|du|d' <club> .|,"
     - "dit|dirait pas non"
+    - "transfert|dossier|prêt .. à_<club>? n' est pas annulé|abandonné|enterré ."
     - "[dément] [le] rupture|échec|abandon"
     - "[dément] avoir renoncé|abandonné|rompu .. <person> .|,|et"
     - "[dément] que [le] transfert|dossier|[étape] [de_qui]? ait|aient|soit|soient capoté|échoué|annulé|rompues"
