@@ -50,7 +50,7 @@ def test_a_wording_is_found_and_heeded(case: dict[str, str]) -> None:
 )
 def test_what_is_not_said_to_be_so_now_tells_nothing(plain: str, otherwise: str) -> None:
     assert entries(plain)
-    assert not entries(otherwise)
+    assert entries(otherwise) <= {"back_then"}
 
 
 def test_a_headline_ends_as_a_sentence_does() -> None:
@@ -119,7 +119,7 @@ def test_a_contract_that_ends_in_a_year_has_that_year(language: str, text: str) 
 
 @pytest.mark.parametrize("language", languages())
 def test_the_shipped_tables_load(language: str) -> None:
-    assert len(wordings.load_wordings(language)) == (0 if language == "nl" else 11)
+    assert len(wordings.load_wordings(language)) == (0 if language == "nl" else 12)
 
 
 @pytest.fixture

@@ -76,6 +76,7 @@ _FILES = (
     "credits",
     "renewals",
     "prospects",
+    "setbacks",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -84,6 +85,7 @@ _TURN = Trait.HAPPENS | Trait.OVERTAKES
 _AHEAD = Trait.AFFIRMS | Trait.CAVEAT
 _FORETOLD = Trait.AFFIRMS | Trait.HAPPENS | Trait.OPENS
 _EVE = Meaning("eves", Trait.HAPPENS | Trait.AFFIRMS)
+_ALIVE = Meaning("setbacks", Trait.HAPPENS | Trait.AFFIRMS)
 
 MEANINGS = {
     "unsettled": _qualifying(_DEALS, _OVER, _OPEN, Trait.CAVEAT),
@@ -174,6 +176,16 @@ MEANINGS = {
     "farewells": _EVE,
     "earlier": Meaning("renewals"),
     "running_ends": Meaning("renewals"),
+    "afters": Meaning("setbacks"),
+    "back_then": Meaning("setbacks"),
+    "side_ends": Meaning("setbacks", Trait.AFFIRMS),
+    "higher_denied": Meaning("setbacks", Trait.AFFIRMS),
+    "in_vain": Meaning("setbacks"),
+    "aims": Meaning("setbacks", Trait.AFFIRMS),
+    "resumed": _ALIVE,
+    "sealed": _ALIVE,
+    "interest_admitted": _ALIVE,
+    "talks_admitted": _ALIVE,
     "stories": Meaning("credits"),
     "citations": Meaning("credits"),
     "refuting": Meaning("credits", Trait.AFFIRMS),

@@ -15,6 +15,7 @@ from mercato.extraction.learned.oppositions import settle_oppositions
 from mercato.extraction.learned.owners import settle_owners
 from mercato.extraction.learned.renewals import settle_renewals
 from mercato.extraction.learned.respective import align_parallels
+from mercato.extraction.learned.setbacks import settle_setbacks
 from mercato.extraction.learned.signings import settle_signing
 from mercato.extraction.learned.tags import settle_tags
 from mercato.extraction.learned.wordings import Wording
@@ -26,6 +27,7 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
         settle(odds, wordings)
     settle_tags(odds)
     settle_doubles(odds)
+    settle_setbacks(odds, wordings)
     settle_signing(odds)
     align_conjuncts(odds)
     align_parallels(odds)
