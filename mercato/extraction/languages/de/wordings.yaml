@@ -208,7 +208,6 @@ parts:
     - "verweigert|verweigerte|verwehrt|verwehrte <club> <person> die freigabe .|,"
     - "<club> lehnt|lehnte den? wechselwunsch|transferwunsch von <person> ab"
   signed_on:
-    - "<person> unterschreibt|erhält seinen? ersten profivertrag [bei] <club>"
     - "unterschreibt|unterschrieb für ein_weiteres_jahr|eine_weitere_saison [bei] <club>"
     - "für ein_weiteres_jahr|eine_weitere_saison [bei] <club> unterschrieben"
   academies:
