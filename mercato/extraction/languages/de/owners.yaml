@@ -39,6 +39,7 @@ owners:
     - "bleibt aber|jedoch .. [leihweise] bei|beim|in? <club>?"
     - "leiht ihn|sie .. wieder aus ."
     - "[leihweise] weiter für"
+    - "aber|jedoch noch? .. [leihweise] bei|beim <club> bleibt"
   loans_on:
     - "und verleiht|parkt ihn|sie .. [an] <club>"
     - "und direkt|sofort|umgehend|zunächst|gleich [an] <club> verleihen|verliehen|weiterverliehen"

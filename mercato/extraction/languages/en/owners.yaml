@@ -54,6 +54,8 @@ owners:
     - "but .. stay|remain|stays|remains at|with <club> on loan"
     - "season back on loan at_<club>|with_<club>?"
     - "who|but .. stay|remain|stays|remains with|at the .. on loan"
+    - "and he|she will stay|remain at|with <club> on loan"
+    - "and he|she will stay|remain on loan at|with <club>"
   loans_on:
     - "and|before|then immediately? loan|loaned|loaning|lend him|her straight? out? to <club>"
     - "and|before|then immediately? send|sent|sending him|her straight? out? on loan to <club>"
