@@ -11,7 +11,7 @@ import numpy as np
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.wordings import Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.layers import STAGES, Scores
+from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.votes import sureness, voice_in
 from mercato.extraction.learned.wordings import Wording, meets
@@ -40,7 +40,7 @@ class Odds:
         voice, scored = voice_in(candidates.trace), zip(scores.claimed.tolist(), candidates.all, strict=True)
         self.claimed: list[float] = [score + voice * sureness(candidate) for score, candidate in scored]
         self.home: list[float] = scores.home.tolist()
-        self._stages = scores.stages
+        self._stages, self._deals = scores.stages, scores.deals
         self.ruled_out: dict[int, Collection[Stage]] = {}
         self.deals_ruled_out: dict[int, Collection[Deal | None]] = {}
         self.staged_as: dict[int, int] = {}
@@ -72,6 +72,10 @@ class Odds:
     def stage(self, at: int) -> Stage:
         """The one that the networks find likeliest for a candidate."""
         return STAGES[int(self._stages[at].argmax())]
+
+    def deal(self, at: int) -> Deal:
+        """The form that they find likeliest, if it is to have any."""
+        return max(Deal, key=lambda one: self._deals[self.dealt_as.get(at, at)][DEALS.index(one)])
 
     def clubs(self, being: Being | None) -> dict[int, ClubName]:
         """Those that somebody may join or leave, by their candidates. A country that bids is no team."""

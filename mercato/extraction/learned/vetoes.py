@@ -12,6 +12,7 @@ from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.expiries import only_tells_when
+from mercato.extraction.learned.forms import sums_of_the_replaced, tells_no_fee
 from mercato.extraction.learned.free_loans import free_loan
 from mercato.extraction.learned.no_sources import is_seat
 from mercato.extraction.learned.respective import of_the_others
@@ -44,7 +45,7 @@ class Vetoes:
         idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
         self._in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
         self._free_loan = free_loan(trace, wordings)
-        self.no_fees = {m for one in wordings if one.name == "no_fees" for m in one.named if isinstance(m.value, Money)}
+        self.no_fees = {m for one in wordings if tells_no_fee(one) for m in one.named if isinstance(m.value, Money)}
         self.tells_of_sale = any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks)
         for sentence in trace.sentences:
             for draft in sentence.drafts:
@@ -276,8 +277,8 @@ class Vetoes:
         return known and club is not None and club.is_national
 
     def dealt_to_others(self, being: Being) -> Collection[Mention]:
-        """The clubs and sums that others have "respectively"."""
-        return self._of_the_others.get(being, ())
+        """The clubs and sums that others have "respectively", and the fees of those whom he replaces."""
+        return [*self._of_the_others.get(being, ()), *sums_of_the_replaced(being, self._candidates.wordings)]
 
     def only_values(self, source: Mention, own: Mention | None) -> bool:
         """Whether a database is cited for a sum that is not the claim's `own`: "who is worth 25m by Transfermarkt"."""

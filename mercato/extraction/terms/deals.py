@@ -38,4 +38,6 @@ def deals_in_idioms(sentences: list[list[Mark]], idioms: list[Offsets]) -> set[D
     deals = [mark for marks in sentences for mark in marks if mark.entry.category == "deal"]
     meant = {mark.entry.name for mark in deals if places.isdisjoint(range(mark.start, mark.end))}
     names = {mark.entry.name for mark in deals} - meant
+    if "not_sure" in names:  # the longer phrase hides the words for each of its forms: "Leihe oder Kauf"
+        names |= {Deal.LOAN, Deal.PERMANENT} - meant
     return {deal for deal in Deal if deal in names}
