@@ -25,3 +25,8 @@ from tests.extraction.reading import steps
 )
 def test_what_a_loan_costs_does_not_make_it_a_transfer(language: str, text: str, deal: str) -> None:
     assert [claim.deal for claim in steps(text, "2025-07-10", language)] == [deal]
+
+
+def test_another_players_free_transfer_stays_one() -> None:
+    text = "Raúl Quintanar llega cedido al Getafe sin coste. El Betis ficha a Pablo Cerdán, que llega libre."
+    assert [claim.deal for claim in steps(text, "2025-07-10", "es")] == ["loan", "free"]

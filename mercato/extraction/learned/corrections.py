@@ -9,6 +9,7 @@ from mercato.extraction.learned.doubles import settle_doubles
 from mercato.extraction.learned.ellipses import fill_ellipses
 from mercato.extraction.learned.eves import settle_eves
 from mercato.extraction.learned.forms import settle_forms
+from mercato.extraction.learned.free_loans import settle_free_loans
 from mercato.extraction.learned.landmarks import settle_landmarks
 from mercato.extraction.learned.odds import Odds
 from mercato.extraction.learned.offices import settle_offices
@@ -34,4 +35,5 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     align_parallels(odds)
     fill_ellipses(odds, wordings)
     settle_renewals(odds, wordings)
+    settle_free_loans(odds, wordings)
     settle_forms(odds, wordings)

@@ -4,22 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from mercato.extraction.learned.trace import Reading, Trace
+from mercato.extraction.learned.odds import NO_LOANS, Odds
+from mercato.extraction.learned.trace import Reading
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.phrases.nodes import NodeKind
 from mercato.extraction.terms.deals import told_deals
-from mercato.model import LOANS, Deal
+from mercato.model import ClaimKind, Deal
 
 
-def free_loan(trace: Trace, wordings: Sequence[Wording]) -> Deal | None:
-    """The form of loan that a text tells, where its only words for a lasting move say what a loan costs."""
-    loans = [one for one in wordings if one.name == "free_loans" and _is_whole(one, trace.sentences[one.sentence])]
-    marks = [mark for sentence in trace.sentences for mark in told_deals(sentence.marks)] if loans else []
-    for_good = (mark for mark in marks if mark.entry.name in (Deal.FREE, Deal.PERMANENT))
-    if not loans or not all(meets(mark.start, mark.end, loans) for mark in for_good):
-        return None
-    purchases = {Deal(mark.entry.name) for mark in marks if mark.entry.name in LOANS} - {Deal.LOAN}
-    return purchases.pop() if len(purchases) == 1 else Deal.LOAN
+def settle_free_loans(odds: Odds, wordings: Sequence[Wording]) -> None:
+    """Leaves the forms of a loan to a move whose only words for a lasting one say what a loan costs. In place."""
+    sentences = odds.trace.sentences
+    loans = [one for one in wordings if one.name == "free_loans" and _is_whole(one, sentences[one.sentence])]
+    for being in filter(None, {odds.subject(one) for one in loans}):
+        his = {mention.sentence for mention in odds.candidates.mentions[being]}
+        marks = (mark for number in his for mark in told_deals(sentences[number].marks))
+        for_good = (mark for mark in marks if mark.entry.name in (Deal.FREE, Deal.PERMANENT))
+        moves = odds.likely(being, ClaimKind.MOVE)
+        if len(moves) == 1 and all(meets(mark.start, mark.end, loans) for mark in for_good):
+            odds.deals_ruled_out.setdefault(moves[0], NO_LOANS)
 
 
 def _is_whole(words: Wording, sentence: Reading) -> bool:

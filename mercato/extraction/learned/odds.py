@@ -17,7 +17,7 @@ from mercato.extraction.learned.votes import sureness, voice_in
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ENDS, LADDER, STEP_KINDS, ClaimKind, Deal, Stage
+from mercato.model import ENDS, LADDER, LOANS, STEP_KINDS, ClaimKind, Deal, Stage
 
 SURE = 2.0
 """Log-odds of what the words say outright."""
@@ -29,6 +29,8 @@ COURTING = frozenset({"acquire", "pursue", "interest", "bid", "link", "radar"})
 """The frames of a club that is after somebody."""
 BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 """The stages to rule out where words tell a wish and no more."""
+NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
+"""The deals to rule out where words tell a loan."""
 _BRIEF = 2  # sentences
 
 

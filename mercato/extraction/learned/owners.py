@@ -12,7 +12,7 @@ from collections.abc import Sequence
 
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.items import ItemKind
-from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, LIKELY, SURE, TOLD, Odds
+from mercato.extraction.learned.odds import BEYOND_INTEREST, COURTING, LIKELY, NO_LOANS, SURE, TOLD, Odds
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
@@ -25,7 +25,6 @@ _NEXT = len(" their ")  # characters
 _RUBRIC = re.compile(r"(?:\w+ [-–/|] )?")  # what may stand before the club: "Mercato - "
 _COLON = re.compile(r"\s?:")
 _COMMA = re.compile(r", ([a-z]{1,3}(?:['’]|(?= )))")
-_NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 
 
 def settle_owners(odds: Odds, wordings: Sequence[Wording]) -> None:
@@ -180,7 +179,7 @@ def _longer_loan(odds: Odds, wording: Wording) -> None:
         odds.staged_as[borrower] = stays[0]
     for wrong in (owner, *stays):
         odds.hand_over(wrong, borrower)
-    odds.home[owner], odds.deals_ruled_out[borrower] = math.inf, _NO_LOANS
+    odds.home[owner], odds.deals_ruled_out[borrower] = math.inf, NO_LOANS
 
 
 def _is_bought_instead(odds: Odds, being: Being, loan: Wording) -> bool:
@@ -232,7 +231,7 @@ def _lend(odds: Odds, being: Being, borrower: int, wording: Wording) -> bool:
     if odds.claimed[borrower] < TOLD:
         odds.claimed[borrower], odds.staged_as[borrower] = min(odds.claimed[buyer], SURE), buyer
     odds.lent_by[borrower] = clubs[buyer]
-    odds.deals_ruled_out |= {buyer: {*LOANS, Deal.SWAP}, borrower: _NO_LOANS}
+    odds.deals_ruled_out |= {buyer: {*LOANS, Deal.SWAP}, borrower: NO_LOANS}
     for stay in () if odds.may_stay(being) else odds.likely(being, _STAY):
         odds.claimed[stay] = -math.inf
     return True

@@ -13,7 +13,6 @@ from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.expiries import only_tells_when
 from mercato.extraction.learned.forms import sums_of_the_replaced, tells_no_fee
-from mercato.extraction.learned.free_loans import free_loan
 from mercato.extraction.learned.no_sources import is_seat
 from mercato.extraction.learned.respective import of_the_others
 from mercato.extraction.learned.trace import Mention, Trace
@@ -44,7 +43,6 @@ class Vetoes:
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
         idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
         self._in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
-        self._free_loan = free_loan(trace, wordings)
         self.no_fees = {m for one in wordings if tells_no_fee(one) for m in one.named if isinstance(m.value, Money)}
         self.tells_of_sale = any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks)
         for sentence in trace.sentences:
@@ -128,8 +126,6 @@ class Vetoes:
 
     def as_worded(self, deal: Deal | None) -> Deal | None:
         """No deal by idioms alone, no loan by a time alone; a loan with an "option to extend" is still a loan."""
-        if deal is Deal.FREE and self._free_loan:
-            return self._free_loan
         if deal is Deal.LOAN and self._only_tells_when:
             return None
         if deal not in self._in_idioms:
