@@ -66,6 +66,11 @@ def test_a_year_may_have_two_digits(language: str, text: str, until: str) -> Non
         ("it", "Il Pisa chiede 25/26 milioni.", []),
         ("it", "La punta, nata nel '97, segna al 28'.", []),
         ("es", "Una oferta en junio de 25 millones por el '21'.", ["XXXX-06"]),
+        ("it", "Belloni, esploso nel '24, è della Roma.", []),
+        ("fr", "Publié le 10/07/25 à 14h30", []),
+        ("pt", "Marcou 12 golos em 24/25 e assinou.", []),
+        ("en", "He completed 29/30 passes.", []),
+        ("es", "Hizo una oferta en junio de 25, pero piden más.", ["XXXX-06"]),
         ("en", "They meet on 24/25 June.", ["XXXX-06-25"]),
     ],
 )

@@ -16,6 +16,8 @@ from mercato.extraction.grammar.word_lists import name_words
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d|[23]\d(?![./]\d))\b")
 _SHORT_SEASON = re.compile(r"(?<![/-])([23]\d)/([23]\d)\b(?![./-]\d)")
 _SHORT_YEAR = r"[23]\d(?![\w'’%]|[.,]\d)"  # others are mostly years of birth or minutes of play
+_QUOTED_YEAR = re.compile(rf"(?<=\s['’]){_SHORT_YEAR}")
+_END_REACH = 32  # characters from words for an end to its date: "bis zum Ende der Saison 26/27"
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
 _CURRENCY_REACH = 150
 _MONTH_REACH = 16  # characters, to the end of " de septiembre"
@@ -50,8 +52,8 @@ class FigureReader:
         self.loose = LooseFigures(data, self.sums)
         self._candidate = self._candidate_pattern()
         self._date = self._date_pattern(data)
-        leads = "|".join(rf"(?<=\b{re.escape(words)} ['’])" for words in data.get("before_short_years", ()))
-        self._short_year = re.compile(rf"(?:{leads or '(?!)'}){_SHORT_YEAR}", re.I)
+        leads = "|".join(map(re.escape, data.get("before_short_years", ()))) or "(?!)"
+        self._ending = re.compile(rf"\b(?:{leads})\b[^\d.,;:(\n]*\Z", re.I)
 
     def _candidate_pattern(self) -> re.Pattern[str]:
         """Where a figure may begin: a digit with its currency before it, a number word, a month; in lower-case text.
@@ -152,14 +154,17 @@ class FigureReader:
         return self._date_at(text, start)
 
     def _date_at(self, text: str, start: int) -> Figure | None:
-        """A year has two digits only in a day, a season, or behind words that ask for one: "until '28"."""
-        if (match := _DAY.match(text, start)) is not None:
+        """A year has two digits only behind words for an end: "until '28". Others are stamps, counts and careers."""
+        is_end = self._ending.search(text, max(start - _END_REACH, 0), start) is not None
+        if (match := _DAY.match(text, start)) is not None and (is_end or len(match[3]) > 2):
             return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[3][-2:]}-{match[2]:0>2}-{match[1]:0>2}")
-        if (match := self._short_year.match(text, start)) is not None:
+        if is_end and (match := _QUOTED_YEAR.match(text, start)) is not None:
             return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[0]}")
-        if (match := _SHORT_SEASON.match(text, start)) is not None and self._is_season(match):
+        if is_end and (match := _SHORT_SEASON.match(text, start)) is not None and self._is_season(match):
             return Figure(ItemKind.DATE, start, match.end(), date=f"20{match[0]}")
-        if (match := self._date.match(text, start)) is not None and (date := self._date_of(match)) is not None:
+        if (match := self._date.match(text, start)) is not None and match["short"] and not is_end:
+            match = self._date.match(text, start, match.start("short"))
+        if match is not None and (date := self._date_of(match)) is not None:
             closes = match[0].endswith(".") and not self._is_clipped(match["month"])  # the sentence's own stop
             return Figure(ItemKind.DATE, start, match.end() - closes, date=date)
         return None

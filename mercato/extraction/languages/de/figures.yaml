@@ -98,5 +98,5 @@ times:
   past: ["im vergangenen sommer", "vergangenen sommer", "im letzten sommer", "letzten sommer", "vorigen sommer", "im vergangenen winter", "vergangenen winter", "im vergangenen jahr", "in der vergangenen saison", "vergangene saison", "in der vorsaison", "letzte saison", "damals", "vor einem jahr", "vor zwei jahren", "vor drei jahren", "im vorjahr", "im letzten jahr"]
 # Months that are a first name before a word with a capital.
 months_as_names: ["Jan"]
-# Behind these and an apostrophe two digits are a year.
-before_short_years: ["bis", "sommer"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["bis"]

@@ -143,8 +143,8 @@ months:
   dec: 12
 day_suffixes: ["st", "nd", "rd", "th"]
 date_links: ["of"]
-# Behind these and an apostrophe two digits are a year.
-before_short_years: ["until", "till", "through", "thru", "summer", "summer of"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["until", "till", "through", "thru", "runs to", "ends", "expires", "out of contract"]
 # Times without a figure. `means`: season_end, summer_this, summer_coming, summer_next, january_coming, january_next,
 # month_end:N, month_next, year_end, now, past.
 times:

@@ -110,5 +110,5 @@ times:
 # Months that are a first name before a word with a capital.
 months_as_names: ["Julio"]
 add_on_fillers: ["son", "son en", "serían", "serán"]
-# Behind these and an apostrophe two digits are a year.
-before_short_years: ["hasta", "verano del"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["hasta"]

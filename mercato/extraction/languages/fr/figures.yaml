@@ -102,3 +102,5 @@ times:
   week_this: ["cette semaine", "en fin de semaine", "dans les prochains jours"]
   year_end: ["à la fin de l' année", "en fin d' année", "en décembre"]
   past: ["l' été dernier", "l' hiver dernier", "l' an dernier", "l' an passé", "l' année dernière", "la saison dernière", "la saison passée", "l' été passé", "le mois dernier", "la semaine dernière", "par le passé", "l' exercice dernier", "il y a un an", "il y a deux ans", "il y a quelques années", "en janvier dernier", "l' hiver passé", "au printemps dernier"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["jusqu"]

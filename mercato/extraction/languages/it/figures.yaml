@@ -97,5 +97,5 @@ times:
   week_this: ["questa settimana", "in settimana", "entro la settimana", "la prossima settimana"]
   year_end: ["a fine anno", "a dicembre"]
   past: ["l' estate scorsa", "la scorsa estate", "lo scorso gennaio", "lo scorso anno", "l' anno scorso", "la scorsa stagione", "la stagione scorsa", "anni fa", "lo scorso mese", "in passato", "nella scorsa stagione"]
-# Behind these and an apostrophe two digits are a year.
-before_short_years: ["fino al", "sino al", "scadenza", "nel", "estate", "estate del"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["fino", "sino", "scadenza", "scade"]

@@ -91,3 +91,5 @@ times:
   year_end: ["no fim do ano", "no final do ano", "até o fim do ano", "ao fim do ano", "fim do ano", "final do ano", "fim|final deste ano"]
   past: ["no verão passado", "verão passado", "no ano passado", "ano passado", "na época passada", "época passada", "na temporada passada", "temporada passada", "no mês passado", "na semana passada", "em janeiro passado", "no passado", "na última temporada", "no último verão", "há um ano", "há dois anos", "inverno passado", "anos atrás", "na janela passada", "na última janela", "em épocas anteriores"]
 add_on_fillers: ["são", "são em"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["até"]
