@@ -18,6 +18,8 @@ from tests.extraction.reading import steps
         ("pt", "Caio Brandelo chega ao Santos por empréstimo, sem custos.", "loan"),
         ("de", "Der VfB Stuttgart leiht Jonas Hellberg ablösefrei aus.", "loan"),
         ("es", "Tras su cesión llega gratis al Getafe Raúl Quintanar.", "free"),
+        ("es", "Raúl Quintanar acaba su cesión y queda gratis para el Betis.", "free"),
+        ("pt", "Caio Brandelo foi cedido a custo zero ao Braga, ficando o Benfica com 50% do passe.", "free"),
         ("it", "Dopo il prestito Marco Bellandri a zero al Genoa", "free"),
         ("pt", "O Santos contrata em definitivo o emprestado Caio Brandelo a custo zero.", "free"),
         ("de", "Jonas Hellberg wird vom VfB Stuttgart ablösefrei verpflichtet und verliehen.", "free"),
@@ -30,3 +32,8 @@ def test_what_a_loan_costs_does_not_make_it_a_transfer(language: str, text: str,
 def test_another_players_free_transfer_stays_one() -> None:
     text = "Raúl Quintanar llega cedido al Getafe sin coste. El Betis ficha a Pablo Cerdán, que llega libre."
     assert [claim.deal for claim in steps(text, "2025-07-10", "es")] == ["loan", "free"]
+
+
+def test_another_player_may_come_for_nothing_beside_a_loan() -> None:
+    text = "Genoa, Marco Bellandri in prestito e Luca Ferri a zero"
+    assert [claim.deal for claim in steps(text, "2025-07-10", "it")] == ["loan", "free"]

@@ -42,6 +42,9 @@ def test_an_old_renewal_is_no_stay_and_tells_how_long_he_is_bound(language: str,
     [
         ("de", "Der im Winter verletzte Jonas Hellberg hat bei Union Berlin bis 2028 verlängert."),
         ("de", "Im Winter noch Reservist, hat Jonas Hellberg bei Union Berlin bis 2028 verlängert."),
+        ("de", "Jonas Hellberg hat seinen im Winter auslaufenden Vertrag bei Mainz bis 2028 verlängert."),
+        ("it", "Dopo i 20 gol in Primavera Marco Bellandri ha rinnovato con la Roma fino al 2029."),
+        ("pt", "Santos blinda Caio Brandelo até 2030. O atacante havia renovado no início do ano até 2028."),
         ("en", "Tom Harbin has agreed a new Burnley contract starting in the autumn."),
         ("fr", "Courtisé cet hiver, Théo Marvenne a prolongé à Lorient jusqu'en 2028."),
         ("fr", "Arrivé cet hiver à Lorient Théo Marvenne prolonge jusqu'en 2028."),
@@ -65,3 +68,8 @@ def test_the_end_of_todays_deal_is_not_that_of_the_old_renewal() -> None:
 )
 def test_the_contract_that_is_to_be_renewed_runs_until_it_is(text: str, until: str | None) -> None:
     assert ends("de", text).get("contract") == until
+
+
+def test_who_has_left_is_not_bound_by_an_old_renewal() -> None:
+    text = "Tom Harbin is a free agent after Leeds terminated his deal. He extended his contract until 2027 in 2023."
+    assert list(ends("en", text)) == ["exit"]

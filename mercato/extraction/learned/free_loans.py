@@ -16,7 +16,7 @@ def settle_free_loans(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Leaves the forms of a loan to a move whose only words for a lasting one say what a loan costs. In place."""
     sentences = odds.trace.sentences
     loans = [one for one in wordings if one.name == "free_loans" and _is_whole(one, sentences[one.sentence])]
-    for being in filter(None, {odds.subject(one) for one in loans}):
+    for being in filter(None, {one.sole_player(odds.candidates, odds.has_step) for one in loans}):
         his = {mention.sentence for mention in odds.candidates.mentions[being]}
         marks = (mark for number in his for mark in told_deals(sentences[number].marks))
         for_good = (mark for mark in marks if mark.entry.name in (Deal.FREE, Deal.PERMANENT))

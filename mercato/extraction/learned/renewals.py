@@ -24,12 +24,13 @@ _NEAR = 8  # words from a time to the renewal that it dates: "im Winter hatte er
 
 
 def settle_renewals(odds: Odds, wordings: Sequence[Wording]) -> None:
-    """In place. Who has just signed anything keeps his stay, and is given no contract."""
+    """In place. An old renewal is put behind only where the news is that he may leave: else it is the news itself."""
     trace = odds.trace
     earlier = [one for one in wordings if one.name == "earlier"]
     for being, his in _renewals(trace).items():
         if all(step.history or any(_dates(time, step, trace) for time in earlier) for step in his):
-            if not _signs_today(being, trace):
+            leaving = (*odds.likely(being, ClaimKind.MOVE), *odds.likely(being, ClaimKind.EXIT))
+            if leaving and all(odds.stage(at) is not Stage.DONE for at in leaving) and not _signs_today(being, trace):
                 _put_behind(odds, being, his[-1])
         elif (steps := odds.steps(being)) and not any(odds.stage(at) is Stage.DONE for at in steps):
             told = {step.sentence for step in his}

@@ -358,7 +358,8 @@ terms:
   wage_shares:
     - "<percent> de|del .. salario|sueldo|ficha"
   free_loans:
-    - "cedido|cedida|cesión|préstamo|cede|ceden|cedió|cederá|presta|prestó .. ,|y? [sin_pagar]"
+    - "cedido|cedida|cesión|préstamo de_<person>|por_<length>|<length>? ,|y? [sin_pagar]"
+    - "cede|ceden|cedió|cederá|presta|prestó .. ,|y? [sin_pagar]"
     - "cedido|cedida|cesión|préstamo .. <club> .. ,|y? [sin_pagar]"
   no_deals:
     - "libre|libres de impuestos"

@@ -337,8 +337,9 @@ terms:
   wage_shares:
     - "<percent> de|do|dos seu|seus? salário|salários|ordenado|ordenados|vencimento|vencimentos"
   free_loans:
-    - "empréstimo|emprestado|emprestada|cedido|cedida|cedência|empresta|emprestou .. ,|e? [sem_pagar]"
-    - "empréstimo|emprestado|emprestada|cedido|cedida .. <club> .. ,|e? [sem_pagar]"
+    - "empréstimo|emprestado|emprestada|cedência|empresta|emprestou .. ,|e? [sem_pagar]"
+    - "cedido|cedida sem custos|custo"
+    - "empréstimo|emprestado|emprestada .. <club> .. ,|e? [sem_pagar]"
   no_deals:
     - "livre|livres de impostos"
     - "caminho|via|terreno|pista livre"
