@@ -61,6 +61,16 @@ def test_who_leaves_the_camp_or_is_spared_has_not_left(language: str, text: str)
     [
         ("en", "Leeds sack Tom Varley with Leeds to announce successor soon", "exit"),
         ("it", "Il Genoa ha esonerato Marco Belloni: domani l'annuncio del successore", "exit"),
+        ("en", "Decision by Leeds to sack Tom Varley slammed by fans", "exit"),
+        ("en", "Leeds to announce successor to sacked Tom Varley", "exit"),
+        ("en", "Tom Varley to be announced on Friday after signing for Leeds", "move"),
+        ("en", "Tom Varley leaves Chelsea camp for Everton", "move"),
+        ("it", "Marco Belloni verso il Genoa: è ufficiale", "move"),
+        ("it", "La cessione di Marco Belloni porta il difensore al Genoa", "move"),
+        ("de", "Was Jonas Weidner vor der Entlassung bei Schalke sagte", "exit"),
+        ("pt", "Reforço do Benfica Tiago Valadão está a horas de ser apresentado", "move"),
+        ("pt", "Torcida do Santos pede saída do presidente após venda de Tiago Valadão ao Benfica", "move"),
+        ("es", "Pablo Cerdán se incorpora cedido al Betis tras las vacaciones", "move"),
         ("es", "El Betis ficha a Pablo Cerdán y lo presenta mañana", "move"),
         ("pt", "Torcida protesta e Tiago Valadão pede demissão do Santos", "exit"),
     ],
@@ -75,12 +85,22 @@ def test_a_deed_beside_such_words_stays_done(language: str, text: str, kind: str
         ("en", "Tom Varley signs for Leeds until 2027 with the option of a further year.", "move"),
         ("it", "Marco Belloni firma con il Torino fino al 2027 con opzione per un altro anno.", "move"),
         ("es", "Pablo Cerdán firma con el Getafe hasta 2027 con opción de ampliar un año más.", "move"),
-        ("de", "Neuzugang Jonas Weidner unterschreibt bei Mainz bis 2027 mit Option auf Verlängerung.", "move"),
+        ("de", "Jonas Weidner unterschreibt bei Mainz bis 2027 mit Option auf Verlängerung.", "move"),
         ("fr", "Lucas Perrault rejoint Nantes jusqu'en 2027, avec une année supplémentaire en option.", "move"),
         ("pt", "Tiago Valadão assina pelo Braga até 2027 com mais um ano de opção.", "move"),
+        ("pt", "Capitão Tiago Valadão assina com o Braga até 2027, com mais um ano de opção.", "stay"),
+        ("en", "Tom Varley signs on at Leeds for another year with option to extend", "stay"),
         ("fr", "Lucas Perrault prolonge à Nantes jusqu'en 2027, avec une année en option.", "stay"),
         ("it", "Belloni allunga con il Torino fino al 2027, con opzione per un altro anno. Ieri la firma.", "stay"),
     ],
 )
 def test_the_option_of_a_further_year_makes_no_renewal(language: str, text: str, kind: str) -> None:
     assert told(language, text) == [f"{kind} done"]
+
+
+def test_the_end_of_a_loan_is_no_exit_where_more_follows() -> None:
+    assert "exit done" not in told("es", "Pablo Cerdán termina su cesión en el Getafe y se queda en propiedad")
+
+
+def test_who_needs_an_alternative_was_wanted() -> None:
+    assert told("en", "Leeds turn to Tom Varley alternative") == ["move interest"]

@@ -22,6 +22,7 @@ from mercato.extraction.terms.deals import told_deals
 from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
+_AUXILIARY = len(" has ")  # characters between a name and its verb
 
 
 class Parts:
@@ -167,7 +168,8 @@ class Parts:
         words, is_hurt = self._said[wording.name], self._said["ailments"] and not self._said["no_absences"]
         if (is_hurt or wording.name == "outings") and all(meets(*one.span, words) for one in self._trace.events):
             being = self._odds.subject(wording)
-            back = (at for at in self._odds.likely(being, _MOVE) if wording.name == "outings" and wording.named)
+            is_at_home = wording.name == "outings" and wording.named and len(self._candidates.clubs) == 1
+            back = self._odds.likely(being, _MOVE) if is_at_home else ()
             for wrong in (*self._odds.likely(being, _EXIT), *back):
                 self._odds.claimed[wrong] = -math.inf
 
@@ -253,12 +255,17 @@ class Parts:
                 self._odds.claimed[leaving] = -math.inf
 
     def _option_year(self, wording: Wording) -> None:
-        """The option of a further year makes no renewal of what the rules have read as a signing beside it."""
-        club = self._odds.likeliest_home(self._odds.subject(wording))
+        """The option of a further year makes no renewal of a text that is a bare name, a signing and its terms.
+
+        Anything else may show him to be at home: "captain X signs", "X signs his first contract".
+        """
+        club = self._odds.likeliest_home(being := self._odds.subject(wording))
         signing = self._candidates.all[club].proposed if club is not None else None
-        row = self._trace.sentences[wording.sentence].row
-        if signing and signing.stage is Stage.DONE and row.start <= signing.evidence[0].span.start < row.end:
-            self._newcomer(wording)
+        if being and signing and signing.stage is Stage.DONE and len(self._trace.sentences) == 1:
+            name, steps = self._candidates.mentions[being][0], self._trace.events
+            is_bare = name.start == 0 and any(one.span[0] <= name.end + _AUXILIARY for one in steps)
+            if is_bare and not self._said["signed_on"]:
+                self._newcomer(wording)
 
     def _signature(self, wording: Wording) -> None:
         """A contract that is not called new is a newcomer's, where the register has his career and him elsewhere."""

@@ -7,15 +7,17 @@ and `denials.yaml`.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from itertools import dropwhile
 
 from mercato.extraction.grammar.items import Figure
 from mercato.extraction.grammar.wordings import MEANINGS, Qualifier, Trait
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.trace import Mention, Reading, Trace
 from mercato.extraction.learned.wordings import Wording, meets
+from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import PARTING_WORDS, Node, NodeKind, parts_clauses
-from mercato.model import ENDS, STEP_KINDS, Money, Stage
+from mercato.model import ENDS, STEP_KINDS, ClaimKind, Money, Stage
 
 _ALIVE = ("undenied", "end_denied")
 _LASTING = frozenset(
@@ -131,10 +133,8 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
     match wording.name:
         case "unannounced":  # "verlängert wohl nicht"
             return stage not in ENDS or not any(one.negated and meets(*one.span, [wording]) for one in sentence.events)
-        case "on_the_way" if not _opens(wording, sentence):  # "Officiel : X vers Rennes"
+        case "on_the_way" | "to_come" | "mooted" if not _foretells(wording, sentence, candidate, stage):
             return False
-        case "to_come" | "mooted" if any(e.stage is stage and e.span[1] <= wording.start for e in sentence.events):
-            return False  # "Leeds sack X with Hull to appoint him"
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key
@@ -153,6 +153,22 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
         case "given_up" | "denied" | "refused" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
+
+
+def _foretells(wording: Wording, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:
+    """Whether words for what is to come are all that their sentence tells of the deal."""
+    is_way, behind = wording.name == "on_the_way", [node for node in sentence.nodes if node.start >= wording.end]
+    rest = dropwhile(lambda node: not (node.has("background") or (is_way and node.kind is NodeKind.MARK)), behind)
+    if any(node.kind is NodeKind.EVENT for node in rest):
+        return False  # "to be announced after signing", "verso il Genoa: è ufficiale"
+    is_of_club = any(one.start == wording.start and isinstance(one.value, ClubName) for one in wording.named)
+    if (is_way or is_of_club) and not _opens(wording, sentence):
+        return False  # "Officiel : X vers Rennes", "the decision by Leeds to sack X"
+    object_ = next((node.kind for node in behind if node.kind is not NodeKind.PHRASE), None)
+    is_his = object_ is NodeKind.PERSON or candidate.being in wording.every(Being)
+    if wording.name == "to_come" and candidate.kind is ClaimKind.EXIT and not is_his:
+        return False  # "to announce a successor to X"
+    return not any(event.stage is stage and event.span[1] <= wording.start for event in sentence.events)
 
 
 def _opens(wording: Wording, sentence: Reading) -> bool:

@@ -5,7 +5,8 @@ lists:
 qualifiers:
   to_come:
     - "unterschreibt|verkündet [bald]"
-    - "<person> steht? kurz|unmittelbar? vor der|dem? [aus] .|bei|:"
+    - "<person> steht kurz|unmittelbar? vor der|dem? [aus] .|bei|:"
+    - "<person> kurz|unmittelbar? vor [aus] .|bei|:"
   mooted:
     - "berät|beraten|diskutiert über die|den|eine? [aus]"
     - "fordert|fordern die|den? [aus]"

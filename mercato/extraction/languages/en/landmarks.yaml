@@ -5,7 +5,7 @@ lists:
   player: ["player", "striker", "forward", "winger", "midfielder", "defender", "keeper", "star", "talent", "teenager", "wonderkid"]
 landmarks:
   successors:
-    - "<person> 's? replacement|successor|alternative"
+    - "<person> 's? replacement|successor"
   associates:
     - "<person> 's|' [which]? [kin]"
     - "[kin] of <person>"

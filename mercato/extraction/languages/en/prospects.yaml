@@ -16,4 +16,3 @@ parts:
     - "survives|survived|avoids|avoided|escapes|escaped the? sack|sacking|axe|dismissal"
   option_years:
     - "option of|for a|an|one? further|extra|additional|more|another <length>|year|season"
-    - "option to extend"

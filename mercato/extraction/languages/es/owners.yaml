@@ -25,9 +25,9 @@ owners:
     - "<club> hace|hará|quiere_hacer caja con"
     - "<club> cede|cedió|vende|vendió|traspasa|traspasó|ha_cedido|ha_vendido|ha_traspasado a|al|a_su [position]|jugador? <person>"
   sales:
-    - "venta de <person> deja|dejará|reporta|reportará .. a|al <club>"
-    - "<person> finaliza|termina su cesión en <club>"
-    - "finaliza|termina la cesión de <person> en <club>"
+    - "venta de <person> deja|dejará|reporta|reportará .. <money> .. a|al <club>"
+    - "<person> finaliza|termina su cesión en <club> ."
+    - "finaliza|termina la cesión de <person> en <club> ."
     - "venta de <person>"
     - "venta de <person> .. en|para <club> ."
     - "traspaso|pase|transferencia de <person> a|al [fuera]"

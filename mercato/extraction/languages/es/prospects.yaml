@@ -12,7 +12,7 @@ qualifiers:
     - "se juega la|el destitución|puesto|cargo|despido"
 parts:
   outings:
-    - "vuelve|regresa|incorpora .. tras sus|las vacaciones"
+    - "vuelve|regresa .. tras sus|las vacaciones"
     - "abandona|abandonó|deja|dejó la|el concentración|entrenamiento"
     - "evita|evitó|esquiva|esquivó la|el destitución|despido|cese"
   option_years:

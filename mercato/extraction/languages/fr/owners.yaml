@@ -29,8 +29,8 @@ owners:
     - "<club> : <person> a_la_cote|plaît|courtisé|file en|au|aux|à [etranger]"
   sales:
     - "vente de|d' <person> rapporte|rapportera .. à|au <club>"
-    - "fin du prêt de|d' <person> à|au <club>"
-    - "<person> termine son prêt à|au <club>"
+    - "fin du prêt de|d' <person> à|au <club> ."
+    - "<person> termine son prêt à|au <club> ."
     - "vente de|d' <person>"
     - "transfert de|d' <person> en|au|aux <country>"
   no_sellers:

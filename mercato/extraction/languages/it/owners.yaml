@@ -37,9 +37,9 @@ owners:
     - "<club> [ha] ricevuto una richiesta di informazioni|prestito .. per"
     - "sul tavolo del|della|dello|dell' <club> .. [offerta] di_prestito? .. per"
   sales:
-    - "cessione di <person> frutta|porta|frutterà|porterà .. al|alla|all'? <club>"
-    - "fine del? prestito per|di <person> al|alla|all'? <club>"
-    - "<person> conclude|termina il prestito al|alla|all'? <club>"
+    - "cessione di <person> frutta|porta|frutterà|porterà .. <money> .. al|alla|all'? <club>"
+    - "fine del? prestito per|di <person> al|alla|all'? <club> ."
+    - "<person> conclude|termina il prestito al|alla|all'? <club> ."
     - "cessione|vendita|partenza di <person>"
     - "trasferimento|passaggio di <person> in <country>"
   no_sellers:

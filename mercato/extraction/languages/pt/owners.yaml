@@ -27,10 +27,10 @@ owners:
     - "<club> [ja]? encaixa|encaixar|encaixou|recebe|receber|fatura|faturar .. <money> por|com"
     - "faz|fez|envia|enviou|apresenta|apresentou [tal]? [proposta] ao|à <club> [por]"
   sales:
-    - "venda|saída de <person> rende|vale|renderá .. ao|à <club>"
-    - "fim o|do empréstimo de <person> ao|à <club>"
-    - "<person> termina o? empréstimo no|na|ao <club>"
-    - "termina o empréstimo de <person> no|na|ao <club>"
+    - "venda|saída de <person> rende|vale|renderá .. <money> .. ao|à <club>"
+    - "fim do empréstimo de <person> ao|à <club> ."
+    - "<person> termina o? empréstimo no|na|ao <club> ."
+    - "termina o empréstimo de <person> no|na|ao <club> ."
     - "venda de <person>"
     - "transferência|ida de <person> para o|a? [fora]"
   no_sellers:
