@@ -46,6 +46,16 @@ ENDED = [
     ("de", "Mainz gibt bei Tom Ashby auf"),
     ("fr", "Rennes revient à la charge pour Tom Ashby et essuie un nouveau refus"),
     ("pt", "Tom Ashby recusa várias propostas do Braga"),
+    ("en", "Tom Ashby wants to join Leeds but Stoke have rejected several offers"),
+    ("es", "El Celta ha rechazado varias ofertas del Betis por Tom Ashby, que quiere fichar por el Betis"),
+    ("en", "Leeds resumed talks for Tom Ashby, but they collapsed last week"),
+    ("pt", "Braga voltou à carga por Tom Ashby, mas desistiu na semana passada"),
+    ("en", "Leeds agree to cancel Tom Ashby deal after failed medical"),
+    ("en", "Tom Ashby gives up on £10m move to join Leeds"),
+    ("en", "Tom Ashby rejected multiple approaches to sign for Leeds"),
+    ("it", "Tom Ashby dice no all'Arabia Saudita, doccia fredda per l'Al Nassr"),
+    ("it", "Il Genoa ha trattato Tom Ashby dopo Natale per poi ritirarsi"),
+    ("de", "Erstes Angebot abgelehnt - Mainz gibt im Poker um Tom Ashby nicht auf"),
 ]
 
 
@@ -67,6 +77,11 @@ def test_a_move_that_goes_on_is_neither_off_nor_done(language: str, text: str) -
 @pytest.mark.parametrize(("language", "text"), ENDED)
 def test_the_same_words_leave_a_real_end(language: str, text: str) -> None:
     assert move(language, text).stage in ENDS
+
+
+def test_who_is_back_from_a_failed_move_has_completed_none() -> None:
+    claims = steps("Tom Ashby returns to Everton after Fulham move falls through", "2025-07-10", "en")
+    assert Stage.DONE not in {one.stage for one in claims}
 
 
 def test_the_club_for_which_he_will_not_play_is_his_own() -> None:

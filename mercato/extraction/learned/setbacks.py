@@ -74,7 +74,11 @@ def _whole(wording: Wording, trace: Trace) -> Wording | None:
     """All the words of a setback: a time dates its clause, "after" the rest of it.
 
     None where "after" opens a later clause, whose verb is then the news: "a fee is agreed; after talks he says no".
+    None too where a club is the one to refuse: "Stoke reject all offers" is said to the suitor that he wants.
     """
+    if wording.name == "side_ends":
+        subjects = (step.subject for step in trace.events if meets(*step.span, [wording]))
+        return None if any(one and one.kind is NodeKind.CLUB for one in subjects) else wording
     if wording.name not in ("afters", "back_then"):
         return wording
     row, nodes = trace.sentences[wording.sentence].row, trace.sentences[wording.sentence].nodes
@@ -159,7 +163,7 @@ def _is_all_told(trace: Trace, life: Wording, setbacks: Sequence[Wording], ours:
         setbacks = [*setbacks, life] if any(meets(*step.span, [life]) for step in ends) else setbacks
     if not setbacks or not all(meets(step.span[0], step.span[0] + 1, setbacks) for step in ends):
         return False
-    if life.name == "resumed" and _is_still_refused(trace, setbacks):
+    if life.name == "resumed" and (_is_still_refused(trace, setbacks) or _is_answered(trace, life)):
         return False
     known = [life, *setbacks, *(one for one in ours if one.name in _LIVES)]
     return not (_runs_on(trace, life, known) or any(_may_tell_more(trace, one, known) for one in trace.sentences))
@@ -184,6 +188,11 @@ def _is_still_refused(trace: Trace, setbacks: Sequence[Wording]) -> bool:
     refused = [step for step in trace.events if step.stage is Stage.REJECTED]
     is_old = any(one.name == "back_then" for one in setbacks)
     return bool(refused) and (not is_old or any(step.frame == "bid" for step in refused))
+
+
+def _is_answered(trace: Trace, life: Wording) -> bool:
+    """Whether a "but" follows: in "Leeds resumed talks, but pulled out last week" the end is the later of the two."""
+    return bool(any_of(trace.language.words["contrasts"]).search(trace.text, life.end))
 
 
 def _may_tell_more(trace: Trace, sentence: Reading, known: Sequence[Wording]) -> bool:

@@ -16,9 +16,11 @@ qualifiers:
     - "trotz .. dementi|dementis"
   end_denied:
     - "<club> gibt|geben noch? nicht auf .|:|und"
-    - "<club> gibt|geben bei|im_poker_um|im_werben_um|im_rennen_um|im_kampf_um|die_hoffnung_auf? .. <person> noch|weiter|weiterhin|noch_lange? nicht auf .|:|und"
     - "schließt|schließen .. vorstoß|verpflichtung|transfer|wechsel [namen] nicht aus"
     - "[dementiert] [ein]? abbruch|scheitern|platzen|rückzug"
     - "noch_nicht|keineswegs|keinesfalls gescheitert|geplatzt|aufgegeben|vom_tisch"
+  put_off:
+    # Not among `end_denied`: it is said after a refused bid, which stays one.
+    - "<club> gibt|geben bei|im_poker_um|im_werben_um|im_rennen_um|im_kampf_um|die_hoffnung_auf? .. <person> noch|weiter|weiterhin|noch_lange? nicht auf .|:|und"
   delayed:
     - "wechselt|kommt nicht vor dem? sommer|saisonende|<date> zu|zum|zur|nach <club> ."

@@ -36,7 +36,10 @@ setbacks:
     - "back on the|his|their|loan"
     - "<person> alternative|replacement|successor"
     - "alternative|replacement|successor to|for"
-    - "[many] offers to join|move|sign|play"
+    - "[many] offers|proposals|approaches to join|move|sign|play"
+    - "up on"  # "gives up on", where the longer pattern of `side_ends` would hide the verb
+    - "to cancel|end|terminate|scrap"
+    - "returns|returned to <club> after|following"
   aims:
     - "to join|sign_for|play_for <club>"
     - "to force|secure|seal|push|get through? a|his|her? <club> [move]"

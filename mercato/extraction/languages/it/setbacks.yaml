@@ -33,7 +33,8 @@ setbacks:
     - "[nega] .. offerta|offerte|accordo|intesa|firma|chiusura|trattativa|trattative|contatti"
   in_vain:
     - "chiude|chiuso a|la_porta|le_porte|la_trattativa|le_trattative"
-    - "invano|inutilmente|troppo_tardi|a_vuoto"
+    - "invano|inutilmente|troppo_tardi|a_vuoto|per_poi"
+    - "beffa|doccia_fredda|delusione|problema|notizia|notizie|niente_da_fare per <club>"
     - "alternativa|sostituto|erede [al]|di"
     - "[tante] offerte|proposte per andare|giocare|firmare|passare"
   aims:
