@@ -24,4 +24,5 @@ def in_short(claim: Claim) -> str:
 def test_a_move_has_its_own_form_and_fee(case: dict[str, str]) -> None:
     claims = steps(case["text"], "2025-07-10", case["language"])
     assert "; ".join(in_short(one) for one in claims if one.kind is not ClaimKind.CONTRACT) == case["forms"]
-    assert case["entry"] in {wording.name for wording in candidates(case["text"], case["language"]).wordings}
+    if case["entry"]:  # a look-alike may have no wording at all
+        assert case["entry"] in {wording.name for wording in candidates(case["text"], case["language"]).wordings}

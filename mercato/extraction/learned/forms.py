@@ -37,7 +37,7 @@ def _forms_left(odds: Odds, at: int, wordings: Sequence[Wording]) -> set[Deal | 
     """The forms that a move may have, where the networks or the rules have that of another deal; else nothing."""
     move, sentences = odds.candidates.all[at], odds.trace.sentences
     payments = list(_payments(odds, move, wordings))
-    others = [one for one in wordings if one.name in _OF_OTHERS and _is_of_another(odds, move, one, bool(payments))]
+    others = [one for one in wordings if one.name in _OF_OTHERS and _is_of_another(odds, move, one, payments)]
     marks, words = [one.marks for one in sentences], [_reach(odds, one) for one in others]
     was_lent = any(one.name == "old_loans" for one in others) and Deal.LOAN in deals_in_idioms(marks, words)
     # These name the option that is taken up. Beside a loan of today they would name one that is to come.
@@ -74,12 +74,13 @@ def _payments(odds: Odds, move: Candidate, wordings: Sequence[Wording]) -> Itera
     no_fees, is_named_in = [one for one in wordings if tells_no_fee(one)], odds.candidates.is_named_in
     for one in wordings:
         is_fee = one.name == "payments" and bool(one.every(Money)) and not meets(one.start, one.end, no_fees)
-        is_suitors = (is_fee or one.name == "buyouts") and is_named_in(move.club.key, one.sentence)
+        is_paid = is_fee and _is_named_last(odds, move.club, one)
+        is_suitors = (is_paid or one.name == "buyouts") and is_named_in(move.club.key, one.sentence)
         if is_suitors and one.sole_player(odds.candidates, odds.has_step) is move.being:
             yield one
 
 
-def _is_of_another(odds: Odds, move: Candidate, wording: Wording, is_paid: bool) -> bool:
+def _is_of_another(odds: Odds, move: Candidate, wording: Wording, payments: Sequence[Wording]) -> bool:
     """Whether the words tell of another deal than this move."""
     if wording.name == "replaced":
         return wording.last(Being) not in (None, move.being)
@@ -88,8 +89,15 @@ def _is_of_another(odds: Odds, move: Candidate, wording: Wording, is_paid: bool)
     if wording.name == "later_loans":
         # A club that is named behind the words is the borrower; so is any suitor of one who renews first.
         is_before = odds.candidates.mentions[move.club.key][-1].start < wording.end
-        return is_before and not odds.likely(move.being, ClaimKind.STAY)
-    return is_paid
+        return is_before and _is_named_last(odds, move.club, wording) and not odds.likely(move.being, ClaimKind.STAY)
+    # The news comes first. A later sentence has the bid of last winter, or the option of a loan.
+    return any(one.sentence <= wording.sentence for one in payments)
+
+
+def _is_named_last(odds: Odds, club: ClubName, wording: Wording) -> bool:
+    """Whether it is the nearest club before the words, and so the one that acts: not in "X, for whom Hull paid"."""
+    before = [one.value.key for one in odds.trace.among(0, wording.start) if isinstance(one.value, ClubName)]
+    return before[-1:] == [club.key]
 
 
 def _reach(odds: Odds, wording: Wording) -> Offsets:

@@ -14,7 +14,7 @@ lists:
 forms:
   later_frees:
     - "[könnte] er|sie|<person> .. [gratis]"
-    - "[gratis] .. [könnte]"
+    - "[gratis] zu_haben|gehen|wechseln|verlassen|ziehen? [könnte]"
     - "<date> [gratis] ist|wird"
   payments:
     - "bietet|bieten|bot|zahlt|zahlen|zahlte|überweist <club> [etwa]? <money>"
@@ -44,7 +44,7 @@ forms:
     - "[gratis] .. [abgewanderte] .. <person>"
     - "für [etwa]? <money> .. [abgewanderte] .. <person>"
     - "nach dem ablösefreien abgang|abschied von <person>"
-    - "nach dem abgang|verkauf von <person> .. für [etwa]? <money>"
+    - "nach dem abgang|verkauf von <person> an_<club>|zu_<club>|zum_<club>|nach_<club>? für [etwa]? <money>"
   shares:
     - "von|vom <club> zu|zum|nach <club> :|, ex-klub|ex-verein? <club> [kassiert] [etwa]? <money>"
 terms:
@@ -57,4 +57,4 @@ terms:
     # A third club's share.
     - "<money> dank|durch|als|aus|über|per|an? der|einer|eine|die|den|des? [anteil]"
     - "[anteil] von|in_höhe_von|über [etwa]? <money>"
-    - "[kassiert] [etwa]? <money> mit .|,"
+    - "kassiert|kassieren|verdient [etwa]? <money> mit .|,"

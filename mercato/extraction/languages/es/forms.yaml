@@ -12,7 +12,7 @@ lists:
   ficha: ["ficha", "fichó", "fichado", "fichar", "fichará", "compra", "compró", "comprado", "comprar", "fichaje de"]
   cedido: ["cedido", "cedida", "a préstamo", "prestado"]
   llegó: ["llegó", "llegado", "llegada", "arribó", "aterrizó", "vino"]
-  antes: ["<date>", "pasado", "pasada", "hace <length>", "en invierno"]
+  antes: ["en <date>", "el pasado", "la pasada", "el verano pasado", "el año pasado", "la temporada pasada", "hace <length>", "en invierno"]
   ingresa: ["ingresa", "ingresará", "ingresaría", "recibe", "recibirá", "recibiría", "cobra", "cobrará", "percibirá", "embolsa", "embolsará"]
   parte: ["mecanismo de solidaridad", "futura venta"]
 forms:
@@ -22,7 +22,7 @@ forms:
     - "será|sería agente? libre"
   payments:
     - "paga|pagó|pagado|pagará|pagar|abona|abonará al <club> [unos]? <money>"
-    - "<person>|<club> por [unos]? <money>"
+    - "<person> por [unos]? <money>"
     - "<money> al_<club>? por .. <person>|traspaso|pase"
   no_payments:
     - "espera|esperar|esperará|precontrato|prima"
@@ -33,9 +33,9 @@ forms:
     - "en propiedad"
   old_loans:
     - "[llegó] .. [antes] .. [cedido]"
-    - "[llegó] .. [cedido] .. [antes]"
+    - "[llegó] .. [cedido] del_<club>|al_<club>|por_<club>? [antes]"
     - "había [llegó] .. [cedido]"
-    - "que estaba|estuvo|jugaba|jugó .. [cedido]"
+    - "que estaba|estuvo|jugaba|jugó en_<club>? [cedido]"
   later_loans:
     - "[ficha] .. <person> del_<club>? ,? para|y luego|después? cederlo|cederle|cederla|prestarlo"
     - "[ficha] .. <person> del_<club>? ,? y|pero lo|le|la cederá|prestará|cede"
@@ -43,9 +43,9 @@ forms:
   replaced:
     - "[suplir] .. <person> ,? que|quien? se|fue? ha? [salió] .. [gratis]"
     - "[suplir] .. <person> ,? que|quien? se|fue? ha? [salió] .. por [unos]? <money>"
-    - "[tras] la|el [salida] de <person> .. [gratis]|por_<money>"
+    - "[tras] la|el [salida] de <person> al_<club>|a_<club>? [gratis]|por_<money>"
     - "[tras] la|el [salida] [gratis] de <person>"
-    - "[tras] perder|vender|traspasar a <person> .. [gratis]|por_<money>"
+    - "[tras] perder|vender|traspasar a <person> al_<club>|a_<club>? [gratis]|por_<money>"
     - "[tras] perder [gratis] a <person>"
   shares:
     - "<club> se? [ingresa] [unos]? <money> por|con|del .. de <person> del|de|desde <club> al|a <club>"

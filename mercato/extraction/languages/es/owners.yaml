@@ -42,7 +42,7 @@ owners:
     - "lo|le|la deja|dejará|dejó .. [cedido] en_<club>?"
     - "dejarlo|dejarle|dejándolo [cedido] en_<club>?"
     - "donde|pero|aunque .. [sigue] [cedido] en_<club>?"
-    - "que [sigue] [cedido] en <club>"
+    - "ficha|fichó|fichado|compra|compró|comprado a .. <person> por_<money>? , que [sigue] [cedido] en <club>"
   loans_on:
     - "y lo|le|la cede|cederá|cedió|presta|prestará a|al <club>"
     - "y|para cederlo|cederle|prestarlo a|al <club>"

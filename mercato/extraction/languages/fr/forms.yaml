@@ -18,10 +18,11 @@ forms:
     - ", libre en <date>"
   payments:
     - "offre|offert|propose|proposé|paie|payé|verse [environ]? <money> à <club>"
-    - "<person>|<club> pour|contre [environ]? <money>"
+    - "<person> pour|contre [environ]? <money>"
     - "<money> pour .. <person>"
   no_payments:
     - "attendre|attend|attendra|précontrat|pré-contrat|prime"
+    - "sera|serait|être prêté|prêtée cet_hiver|en_<date>"
   buyouts:
     - "<club> achète|a_acheté"
     - "lève|levé l'|son option"
@@ -30,7 +31,7 @@ forms:
     - "prêté|prêtée [avant]|depuis"
     - "prêté|prêtée par <club> [avant]|depuis"
     - "prêté|prêtée avec option d' achat [avant]|depuis"
-    - "[arrivé] .. en prêt .. [avant]"
+    - "[arrivé] .. en prêt de_<club>|à_<club>? [avant]"
     - "[arrivé] .. [avant] .. prêt"
     - "était [arrivé] .. prêt"
     - "était prêté|prêtée"
@@ -43,8 +44,8 @@ forms:
     - "[remplacer] .. <person> ,? qui? est|a|a_été? [parti] .. [gratis]"
     - "[remplacer] .. <person> ,? qui? est|a|a_été? [parti] .. <money>"
     - "après le départ [gratis]|gratuit de <person>"
-    - "après le|la départ|vente de <person> .. [gratis]|pour_<money>"
-    - "après avoir perdu|vendu <person> .. [gratis]|<money>"
+    - "après le|la départ|vente de <person> à_<club>|au_<club>? [gratis]|pour_<money>"
+    - "après avoir perdu|vendu <person> à_<club>|au_<club>? [gratis]|<money>|pour_<money>"
   shares:
     - "<club> va? [touche] [environ]? <money> sur|grâce|avec .. de <person> de <club> à|au|vers <club>"
 terms:

@@ -10,7 +10,8 @@ lists:
   sostituire: ["sostituire", "sostituisce", "sostituirà", "rimpiazzare", "sostituto di", "erede di", "posto di", "lasciato da"]
   compra: ["acquista", "compra", "acquistato", "comprato", "acquistare", "comprare", "prende", "preso", "prendere", "ingaggia", "chiude per", "chiuso per"]
   arrivato: ["arrivato", "arrivata", "approdato", "approdata", "giunto", "giunta", "preso", "presa", "sbarcato"]
-  prima: ["<date>", "scorsa estate", "estate scorsa", "scorso anno", "anno scorso", "fa", "scorsa stagione", "in inverno"]
+  prima: ["a <date>", "nel <date>", "la scorsa estate", "l' estate scorsa", "lo scorso anno", "l' anno scorso", "<length> fa", "un anno fa", "la scorsa stagione", "nella scorsa stagione", "in inverno"]
+  club: ["dal <club>", "dalla <club>", "dall' <club>", "al <club>", "alla <club>", "all' <club>", "a <club>"]
   incassa: ["incassa", "incasserà", "incasserebbe", "incassare", "guadagna", "guadagnerà", "riceve", "riceverà"]
   quota: ["rivendita", "futura rivendita", "solidarietà"]
 forms:
@@ -21,11 +22,12 @@ forms:
     - "sarà|sarebbe|diventerà|diventerebbe uno|un? svincolato|svincolata|parametro_zero"
   payments:
     - "paga|pagato|pagherà|versa al <club> [circa]? <money>"
-    - "<person>|<club> subito? per [circa]? <money>"
+    - "<person> subito? per [circa]? <money>"
     - "<money> al_<club>|più_bonus? per .. <person>|cartellino"
   no_payments:
     - "aspetta|aspettare|aspetterà|attendere|attenderà|precontratto"
     - "alla firma"
+    - "di ingaggio"
   buyouts:
     - "<club> riscatta"
     - "ha|hanno|stato|stata riscattato|riscattata"
@@ -34,10 +36,10 @@ forms:
     - "tutto|tutta del|della|dell' <club>"
     - "a titolo definitivo"
   old_loans:
-    - "[arrivato] .. [prima] .. prestito"
-    - "[arrivato] .. in prestito .. [prima]"
+    - "[arrivato] [club]? [prima] .. prestito"
+    - "[arrivato] .. in prestito [club]? [prima]"
     - "era|dopo_essere stato|stata? [arrivato] .. prestito"
-    - "[arrivato] .. in prestito .. riscatto , <person>"
+    - "[arrivato] .. in prestito .. riscatto , <person> è|sarà|verrà stato|stata? riscattato|riscattata"
     - "riscatta|riscattare|riscattato .. <person> , [arrivato]? .. in prestito"
   later_loans:
     - "[compra] .. <person> dal_<club>? ,? e|ma lo|la manda|manderà|gira|girerà .. prestito"
@@ -47,9 +49,9 @@ forms:
   replaced:
     - "[sostituire] .. <person> ,? che? è|ha|se_n'_è? stato|appena? [partito] .. [gratis]"
     - "[sostituire] .. <person> ,? che? è|ha? stato|appena? [partito] .. per [circa]? <money>"
-    - "dopo l'|la [addio] di <person> .. [gratis]|per_<money>"
+    - "dopo l'|la [addio] di <person> [club]? [gratis]|per_<money>"
     - "dopo l'|la [addio] [gratis]|da_<money> di <person>"
-    - "dopo aver perso|ceduto|venduto <person> .. [gratis]|per_<money>"
+    - "dopo aver perso|ceduto|venduto <person> [club]? [gratis]|per_<money>"
   shares:
     - "<club> [incassa] [circa]? <money> dal|dalla|per|col .. <person> dal|dalla|dall' <club> al|alla|all' <club>"
 terms:

@@ -9,7 +9,7 @@ lists:
   contrata: ["contrata", "contratou", "contratar", "compra", "comprou", "comprar"]
   emprestado: ["emprestado", "emprestada", "cedido", "cedida", "por empréstimo"]
   chegou: ["chegou", "veio", "chegado"]
-  antes: ["<date>", "passado", "passada", "há <length>"]
+  antes: ["em <date>", "no ano passado", "no verão passado", "na época passada", "na temporada passada", "há <length>"]
   recebe: ["recebe", "receber", "receberá", "encaixa", "encaixar", "encaixará", "lucra", "lucrar", "fatura", "faturar", "embolsa"]
   parte: ["mecanismo de solidariedade", "clube formador", "futura venda"]
 forms:
@@ -18,7 +18,7 @@ forms:
     - "fica|ficará|ficaria|estará|sairia|teria_saído [gratis]"
   payments:
     - "paga|pagou|pagar|oferece|ofereceu [uns]? <money> ao <club>"
-    - "<person>|<club> por [uns]? <money>"
+    - "<person> por [uns]? <money>"
     - "<money> por|pelo|pela .. <person>"
   no_payments:
     - "espera|esperar|aguarda|aguardar|pré-contrato|luvas"
@@ -30,8 +30,8 @@ forms:
     - "em definitivo"
   old_loans:
     - "[chegou] .. [antes] .. [emprestado]"
-    - "[chegou] .. [emprestado] .. [antes]"
-    - "estava|esteve|atuava|jogava|chegara|tinha_chegado|havia_chegado .. [emprestado]"
+    - "[chegou] .. [emprestado] do_<club>|ao_<club>|pelo_<club>? [antes]"
+    - "estava|esteve|atuava|jogava|chegara|tinha_chegado|havia_chegado no_<club>|ao_<club>? [emprestado]"
   later_loans:
     - "[contrata] .. <person> ,? para|e vai|deve? emprestá-lo|cedê-lo|emprestá-la|repassá-lo"
     - "contrata|contratou|compra|comprou .. <person> , que será|vai_ser|deve_ser|deverá_ser emprestado|emprestada|cedido|cedida ."
@@ -39,8 +39,8 @@ forms:
   replaced:
     - "[substituir] .. <person> ,? que? foi? [saiu] .. [gratis]"
     - "[substituir] .. <person> ,? que? foi? [saiu] .. por [uns]? <money>"
-    - "[após] perder|vender <person> .. [gratis]|por_<money>"
-    - "[após] a? saída|venda de <person> .. [gratis]|por_<money>"
+    - "[após] perder|vender <person> ao_<club>|para_<club>? [gratis]|por_<money>"
+    - "[após] a? saída|venda de <person> ao_<club>|para_<club>? [gratis]|por_<money>"
   shares:
     - "<club> vai? [recebe] [uns]? <money> com|pela .. de <person> do|da <club> para|ao|à <club>"
 terms:

@@ -47,8 +47,8 @@ owners:
     - "empresta|emprestado|emprestou .. de volta [ao]? <club>?"
     - "onde|mas .. [fica] [emprestado] [ao]? <club>?"
     - "deixá-lo|deixa-o|mantê-lo [emprestado] [ao]? <club>?"
-    - "que [fica] [emprestado] [ao] <club>"
-    - "que [fica] no|na <club> [emprestado]"
+    - "contrata|contratou|compra|comprou .. <person> por_<money>? , que [fica] [emprestado] [ao] <club>"
+    - "contrata|contratou|compra|comprou .. <person> por_<money>? , que [fica] no|na <club> [emprestado]"
   loans_on:
     - "e empresta-o|cede-o|o_empresta|emprestá-lo|repassá-lo ao|à <club>"
     - "que será|vai_ser emprestado|cedido|repassado ao|à <club>"
