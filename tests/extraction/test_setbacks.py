@@ -33,7 +33,7 @@ ENDED = [
     ("en", "Stoke return for Tom Ashby after opening bid was rejected"),
     ("en", "Stoke agreed a deal for Tom Ashby, which collapsed last week"),
     ("en", "Stoke sign new striker after Tom Ashby deal collapsed"),
-    ("en", "Stoke agree deal for alternative to Tom Ashby after bid was rejected"),
+    ("en", "Stoke agree deal for Tom Ashby alternative after bid was rejected"),
     ("en", "Stoke bid £2m for Tom Ashby but he rejects all offers"),
     ("en", "Tom Ashby rejects several offers to join Stoke"),
     ("en", "Tom Ashby was set to join Stoke after rejecting other offers before the deal collapsed"),
