@@ -11,6 +11,7 @@ AT_A_STAGE = [
     ("en", "Stoke reach agreement for Tom Ashby after first bid was rejected", Stage.AGREED),
     ("en", "Stoke close in on Tom Ashby after two bids were rejected", Stage.ADVANCED),
     ("en", "Stoke sign Tom Ashby six months after deal collapsed", Stage.DONE),
+    ("en", "Stoke land Tom Ashby after two bids were rejected", Stage.DONE),
     ("en", "Stoke return for Tom Ashby after January move fell through", Stage.INTEREST),
     ("en", "Stoke admit interest in Tom Ashby but deny making a bid", Stage.INTEREST),
     ("it", "Tom Ashby firma con il Genoa dopo aver rifiutato altre offerte", Stage.DONE),
@@ -56,6 +57,15 @@ ENDED = [
     ("it", "Tom Ashby dice no all'Arabia Saudita, doccia fredda per l'Al Nassr"),
     ("it", "Il Genoa ha trattato Tom Ashby dopo Natale per poi ritirarsi"),
     ("de", "Erstes Angebot abgelehnt - Mainz gibt im Poker um Tom Ashby nicht auf"),
+    ("en", "Leeds get Tom Ashby answer after bid rejected"),
+    ("en", "Leeds confirm Tom Ashby decision after deal collapses"),
+    ("it", "Tom Ashby rifiuta la Francia, è un no per il Marsiglia"),
+    ("es", "Tom Ashby rechazó todas las propuestas para volver al Betis"),
+    ("fr", "Tom Ashby a refusé plusieurs offres pour partir à Al-Hilal"),
+    ("pt", "Tom Ashby recusou diversas ofertas para defender o Flamengo"),
+    ("pt", "Flamengo retomou conversas por Tom Ashby e desistiu na semana passada"),
+    ("de", "Berater bestätigt Interesse an Tom Ashby, Mainz dementiert Kontakt"),
+    ("de", "Transfer von Tom Ashby zu Mainz im zweiten Anlauf nach dem Medizincheck geplatzt"),
 ]
 
 
@@ -79,8 +89,16 @@ def test_the_same_words_leave_a_real_end(language: str, text: str) -> None:
     assert move(language, text).stage in ENDS
 
 
-def test_who_is_back_from_a_failed_move_has_completed_none() -> None:
-    claims = steps("Tom Ashby returns to Everton after Fulham move falls through", "2025-07-10", "en")
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Tom Ashby returns to Everton after Fulham move falls through"),
+        ("es", "Tom Ashby regresa al Celta tras caerse su traspaso"),
+        ("fr", "Tom Ashby revient à Brest après son transfert avorté"),
+    ],
+)
+def test_who_is_back_from_a_failed_move_has_completed_none(language: str, text: str) -> None:
+    claims = steps(text, "2025-07-10", language)
     assert Stage.DONE not in {one.stage for one in claims}
 
 

@@ -12,7 +12,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from mercato.extraction.grammar.frames import ENDING
-from mercato.extraction.grammar.items import Item
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.stages import govern
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.grammar.wordings import MEANINGS
@@ -31,6 +31,7 @@ _SETBACKS = frozenset({"afters", "back_then", "side_ends", "higher_denied"})
 _TOWARDS = frozenset({"acquire", "join", "agree", "talks", "bid", "pursue"})
 _ENDING_GOVERNORS = frozenset({"refuse", "drop", "deny"})
 _NAMING = (*PARTIES, NodeKind.FIGURE)
+_TIMES = (ItemKind.DATE, ItemKind.LENGTH)
 _RUBRIC = 1  # words: "Official:"
 
 
@@ -79,16 +80,16 @@ def _whole(wording: Wording, trace: Trace) -> Wording | None:
     if wording.name == "side_ends":
         subjects = (step.subject for step in trace.events if meets(*step.span, [wording]))
         return None if any(one and one.kind is NodeKind.CLUB for one in subjects) else wording
-    if wording.name not in ("afters", "back_then"):
-        return wording
     row, nodes = trace.sentences[wording.sentence].row, trace.sentences[wording.sentence].nodes
     parting = list(filter(_parts, nodes))
+    opening = [node.start for node in parting if node.start <= wording.start]
+    if wording.name == "higher_denied":  # with who denies it: "his agent admits interest, but Leeds deny talks"
+        return wording._replace(start=max(opening, default=wording.start))
     end = next((node.start for node in parting if node.start >= wording.end), row.end)
     if other_time := any_of(trace.language.words["background"]).search(trace.text, wording.end, end):
         end = other_time.start()  # "after a refusal before the deal collapsed"
     if wording.name == "back_then":
-        start = max((node.start for node in parting if node.start <= wording.start), default=row.start)
-        return wording._replace(start=start, end=end)
+        return wording._replace(start=max(opening, default=row.start), end=end)
     opens = any(node.end <= wording.start and not trace.text[node.end : wording.start].strip() for node in parting)
     return None if opens or (wording.sentence and wording.start == row.start) else wording._replace(end=end)
 
@@ -112,7 +113,7 @@ def _is_of(wording: Wording, club: ClubName) -> bool:
 
 def _steps(trace: Trace, being: Being, club: ClubName, setbacks: Sequence[Wording]) -> Iterator[tuple[Wording, _Life]]:
     """The steps beyond a wish that these two have taken. Only a signing shows which offers were not refused."""
-    for step in trace.events:
+    for step in () if _has_just_collapsed(trace, setbacks) else trace.events:
         sentence, stage = trace.sentences[step.sentence], _own_stage(step)
         clubs = {one.name.key for one in (*step.buyers, *step.partner_clubs)}
         if stage is None or stage not in LADDER[1:] or being not in dict(step.people) or club.key not in clubs:
@@ -120,11 +121,20 @@ def _steps(trace: Trace, being: Being, club: ClubName, setbacks: Sequence[Wordin
         if not (_is_main_verb(trace, step, setbacks) and Factuality(trace, sentence, *step.span).is_news()):
             continue
         words = Wording("step", step.sentence, *step.span, ())
-        if stage is Stage.DONE:
-            yield words, _Life((stage,), ("afters", "side_ends"))
-        else:
+        behind = [node.kind for node in sentence.nodes if node.start >= words.end]
+        if stage is not Stage.DONE:
             least = Stage.ADVANCED if step.personal and stage is Stage.AGREED else stage
             yield words, _Life(LADDER[rung(least) : rung(Stage.DONE)], ("afters",))
+        elif behind[:2] != [NodeKind.PERSON, NodeKind.WORD]:  # "Leeds get X answer"
+            yield words, _Life((stage,), ("afters", "side_ends"))
+
+
+def _has_just_collapsed(trace: Trace, setbacks: Sequence[Wording]) -> bool:
+    """Whether a deal fails with no other club and no time told: "X is back at Leeds after his move fell through"."""
+    failures = (step for step in trace.events if _is_an_end(step) and step.stage is Stage.WITHDRAWN)
+    is_dated = any(item.kind in _TIMES for one in trace.sentences for item in one.row.items)
+    clubs = {one.value.key for one in trace.mentions if isinstance(one.value, ClubName)}
+    return len(clubs) == 1 and not is_dated and any(meets(*step.span, setbacks) for step in failures)
 
 
 def _own_stage(step: Event) -> Stage | None:

@@ -34,7 +34,6 @@ setbacks:
     - "wartet auf <club>"
   resumed:
     - "nimmt|startet|wagt|unternimmt einen? neuen|zweiten|erneuten anlauf|versuch|vorstoß"
-    - "im zweiten anlauf"
     - "nimmt [der]? gespräche|verhandlungen .. wieder auf"
     - "<club> ist? wieder|erneut an|um <person>"
   interest_admitted:

@@ -34,7 +34,7 @@ setbacks:
     - "en vano"
     - "demasiado tarde"
     - "alternativa|sustituto|recambio a|de"
-    - "[muchas] ofertas|propuestas para|por fichar|jugar|ir|firmar"
+    - "[muchas] [ofertas] para|por"
   aims:
     - "para|por|quiere fichar|firmar|jugar|ir|irse|llegar|volver|marcharse|recalar [a] <club>"
     - "para forzar [el] fichaje|salida|traspaso|marcha [a] <club>"

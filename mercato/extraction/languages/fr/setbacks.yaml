@@ -32,7 +32,7 @@ setbacks:
     - "en vain"
     - "trop tard"
     - "alternative|remplaçant|successeur à|de"
-    - "[plusieurs] offres|propositions pour rejoindre|signer|jouer|aller"
+    - "[plusieurs] offres|propositions pour"
   aims:
     - "pour|veut|afin_de rejoindre|rallier|retrouver <club>"
     - "pour|veut|afin_de signer|jouer|aller|filer|partir|revenir|s'_engager [à] <club>"
@@ -43,7 +43,6 @@ setbacks:
     - "<club> revient|est_revenu|repart à la_charge|l'_assaut|l'_attaque"
     - "<club> retente sa_chance|le_coup"
     - "<club> relance|réactive|rouvre|reprend|a_relancé|a_réactivé [le] [dossier]"
-    - "<club> relance <person>"
   sealed:
     - "<club> boucle|a_bouclé <person>"
   interest_admitted:

@@ -34,14 +34,12 @@ setbacks:
   in_vain:
     - "chiude|chiuso a|la_porta|le_porte|la_trattativa|le_trattative"
     - "invano|inutilmente|troppo_tardi|a_vuoto|per_poi"
-    - "beffa|doccia_fredda|delusione|problema|notizia|notizie|niente_da_fare per <club>"
     - "alternativa|sostituto|erede [al]|di"
-    - "[tante] offerte|proposte per andare|giocare|firmare|passare"
+    - "[tante] offerte|proposte per"
   aims:
     - "per|pur_di|vuole andare|passare|tornare|approdare|trasferirsi|giocare|firmare [al]|[con] <club>"
     - "per forzare [il] cessione|trasferimento|passaggio [al] <club>"
     - ",|:|e|perché|<person> aspetta|attende|vuole solo|soltanto? <club> ."
-    - "per <club> ."
   resumed:
     - "<club> ,? torna|ritorna|è_tornato|è_tornata su|alla_carica|all'_assalto|in_pressing|a_pensare|a_trattare"
     - "<club> ,? ci riprova|ritenta"

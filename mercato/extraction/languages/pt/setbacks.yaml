@@ -33,7 +33,8 @@ setbacks:
     - "em vão"
     - "tarde demais"
     - "alternativa|substituto|sucessor a|de|para"
-    - "[várias] propostas|ofertas para jogar|assinar|rumar|ir"
+    - "[várias] [propostas] para"
+    - "e desistiu|recuou"
   aims:
     - "para|quer assinar|jogar|rumar|ir|voltar|regressar|acertar|fechar [ao] <club>"
     - "para|quer reforçar|defender <club>"
