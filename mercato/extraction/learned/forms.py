@@ -17,7 +17,7 @@ from mercato.extraction.learned.wordings import Wording, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.terms.deals import deals_in_idioms, told_deals
-from mercato.model import ClaimKind, Deal, Money
+from mercato.model import AT_HAND, ClaimKind, Deal, Money
 
 _OF_OTHERS = frozenset({"later_frees", "later_loans", "old_loans", "replaced"})
 _WITH_A_THIRD = 3  # clubs
@@ -37,14 +37,15 @@ def _forms_left(odds: Odds, at: int, wordings: Sequence[Wording]) -> set[Deal | 
     """The forms that a move may have, where the networks or the rules have that of another deal; else nothing."""
     move, sentences = odds.candidates.all[at], odds.trace.sentences
     payments = list(_payments(odds, move, wordings))
-    others = [one for one in wordings if one.name in _OF_OTHERS and _is_of_another(odds, move, one, payments)]
+    others = [one for one in wordings if one.name in _OF_OTHERS and _is_of_another(odds, at, one, payments)]
     marks, words = [one.marks for one in sentences], [_reach(odds, one) for one in others]
     was_lent = any(one.name == "old_loans" for one in others) and Deal.LOAN in deals_in_idioms(marks, words)
     # These name the option that is taken up. Beside a loan of today they would name one that is to come.
     buyouts = [(one.start, one.end) for one in payments if one.name == "buyouts" and was_lent]
     untold = deals_in_idioms(marks, [*words, *buyouts])
     heard = {odds.deal(at), move.proposed and move.proposed.deal}
-    by_a_sum = {Deal.PERMANENT} if any(one.last(Money) for one in others) else set()
+    is_sale = any(mark.entry.name == Deal.PERMANENT for one in marks for mark in told_deals(one))
+    by_a_sum = {Deal.PERMANENT} if any(one.last(Money) for one in others) and not is_sale else set()
     if heard.isdisjoint(untold | by_a_sum):
         return set()
     if buyouts:
@@ -80,13 +81,16 @@ def _payments(odds: Odds, move: Candidate, wordings: Sequence[Wording]) -> Itera
             yield one
 
 
-def _is_of_another(odds: Odds, move: Candidate, wording: Wording, payments: Sequence[Wording]) -> bool:
+def _is_of_another(odds: Odds, at: int, wording: Wording, payments: Sequence[Wording]) -> bool:
     """Whether the words tell of another deal than this move."""
+    move = odds.candidates.all[at]
     if wording.name == "replaced":
         return wording.last(Being) not in (None, move.being)
     if move.club is None or odds.subject(wording) is not move.being:
         return False
     if wording.name == "later_loans":
+        if not wording.every(Being) and odds.stage(at) not in AT_HAND:
+            return False  # "Hull want X, who will tour before being loaned out"
         # A club that is named behind the words is the borrower; so is any suitor of one who renews first.
         is_before = odds.candidates.mentions[move.club.key][-1].start < wording.end
         return is_before and _is_named_last(odds, move.club, wording) and not odds.likely(move.being, ClaimKind.STAY)

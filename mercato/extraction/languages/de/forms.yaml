@@ -41,8 +41,8 @@ forms:
   replaced:
     - "[ersatz] .. <person> , der|die .. [gratis] .. [weg]"
     - "[ersatz] .. <person> , der|die .. für [etwa]? <money> .. [weg]"
-    - "[gratis] .. [abgewanderte] .. <person>"
-    - "für [etwa]? <money> .. [abgewanderte] .. <person>"
+    - "den|dem|des|die|der [gratis] .. [abgewanderte] .. <person>"
+    - "den|dem|des|die|der für [etwa]? <money> .. [abgewanderte] .. <person>"
     - "nach dem ablösefreien abgang|abschied von <person>"
     - "nach dem abgang|verkauf von <person> an_<club>|zu_<club>|zum_<club>|nach_<club>? für [etwa]? <money>"
   shares:

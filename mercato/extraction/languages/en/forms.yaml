@@ -34,6 +34,7 @@ forms:
     - "<person>|him|her now|from_<club>? for [about]? <money>"
   no_payments:
     - "wait|waits|waiting|pre-contract|signing-on"
+    - "when|once he|she becomes|will_be [free_agent]"
   buyouts:
     - "make|makes|made .. move|stay|switch|deal|loan permanent"
     - "make|makes|made <person> 's .. permanent"
@@ -46,11 +47,10 @@ forms:
     - "[came] .. [before] on loan"
     - "had initially|originally|first? [came] .. on loan"
     - "who|he|she|<person> initially|originally|first [came] .. on loan"
-    - "after he|she? [came]|joining|arriving .. on loan"
   later_loans:
     - "[sign] .. <person> from_<club>? ,? and|but|before|then .. loan|loaning|lend|lending him|her straight? out"
     - "[sign] .. <person> from_<club>? ,? and|but|before|then .. send|sending him|her straight? out? on loan"
-    - "[sign] .. <person> from_<club>? , who will|is|would .. [lent] .|next|for|immediately|straight"
+    - "signed|bought|landed .. <person> from_<club>? , who will|is|would .. [lent] .|next|for|immediately|straight"
     - "will|would then|immediately be? [lent]"
     - "before being [lent]"
   replaced:
@@ -74,6 +74,6 @@ terms:
     # A third club's share.
     - "<money> in|as? a? [share] fee|fees|payment|payments|windfall|money|bonus|cut"
     - "[receive] [about]? <money> from|of|on .. <person> 's? move|transfer|sale .. thanks|due|through|under .. [share]"
-    - "<money> windfall as|after|if|when former|ex|their_former"
+    - "<money> windfall as|after|if|when their? former|ex [position]|player|star|man|youngster"
     - "<money> thanks|due|through|via|under .. [share]"
     - "[share] clause|fee .. earn|earns|net|nets|bring|brings <club>|them [about]? <money>"

@@ -23,7 +23,7 @@ forms:
   payments:
     - "paga|pagó|pagado|pagará|pagar|abona|abonará al <club> [unos]? <money>"
     - "<person> por [unos]? <money>"
-    - "<money> al_<club>? por .. <person>|traspaso|pase"
+    - "<money> al_<club>? por el|la? [position]? <person>|traspaso|pase"
   no_payments:
     - "espera|esperar|esperará|precontrato|prima"
   buyouts:
@@ -38,7 +38,7 @@ forms:
     - "que estaba|estuvo|jugaba|jugó en_<club>? [cedido]"
   later_loans:
     - "[ficha] .. <person> del_<club>? ,? para|y luego|después? cederlo|cederle|cederla|prestarlo"
-    - "[ficha] .. <person> del_<club>? ,? y|pero lo|le|la cederá|prestará|cede"
+    - "[ficha] .. <person> del_<club>? ,? y|pero lo|le|la cederá|prestará|cede .|,|a|una|esta|hasta|de"
     - "ficha|fichó|fichado|compra|compró|comprado .. <person> , que saldrá|será|se_irá|se_marchará [cedido] ."
   replaced:
     - "[suplir] .. <person> ,? que|quien? se|fue? ha? [salió] .. [gratis]"
@@ -56,5 +56,5 @@ terms:
     - "traspaso|traspasado|traspasada|compra|venta|propiedad o de|como|a? un|una|el|la? cesión|préstamo|cedido|cedida"
   no_fees:
     # A third club's share.
-    - "<money> al_<club>|a_<club>? por|gracias|en .. [parte]"
+    - "<money> al_<club>|a_<club>? por|gracias_al|en_concepto_de|en_concepto_del el|la? [parte]"
     - "<money> al_<club>|a_<club>? por|gracias .. porcentaje|<percent> de una|la [parte]"

@@ -37,8 +37,8 @@ forms:
     - "était prêté|prêtée"
   later_loans:
     - "avant d' être aussitôt|immédiatement? prêté|prêtée"
-    - "ensuite|aussitôt|immédiatement être? prêté|prêtée"
-    - "prêté|prêtée dans la foulée"
+    - "et|qui sera|va|devrait ensuite|aussitôt|immédiatement être? prêté|prêtée"
+    - "et|qui sera prêté|prêtée dans la foulée"
     - "[recrute] .. <person> ,? pour|et|puis|avant_de va? le|la prêter|prêtera|prête"
   replaced:
     - "[remplacer] .. <person> ,? qui? est|a|a_été? [parti] .. [gratis]"

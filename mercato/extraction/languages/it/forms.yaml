@@ -23,11 +23,12 @@ forms:
   payments:
     - "paga|pagato|pagherà|versa al <club> [circa]? <money>"
     - "<person> subito? per [circa]? <money>"
-    - "<money> al_<club>|più_bonus? per .. <person>|cartellino"
+    - "<money> al_<club>|più_bonus? per il|l'? [position]? <person>|cartellino"
   no_payments:
     - "aspetta|aspettare|aspetterà|attendere|attenderà|precontratto"
     - "alla firma"
     - "di ingaggio"
+    - "contratto|ingaggio|stipendio|biennale|triennale|quadriennale|quinquennale .. da <money>"
   buyouts:
     - "<club> riscatta"
     - "ha|hanno|stato|stata riscattato|riscattata"

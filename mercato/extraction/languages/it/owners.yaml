@@ -57,7 +57,7 @@ owners:
     - "dove|ma .. [resta] in prestito [a]? <club>?"
     - "lo|la riprende|tiene|trattiene in prestito"
     - "ma .. [resta] .. in prestito"
-    - "che [resta] .. in prestito [a] <club>"
+    - "che [resta] ancora|però? per? un_anno|una_stagione|<length>? in prestito [a] <club>"
   loans_on:
     - "e lo|la gira|girerà|manda|parcheggia subito? in_prestito? [a] <club>"
     - "e|per poi? girarlo|parcheggiarlo|mandarlo subito? in_prestito? [a] <club>"

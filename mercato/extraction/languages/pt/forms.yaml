@@ -19,7 +19,7 @@ forms:
   payments:
     - "paga|pagou|pagar|oferece|ofereceu [uns]? <money> ao <club>"
     - "<person> por [uns]? <money>"
-    - "<money> por|pelo|pela .. <person>"
+    - "<money> por|pelo|pela [position]? <person>"
   no_payments:
     - "espera|esperar|aguarda|aguardar|pré-contrato|luvas"
   buyouts:
