@@ -73,3 +73,27 @@ def test_the_contract_that_is_to_be_renewed_runs_until_it_is(text: str, until: s
 def test_who_has_left_is_not_bound_by_an_old_renewal() -> None:
     text = "Tom Harbin is a free agent after Leeds terminated his deal. He extended his contract until 2027 in 2023."
     assert list(ends("en", text)) == ["exit"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Tom Harbin signed a new Burnley deal earlier this year and will stay despite interest from Everton."),
+        ("en", "Burnley say Tom Harbin signed a new deal earlier this year. Everton had been keen on him."),
+        ("pt", "Santos blinda Caio Brandelo até 2030. Alvo do Benfica, havia renovado no início do ano até 2028."),
+    ],
+)
+def test_an_old_renewal_is_news_where_the_text_is_about_his_staying(language: str, text: str) -> None:
+    assert set(ends(language, text)) == {"stay", "move"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Everton want Tom Harbin. He extended his contract at Hull until 2027 last year but was dismissed."),
+        ("fr", "Nantes pense à Théo Marvenne. Il avait prolongé jusqu'en 2027 à l'automne avant d'être limogé."),
+        ("de", "Jonas Hellberg lehnt den bis 2029 datierten neuen Vertrag bei Mainz ab."),
+    ],
+)
+def test_a_contract_that_was_ended_or_never_signed_does_not_run(language: str, text: str) -> None:
+    assert "contract" not in ends(language, text)

@@ -10,6 +10,7 @@ import math
 from collections import defaultdict
 from collections.abc import Sequence
 
+from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.odds import LIKELY, TOLD, Odds
 from mercato.extraction.learned.trace import Mention, Trace
@@ -30,7 +31,7 @@ def settle_renewals(odds: Odds, wordings: Sequence[Wording]) -> None:
     for being, his in _renewals(trace).items():
         if all(step.history or any(_dates(time, step, trace) for time in earlier) for step in his):
             leaving = (*odds.likely(being, ClaimKind.MOVE), *odds.likely(being, ClaimKind.EXIT))
-            if leaving and all(odds.stage(at) is not Stage.DONE for at in leaving) and not _signs_today(being, trace):
+            if leaving and all(odds.stage(at) is not Stage.DONE for at in leaving) and _is_aside(being, his[0], trace):
                 _put_behind(odds, being, his[-1])
         elif (steps := odds.steps(being)) and not any(odds.stage(at) is Stage.DONE for at in steps):
             told = {step.sentence for step in his}
@@ -72,10 +73,20 @@ def _looks_back(step: Event, trace: Trace) -> bool:
     return step.entry.form in ("past", "pp") or any(node.has("have") for node in before)
 
 
-def _signs_today(being: Being, trace: Trace) -> bool:
-    """Whether a settled step of his is news: "X, who renewed last spring, has joined Leeds"."""
+def _is_aside(being: Being, renewal: Event, trace: Trace) -> bool:
+    """Whether the news of him is talk of a move: no settled step, nor that he is kept, nor first of all the renewal."""
     others = (step for step in trace.events if step.frame != "renew" and not (step.history or step.aside))
-    return any(step.stage in SETTLED and being in dict(step.people) for step in others)
+    his = [step for step in others if being in dict(step.people)]
+    if any(step.stage in SETTLED or (step.frame in STAYING and step.stage is not Stage.INTEREST) for step in his):
+        return False
+    return not his or (his[0].frame not in STAYING and his[0].sentence <= renewal.sentence)
+
+
+def _has_left(being: Being, renewal: Event, trace: Trace) -> bool:
+    """Whether the renewed contract is over: "extended until 2027 last year, but was dismissed in April"."""
+    ends = (step for step in trace.events if step.frame in ("leave", "sell") and not step.negated)
+    his = (step for step in ends if not step.people or being in dict(step.people))
+    return any(step.stage is Stage.DONE or (step.frame == "sell" and step.sentence == renewal.sentence) for step in his)
 
 
 def _put_behind(odds: Odds, being: Being, renewal: Event) -> None:
@@ -90,7 +101,8 @@ def _put_behind(odds: Odds, being: Being, renewal: Event) -> None:
         gap = trace.text[min(date.end, renewal.span[1]) : max(date.start, renewal.span[0])]
         return CLAUSE_MARKS.isdisjoint(gap) and bool(until.search(trace.text, max(date.end - _LED, 0), date.end))
 
-    _bind(odds, being, [*filter(is_its_end, _to_come(trace, row.start, row.end))])
+    if not _has_left(being, renewal, trace):
+        _bind(odds, being, [*filter(is_its_end, _to_come(trace, row.start, row.end))])
 
 
 def _bind(odds: Odds, being: Being, ends: Sequence[Mention]) -> None:

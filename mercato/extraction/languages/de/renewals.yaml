@@ -9,4 +9,4 @@ renewals:
     - "vor wenigen|einigen monaten"
   # The date among them ends the contract that is to be renewed.
   running_ends:
-    - "<date> laufende|laufenden|gültige|gültigen|datierte|datierten|auslaufende|auslaufenden|befristete|befristeten|endende|endenden"
+    - "<date> laufende|laufenden|gültige|gültigen|datierte|datierten|auslaufende|auslaufenden|befristete|befristeten|endende|endenden vertrag|vertrags|vertrages|kontrakt|kontrakts|arbeitspapier|arbeitspapiers"
