@@ -69,6 +69,8 @@ def test_a_year_may_have_two_digits(language: str, text: str, until: str) -> Non
         ("it", "Belloni, esploso nel '24, è della Roma.", []),
         ("fr", "Publié le 10/07/25 à 14h30", []),
         ("pt", "Marcou 12 golos em 24/25 e assinou.", []),
+        ("en", "He came through in '21.", []),
+        ("de", "Er spielte bis zur Saison 23/24 in Mainz.", []),
         ("en", "He completed 29/30 passes.", []),
         ("es", "Hizo una oferta en junio de 25, pero piden más.", ["XXXX-06"]),
         ("en", "They meet on 24/25 June.", ["XXXX-06-25"]),

@@ -14,8 +14,8 @@ from mercato.extraction.grammar.tokens import one_of, without_case_twins
 from mercato.extraction.grammar.word_lists import name_words
 
 _DAY = re.compile(r"([12]\d|3[01]|0?[1-9])[./](1[0-2]|0?[1-9])[./](20[0-4]\d|[23]\d(?![./]\d))\b")
-_SHORT_SEASON = re.compile(r"(?<![/-])([23]\d)/([23]\d)\b(?![./-]\d)")
-_SHORT_YEAR = r"[23]\d(?![\w'’%]|[.,]\d)"  # others are mostly years of birth or minutes of play
+_SHORT_SEASON = re.compile(r"(?<![/-])(2[5-9]|3\d)/([23]\d)\b(?![./-]\d)")
+_SHORT_YEAR = r"(?:2[5-9]|3\d)(?![\w'’%]|[.,]\d)"  # others mostly tell a career, a birth or a minute of play
 _QUOTED_YEAR = re.compile(rf"(?<=\s['’]){_SHORT_YEAR}")
 _END_REACH = 32  # characters from words for an end to its date: "bis zum Ende der Saison 26/27"
 # Characters behind a sum in pounds in which "40 milioni" are pounds too: about a sentence.
