@@ -104,3 +104,24 @@ def test_the_end_of_a_loan_is_no_exit_where_more_follows() -> None:
 
 def test_who_needs_an_alternative_was_wanted() -> None:
     assert told("en", "Leeds turn to Tom Varley alternative") == ["move interest"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "step"),
+    [
+        ("en", "Tom Varley leaves Chelsea training camp for medical", "exit agreed"),
+        ("en", "Tom Varley leaves Chelsea pre-season tour amid transfer speculation", "exit interest"),
+        ("en", "Tom Varley leaves Leeds training role", "exit done"),
+        ("de", "Jonas Weidner verlässt Trainingslager: Wechsel steht bevor", "exit advanced"),
+        ("en", "Tom Varley commits to Leeds until 2027 with option of a further year", "stay done"),
+        ("de", "Jonas Weidner unterschreibt Profivertrag in Mainz mit Option auf Verlängerung", "stay done"),
+        ("pt", "Neymar assina com o Santos até dezembro com opção de renovação", "stay done"),
+        ("fr", "Nantes active l'option de prolongation de Lucas Perrault", "stay done"),
+        ("es", "Piden la dimisión del presidente del Getafe por la venta de Pablo Cerdán al Betis", "move done"),
+        ("de", "Schalke-Fans fordern Rücktritt des Vorstands wegen Verkauf von Jonas Weidner an Mainz", "move done"),
+        ("fr", "Rennes procède à une signature de prestige avec Lucas Perrault", "move done"),
+        ("es", "Pablo Cerdán finaliza su cesión en el Getafe. Se queda en propiedad hasta 2028.", "stay done"),
+    ],
+)
+def test_such_words_leave_what_the_rest_of_a_text_tells(language: str, text: str, step: str) -> None:
+    assert told(language, text) == [step]

@@ -117,8 +117,6 @@ MEANINGS = {
     "abroad": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "absences": Meaning("parts"),
     "ailments": Meaning("parts", Trait.AFFIRMS),
-    "option_years": Meaning("parts", Trait.NO_STAY),
-    "outings": Meaning("parts"),
     "academies": Meaning("parts"),
     "buyers": Meaning("parts"),
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
@@ -183,6 +181,8 @@ MEANINGS = {
     "races_lost": _EVE,
     "trials": _EVE,
     "farewells": _EVE,
+    "option_years": Meaning("prospects", Trait.NO_STAY),  # no `parts`: those silence the model of brief texts
+    "outings": Meaning("prospects"),
     "earlier": Meaning("renewals"),
     "running_ends": Meaning("renewals"),
     "afters": Meaning("setbacks"),

@@ -23,6 +23,7 @@ from mercato.model import ENDS, LADDER, LOANS, ClaimKind, Stage
 
 _MOVE, _EXIT, _STAY = ClaimKind.MOVE, ClaimKind.EXIT, ClaimKind.STAY
 _AUXILIARY = len(" has ")  # characters between a name and its verb
+_SIGNING = 2  # words from there to the club, without articles: "firma con"
 
 
 class Parts:
@@ -171,7 +172,8 @@ class Parts:
             is_at_home = wording.name == "outings" and wording.named and len(self._candidates.clubs) == 1
             back = self._odds.likely(being, _MOVE) if is_at_home else ()
             for wrong in (*self._odds.likely(being, _EXIT), *back):
-                self._odds.claimed[wrong] = -math.inf
+                if wording.name != "outings" or self._odds.stage(wrong) is Stage.DONE:  # his future may be in doubt
+                    self._odds.claimed[wrong] = -math.inf
 
     def _only_club(self, being: Being | None, wording: Wording) -> int | None:
         """The move to the one club of a brief text, if that stands beside the words and may be his own."""
@@ -264,8 +266,17 @@ class Parts:
         if being and signing and signing.stage is Stage.DONE and len(self._trace.sentences) == 1:
             name, steps = self._candidates.mentions[being][0], self._trace.events
             is_bare = name.start == 0 and any(one.span[0] <= name.end + _AUXILIARY for one in steps)
-            if is_bare and not self._said["signed_on"]:
+            if is_bare and not self._said["signed_on"] and self._is_joined(being, club):
                 self._newcomer(wording)
+
+    def _is_joined(self, being: Being, at: int | None) -> bool:
+        """Whether a bare verb leads to a club, and the register has him there at no time."""
+        if at is None or (club := self._candidates.all[at].club) is None:
+            return False
+        words = set(self._trace.text[self._trace.events[0].span[0] : self._mentions(club)[0].start].split())
+        return len(words - self._trace.language.articles) <= _SIGNING and not self._trace.resolver.has_served(
+            being, club
+        )
 
     def _signature(self, wording: Wording) -> None:
         """A contract that is not called new is a newcomer's, where the register has his career and him elsewhere."""

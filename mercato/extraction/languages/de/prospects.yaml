@@ -9,9 +9,9 @@ qualifiers:
     - "<person> kurz|unmittelbar? vor [aus] .|bei|:"
   mooted:
     - "berät|beraten|diskutiert über die|den|eine? [aus]"
-    - "fordert|fordern die|den? [aus]"
+    - "fordert|fordern die|den? [aus] von .. <person>"
     - "gilt als neuer|künftiger trainer|cheftrainer|coach"
-parts:
+prospects:
   outings:
     - "verlässt|verließ das? trainingslager|teamhotel|mannschaftshotel|training"
     - "entgeht|entging der|dem? [aus]"

@@ -9,10 +9,12 @@ qualifiers:
     - "signs|joins for? <club> [soon] ."
   mooted:
     - "fans|supporters demand|want .. sacked|sacking|resignation"
-parts:
+prospects:
   outings:
     - "returns|returned to <club> for pre-season|preseason"
-    - "leaves|left <club> 's? pre-season? tour|camp|training"
+    - "leaves|left <club> 's? pre-season? training? tour|camp"
+    - "leaves|left <club> 's? training .|early|session"
     - "survives|survived|avoids|avoided|escapes|escaped the? sack|sacking|axe|dismissal"
   option_years:
-    - "option of|for a|an|one? further|extra|additional|more|another <length>|year|season"
+    # From the name on: "commits to" and "re-signs for" are steps of joining too.
+    - "<person> has? signs|signed for|with <club> until_<date>? ,? with the|an? option of|for a|an|one? further|extra|additional|more|another <length>|year|season"

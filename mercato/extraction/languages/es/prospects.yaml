@@ -8,9 +8,9 @@ qualifiers:
     - "a horas|una_firma de ser|convertirse"
     - "<person> firmaría"
   mooted:
-    - "pide|piden|exige|exigen|reclama|reclaman la destitución|dimisión|cabeza de|del"
+    - "pide|piden|exige|exigen|reclama|reclaman la destitución|dimisión|cabeza de|del .. <person>"
     - "se juega la|el destitución|puesto|cargo|despido"
-parts:
+prospects:
   outings:
     - "vuelve|regresa .. tras sus|las vacaciones"
     - "abandona|abandonó|deja|dejó la|el concentración|entrenamiento"

@@ -4,17 +4,17 @@ lists:
 qualifiers:
   to_come:
     - "signe|engage|officialise [bientot]"
-    - "à une signature de|d'"
+    - "<person> est? ,? à une signature de|d'"
     - "<person> attendu comme nouvel|nouveau|futur"
   mooted:
     - "<person> est? pressenti|cité|évoqué comme|pour"
     - "menacé de|d' un? licenciement|limogeage"
     - "réclame|réclament|exigent|demandent la|le|son|sa démission|limogeage|licenciement"
     - "vers un licenciement|limogeage"
-parts:
+prospects:
   outings:
     - "quitte|quitté l'|le entraînement|stage|rassemblement"
     - "échappe|échappé au licenciement|limogeage"
   option_years:
     - "année|saison|<length> supplémentaire? en option"
-    - "option de|pour prolongation|une"
+    - "avec une? option de|pour prolongation|une"

@@ -10,7 +10,7 @@ qualifiers:
     - "a una firma da|dal|dall'"
   mooted:
     - "<person> indicato|dato|accreditato come nuovo|prossimo"
-parts:
+prospects:
   outings:
     - "rientra|torna .. dopo le vacanze|ferie"
     - "lascia|lasciato|abbandona|abbandonato il|l' ritiro|allenamento"

@@ -7,8 +7,8 @@ qualifiers:
     - "a horas de ser reforço|jogador|treinador|anunciado|oficializado|confirmado"
   mooted:
     - "<person> é|foi? apontado|cotado|especulado como novo|próximo"
-    - "torcida|torcedores|adeptos do_<club>|da_<club>? pede|pedem|exige|exigem a? demissão|saída"
-parts:
+    - "torcida|torcedores|adeptos do_<club>|da_<club>? pede|pedem|exige|exigem a? demissão|saída de|do|da .. <person>"
+prospects:
   outings:
     - "regressa|retorna|volta .. após as? férias"
     - "abandona|abandonou|deixa|deixou o|a? estágio|treino|concentração"
