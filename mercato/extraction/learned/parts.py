@@ -42,7 +42,7 @@ class Parts:
             "suitors": self._suitor, "own_clubs": self._own_club, "lenders": self._lender, "recallers": self._recaller,
             "offering": self._offering, "partings": self._parting, "sporting": self._sporting,
             "academies": self._academy, "taken_from": self._taken, "absences": self._absence,
-            "outings": self._absence, "option_years": self._option_year,
+            "outings": self._outing, "option_years": self._option_year,
         }  # fmt: skip
         for name, correct in corrections.items():
             for wording in self._said[name]:
@@ -162,18 +162,19 @@ class Parts:
                 self._odds.claimed[move] = -math.inf
 
     def _absence(self, wording: Wording) -> None:
-        """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit.
+        """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit."""
+        words, is_hurt = self._said["absences"], self._said["ailments"] and not self._said["no_absences"]
+        if is_hurt and all(meets(*event.span, words) for event in self._trace.events):
+            for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
+                self._odds.claimed[leaving] = -math.inf
 
-        Nor is leaving the camp, coming back from a holiday or being spared the sack any step by itself.
-        """
-        words, is_hurt = self._said[wording.name], self._said["ailments"] and not self._said["no_absences"]
-        if (is_hurt or wording.name == "outings") and all(meets(*one.span, words) for one in self._trace.events):
-            being = self._odds.subject(wording)
-            is_at_home = wording.name == "outings" and wording.named and len(self._candidates.clubs) == 1
-            back = self._odds.likely(being, _MOVE) if is_at_home else ()
-            for wrong in (*self._odds.likely(being, _EXIT), *back):
-                if wording.name != "outings" or self._odds.stage(wrong) is Stage.DONE:  # his future may be in doubt
-                    self._odds.claimed[wrong] = -math.inf
+    def _outing(self, wording: Wording) -> None:
+        """Who leaves the camp, is back from a holiday or is spared the sack has not moved, though he still may."""
+        if all(meets(*event.span, self._said["outings"]) for event in self._trace.events):
+            being, is_at_home = self._odds.subject(wording), wording.named and len(self._candidates.clubs) == 1
+            for step in (*self._odds.likely(being, _EXIT), *(self._odds.likely(being, _MOVE) if is_at_home else ())):
+                if self._odds.stage(step) is Stage.DONE:
+                    self._odds.claimed[step] = -math.inf
 
     def _only_club(self, being: Being | None, wording: Wording) -> int | None:
         """The move to the one club of a brief text, if that stands beside the words and may be his own."""
@@ -261,22 +262,22 @@ class Parts:
 
         Anything else may show him to be at home: "captain X signs", "X signs his first contract".
         """
-        club = self._odds.likeliest_home(being := self._odds.subject(wording))
-        signing = self._candidates.all[club].proposed if club is not None else None
-        if being and signing and signing.stage is Stage.DONE and len(self._trace.sentences) == 1:
-            name, steps = self._candidates.mentions[being][0], self._trace.events
-            is_bare = name.start == 0 and any(one.span[0] <= name.end + _AUXILIARY for one in steps)
-            if is_bare and not self._said["signed_on"] and self._is_joined(being, club):
-                self._newcomer(wording)
+        home = self._odds.likeliest_home(being := self._odds.subject(wording))
+        if home is None or len(self._trace.sentences) > 1 or self._said["signed_on"]:
+            return
+        move = self._candidates.all[home]
+        if not (being and move.club and move.proposed and move.proposed.stage is Stage.DONE):
+            return
+        if self._is_bare_signing(being, move.club) and not self._trace.resolver.has_served(being, move.club):
+            self._newcomer(wording)
 
-    def _is_joined(self, being: Being, at: int | None) -> bool:
-        """Whether a bare verb leads to a club, and the register has him there at no time."""
-        if at is None or (club := self._candidates.all[at].club) is None:
+    def _is_bare_signing(self, being: Being, club: ClubName) -> bool:
+        """Whether his name opens the text, and no more than a verb leads from it to the club."""
+        name, steps = self._candidates.mentions[being][0], self._trace.events
+        if name.start or not any(one.span[0] <= name.end + _AUXILIARY for one in steps):
             return False
-        words = set(self._trace.text[self._trace.events[0].span[0] : self._mentions(club)[0].start].split())
-        return len(words - self._trace.language.articles) <= _SIGNING and not self._trace.resolver.has_served(
-            being, club
-        )
+        words = set(self._trace.text[steps[0].span[0] : self._mentions(club)[0].start].split())
+        return len(words - self._trace.language.articles) <= _SIGNING
 
     def _signature(self, wording: Wording) -> None:
         """A contract that is not called new is a newcomer's, where the register has his career and him elsewhere."""
