@@ -28,7 +28,7 @@ from mercato.sources.page_head import PageHead, letters, read_head
 from mercato.sources.pieces import Piece, cut
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
-from mercato.sources.slides import slides_of, with_slides
+from mercato.sources.slides import Part, slides_of, with_slides
 from mercato.sources.standfirsts import top_lines
 from mercato.sources.tables import lines_of, repeat_spanning_cells
 from mercato.sources.text_boxes import join_text_boxes
@@ -43,7 +43,6 @@ _HUNG_ON = (
     " or self::template[ancestor::p] or self::sup[a[starts-with(@href, '#')]]]"
 )
 _WHITE = re.compile(r"\s+")
-_Part = tuple[BlockKind | None, str]
 
 
 def looks_like_page(data: bytes) -> bool:
@@ -85,7 +84,7 @@ def _decoded(data: bytes, name: str, charset: str | None) -> str:
     return without_caption_codes(ungarbled(decode(data, name, charset, page_charset(data)))).replace(CAPTION_MARK, "")
 
 
-def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[_Part], str | None]:
+def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[Part], str | None]:
     # What pages do to parsers is not foreseeable; whatever happens in there concerns this one page.
     try:
         from trafilatura import load_html
@@ -126,7 +125,7 @@ def _prepare(tree: Any) -> None:
     repeat_spanning_cells(tree)
 
 
-def _main_parts(tree: Any, address: str | None) -> list[_Part]:
+def _main_parts(tree: Any, address: str | None) -> list[Part]:
     """The main text. That of a short page comes in one lump; asked for strictly, the same words have their parts."""
     parts = _extracted(tree, address)
     if len(parts) != 1:
@@ -137,14 +136,14 @@ def _main_parts(tree: Any, address: str | None) -> list[_Part]:
     return next((one for one in (strict, headed) if _WHITE.sub("", "".join(words for _, words in one)) == lump), parts)
 
 
-def _under(top: list[str], title: str, parts: list[_Part]) -> list[_Part]:
+def _under(top: list[str], title: str, parts: list[Part]) -> list[Part]:
     """The parts under those top lines that they and the title lack. Alone these are no article, but a paywall."""
     known = letters(" ".join([title, *(words for _, words in parts)]))
     lost = (line for line in top if parts and letters(line) not in known)
     return [*(part for line in lost for part in _part(BlockKind.STANDFIRST, line)), *parts]
 
 
-def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[_Part]:
+def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[Part]:
     from trafilatura import bare_extraction
 
     page = bare_extraction(
@@ -200,7 +199,7 @@ def _own_only(tree: Any) -> Any:
     return bare
 
 
-def _parts(body: Any) -> Iterator[_Part]:
+def _parts(body: Any) -> Iterator[Part]:
     """The extracted body's text in order, each part with the kind that the page's marks give it."""
     for element in body:
         if not isinstance(element.tag, str):
@@ -238,7 +237,7 @@ def _flat(words: str | None) -> str:
     return _WHITE.sub(" ", normalise(words)) if words else ""
 
 
-def _part(kind: BlockKind | None, words: str) -> Iterator[_Part]:
+def _part(kind: BlockKind | None, words: str) -> Iterator[Part]:
     lines = [" ".join(line.split()) for line in words.split("\n")]
     # A break in running text parts two paragraphs, as in columns of short news; elsewhere it only folds a line.
     for line in lines if kind is None else [" ".join(filter(None, lines))]:
@@ -247,9 +246,9 @@ def _part(kind: BlockKind | None, words: str) -> Iterator[_Part]:
             yield (BlockKind.CAPTION if line.startswith(CAPTION_MARK) else kind), bare
 
 
-def _with_title(title: str, parts: list[_Part], description: str | None) -> list[_Part]:
+def _with_title(title: str, parts: list[Part], description: str | None) -> list[Part]:
     """Title first, once; what stands between it and the first paragraph, or is the description, is the standfirst."""
-    result: list[_Part] = [(BlockKind.HEADLINE, title)] if title else []
+    result: list[Part] = [(BlockKind.HEADLINE, title)] if title else []
     above = True
     for kind, words in parts:
         if title and above and kind in (BlockKind.HEADING, None) and _same(words, title):
@@ -268,7 +267,7 @@ def _same(words: str, other: str) -> bool:
 
 
 def _assemble(
-    parts: list[_Part], head: PageHead, page_language: str | None, declared: Declared, key: str, name: str
+    parts: list[Part], head: PageHead, page_language: str | None, declared: Declared, key: str, name: str
 ) -> Document:
     text, pieces = _joined(parts)
     blocks = classify(text, pieces)
@@ -330,7 +329,7 @@ def _host(address: str) -> str:
     return host.removeprefix("www.").removeprefix("m.").removeprefix("amp.")
 
 
-def _joined(parts: list[_Part]) -> tuple[str, list[Piece]]:
+def _joined(parts: list[Part]) -> tuple[str, list[Piece]]:
     """One text with an empty line between the parts, and the pieces of it."""
     words = cues()
     pieces: list[Piece] = []

@@ -65,9 +65,14 @@ def comments(tree: Any) -> Iterator[Any]:
     return filter(is_comment, tree.iter("section", "div", "ol", "ul", "li"))
 
 
+def id_and_class(box: Any) -> str:
+    """Its id and its classes, between spaces."""
+    return f"{box.get('id', '')} {box.get('class', '')}"
+
+
 def is_comment(box: Any) -> bool:
     """Whether class or id say that a box is the readers'. An opinion piece may be called so, but has the headline."""
-    names = f"{box.get('id', '')} {box.get('class', '')}".lower().split()
+    names = id_and_class(box).lower().split()
     return any(_COMMENT.search(name) and not _OF_POST.search(name) for name in names) and box.find(".//h1") is None
 
 

@@ -11,6 +11,7 @@ from mercato.model import Moment
 from mercato.model.folding import fold
 from mercato.sources.bylines import MAX_LINE, moment_of
 from mercato.sources.dates import believed, parse_moment
+from mercato.sources.other_stories import id_and_class
 
 DATE_OPTIONS = {"original_date": True, "extensive_search": False}
 # What templates call the element of a date or a byline, and the meta elements that tell of something else.
@@ -89,7 +90,7 @@ def _of_other_days(tree: Any) -> set[Any]:
         is_above = is_above and box is not headline
         if box in around or box in found:
             continue
-        called = f"{box.get('id', '')} {box.get('class', '')}"
+        called = id_and_class(box)
         is_bar = is_above and box not in inside and (box.tag == "header" or _BAR.search(called))
         if _FIXTURE.search(called) or (is_bar and not _OF_ARTICLE.search(called)):
             found.update(one for one in box.iter("*") if one.tag not in ("meta", "script"))

@@ -11,7 +11,7 @@ from typing import Any
 
 from mercato.model import BlockKind
 from mercato.sources.cues import cues
-from mercato.sources.other_stories import is_comment
+from mercato.sources.other_stories import id_and_class, is_comment
 from mercato.sources.page_head import letters
 from mercato.sources.pages import is_article
 
@@ -109,11 +109,7 @@ def _runs(tree: Any, headline: Any) -> Iterator[list[Any]]:
 
 
 def _is_apart(box: Any) -> bool:
-    return box.tag in _MARGINS or is_comment(box) or _APART.search(_called(box)) is not None
-
-
-def _called(box: Any) -> str:
-    return f"{box.get('class', '')} {box.get('id', '')}"
+    return box.tag in _MARGINS or is_comment(box) or _APART.search(id_and_class(box)) is not None
 
 
 def _is_under_label(box: Any) -> bool:
@@ -156,7 +152,7 @@ def _is_claimed(run: list[Any], headline: Any) -> bool:
     """One sign is too little: questions and offers lie in the article too, and any carousel calls its boxes slides."""
     words, count = headline.text_content().split(), str(len(run))
     is_inside = next(headline.iterancestors("article"), None) in run[0].iterancestors("article")
-    is_called = any(_OF_SLIDES.search(_called(box)) for box in (run[0], run[0].getparent()))
+    is_called = any(_OF_SLIDES.search(id_and_class(box)) for box in (run[0], run[0].getparent()))
     return words[:1] == [count] or sum((is_inside, is_called, count in words)) > 1
 
 

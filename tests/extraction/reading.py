@@ -50,3 +50,8 @@ def spells(text: str, day: str | None = DAY) -> list[Claim]:
 def steps(text: str, day: str | None = DAY, language: str = "en") -> list[Claim]:
     """What is no career fact."""
     return [claim for claim in read(text, day, language) if claim.kind is not ClaimKind.SPELL]
+
+
+def ends(language: str, text: str, day: str = "2025-07-10") -> dict[str, str | None]:
+    """The `until` of each kind of claim."""
+    return {claim.kind.value: claim.until for claim in steps(text, day, language)}

@@ -5,11 +5,7 @@ from __future__ import annotations
 import pytest
 
 from mercato.extraction.grammar.language import load_language
-from tests.extraction.reading import steps
-
-
-def ends(language: str, text: str, day: str = "2025-07-10") -> dict[str, str | None]:
-    return {claim.kind.value: claim.until for claim in steps(text, day, language)}
+from tests.extraction.reading import ends
 
 
 @pytest.mark.parametrize(

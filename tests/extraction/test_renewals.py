@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extraction.reading import steps
+from tests.extraction.reading import ends
 
 WANTED = {
     "en": "Everton want Burnley's Tom Harbin. ",
@@ -14,10 +14,6 @@ WANTED = {
     "fr": "Rennes suit Théo Marvenne, le milieu de Lorient. ",
     "pt": "O Benfica quer Caio Brandelo, do Braga. ",
 }
-
-
-def ends(language: str, text: str) -> dict[str, str | None]:
-    return {claim.kind.value: claim.until for claim in steps(text, "2025-07-10", language)}
 
 
 @pytest.mark.parametrize(

@@ -103,7 +103,7 @@ class _Brief:
     def keys(self, at: int) -> Ints:
         """Each feature counts twice: for this kind of claim, and for any."""
         step, mentions = self.steps[at], self._candidates.mentions
-        sentences = {mention.sentence for mention in mentions[step.being]}
+        sentences = self._candidates.sentences_of(step.being)
         classes = (one for place, one in self._classes if bisect_left(self._trace.ends, place) in sentences)
         zoned = [
             *self._common,

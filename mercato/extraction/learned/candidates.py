@@ -11,7 +11,7 @@ and any sum or date of the text may be theirs.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from functools import cache, cached_property
 from itertools import chain, islice
 
@@ -114,6 +114,10 @@ class Candidates:
     def wordings(self) -> list[Wording]:
         """The words of the document that hold against the networks."""
         return wordings_of(self.trace)
+
+    def sentences_of(self, party: Being | str) -> Set[int]:
+        """The numbers of those that speak of a person, or of the club with this key."""
+        return self._told[party]
 
     def is_named_in(self, party: Being | str, sentence: int) -> bool:
         """Whether a sentence speaks of a person, or of the club with this key."""

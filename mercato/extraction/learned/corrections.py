@@ -24,7 +24,7 @@ from mercato.extraction.learned.wordings import Wording
 
 
 def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
-    """In place. Those that repeat a step for another party come last: they need the step put right."""
+    """In place. Those that repeat a step for another party need it put right first; terms need all steps."""
     for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves):
         settle(odds, wordings)
     settle_tags(odds)

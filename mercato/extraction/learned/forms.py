@@ -50,7 +50,7 @@ def _forms_left(odds: Odds, at: int, wordings: Sequence[Wording]) -> set[Deal | 
         return set()
     if buyouts:
         return {Deal.PERMANENT}
-    his = {mention.sentence for mention in odds.candidates.mentions[move.being]}
+    his = odds.candidates.sentences_of(move.being)
     told = {mark.entry.name for number in his for mark in told_deals(sentences[number].marks)}
     return {None, *(one for one in Deal if one in told and one not in untold), *({odds.deal(at)} - untold - by_a_sum)}
 

@@ -17,7 +17,7 @@ def settle_free_loans(odds: Odds, wordings: Sequence[Wording]) -> None:
     sentences = odds.trace.sentences
     loans = [one for one in wordings if one.name == "free_loans" and _is_whole(one, sentences[one.sentence])]
     for being in filter(None, {one.sole_player(odds.candidates, odds.has_step) for one in loans}):
-        his = {mention.sentence for mention in odds.candidates.mentions[being]}
+        his = odds.candidates.sentences_of(being)
         marks = (mark for number in his for mark in told_deals(sentences[number].marks))
         for_good = (mark for mark in marks if mark.entry.name in (Deal.FREE, Deal.PERMANENT))
         moves = odds.likely(being, ClaimKind.MOVE)

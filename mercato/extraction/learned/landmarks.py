@@ -42,12 +42,11 @@ def _clubs(odds: Odds, wordings: Sequence[Wording]) -> None:
 def _succeeded(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In "Leeds sign X's replacement" X does not join Leeds; where these are all the names of a text."""
     being = wordings[0].last(Being) if wordings else None
-    clubs, mentions = odds.clubs(being), odds.candidates.mentions
-    if being is None or odds.candidates.people != [being] or len(clubs) != 1:
+    if being is None or odds.candidates.people != [being] or len(clubs := odds.clubs(being)) != 1:
         return
     ((move, club),) = clubs.items()
-    is_before = mentions[club.key][0].start < wordings[0].start
-    if is_before and all(meets(one.start, one.end, wordings) for one in mentions[being]):
+    is_before = odds.candidates.mentions[club.key][0].start < wordings[0].start
+    if is_before and odds.is_only_in(being, wordings):
         odds.claimed[move] = -math.inf
 
 

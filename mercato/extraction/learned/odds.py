@@ -94,11 +94,12 @@ class Odds:
 
     def is_in_one_sentence(self, being: Being | None) -> bool:
         """Whether a single sentence speaks of him."""
-        return being is not None and len({mention.sentence for mention in self.candidates.mentions[being]}) == 1
+        return being is not None and len(self.candidates.sentences_of(being)) == 1
 
-    def is_only_in(self, club: ClubName, wordings: Sequence[Wording]) -> bool:
-        """Whether the text speaks of a club nowhere but in these wordings."""
-        return all(meets(one.start, one.end, wordings) for one in self.candidates.mentions[club.key])
+    def is_only_in(self, party: Being | ClubName, wordings: Sequence[Wording]) -> bool:
+        """Whether the text speaks of a person or a club nowhere but in these wordings."""
+        mentions = self.candidates.mentions[party.key if isinstance(party, ClubName) else party]
+        return all(meets(one.start, one.end, wordings) for one in mentions)
 
     def has_step(self, being: Being) -> bool:
         """Whether a move, an exit or a stay of his would be told."""

@@ -135,8 +135,8 @@ def _sale(odds: Odds, wording: Wording) -> None:
         return
     ((own, club),) = clubs.items()
     is_wanted = any(event.frame in COURTING and not meets(*event.span, [wording]) for event in odds.trace.events)
-    is_wanted = is_wanted or any(odds.stage(at) is Stage.DONE for at in odds.likely(being, _STAY))  # and is kept
-    if _is_before(odds, club, wording.end) and not (is_wanted or odds.is_new_to(being, club)):
+    is_kept = any(odds.stage(at) is Stage.DONE for at in odds.likely(being, _STAY))
+    if _is_before(odds, club, wording.end) and not (is_wanted or is_kept or odds.is_new_to(being, club)):
         _leaves(odds, being, own)
 
 

@@ -63,7 +63,7 @@ class Parts:
 
     def plays(self, being: Being) -> bool:
         """Whether somebody takes a place on the pitch: who succeeds another is mostly a coach."""
-        there = {mention.sentence for mention in self._candidates.mentions[being]}
+        there = self._candidates.sentences_of(being)
         is_placed = any(wording.sentence in there for wording in self._said["players"])
         return self._trace.resolver.is_player(being) and (is_placed or self._trace.resolver.is_still_playing(being))
 

@@ -101,8 +101,7 @@ def _parts(node: Node) -> bool:
 
 def _is_named_outside(odds: Odds, move: Candidate, setbacks: Sequence[Wording]) -> bool:
     """In "Leeds sign Y after the deal for X collapsed" the setback is all that is told of X."""
-    is_named = any(not meets(one.start, one.end, setbacks) for one in odds.candidates.mentions[move.being])
-    return is_named and move.club is not None and not odds.is_only_in(move.club, setbacks)
+    return move.club is not None and not any(odds.is_only_in(party, setbacks) for party in (move.being, move.club))
 
 
 def _is_of(wording: Wording, club: ClubName) -> bool:

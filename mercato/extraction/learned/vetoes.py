@@ -120,7 +120,7 @@ class Vetoes:
             return tuple(Deal)
         if not self._denies_deals:
             return ()
-        others = self._spoken_of - {mention.sentence for mention in self._candidates.mentions[being]}
+        others = self._spoken_of - self._candidates.sentences_of(being)
         his = [s.marks for at, s in enumerate(self._candidates.trace.sentences) if at not in others]
         return denied_deals(his)
 
