@@ -8,6 +8,7 @@
     ├── DataFileError            a data file of ours or of the user's is wrong; names file, entry and what is allowed
     ├── LedgerError              the ledger can't be opened, written or trusted
     │   ├── LedgerBusy           another writer holds the lock
+    │   ├── LedgerAway           its server is not there, or takes no connection
     │   └── NoRight              this user may not do that to the ledger
     ├── NotInstalled             a library that only this needs is missing; says how to install it
     ├── NotFound                 the thing asked for is not there; offers the nearest names
@@ -18,14 +19,24 @@ A message holds the value, what is wrong with it, and the next step.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+
+# Up to the last `@`, as a password may hold any sign; but `:5432/news?user=me@desk` is a port and an option.
+_PASSWORD = re.compile(r"^([a-z]+://?[^:/?]*):(?![0-9]+/[^@]*\?\w+=).*@", re.IGNORECASE | re.DOTALL)
+_PASSWORD_OPTION = re.compile(r"(?<=[?&])[a-z]*password=[^&]*&?", re.IGNORECASE)
+_DATABASE = re.compile(r"postgres(?:ql)?:/\S+", re.IGNORECASE)  # taken for a path, it has lost a slash
 
 
 class MercatoError(Exception):
     """Any error that mercato raises on purpose."""
 
     exit_code = 1
+
+    def __str__(self) -> str:
+        """The message. It repeats what was given, which may be a ledger's address in the place of a file or a name."""
+        return _DATABASE.sub(lambda address: without_password(address[0]), super().__str__())
 
 
 class DocumentSkipped(MercatoError):
@@ -79,6 +90,10 @@ class LedgerBusy(LedgerError):
     """Another process is writing to the ledger."""
 
 
+class LedgerAway(LedgerError):
+    """The ledger's server can't be reached; the same call may work later."""
+
+
 class NoRight(LedgerError):
     """This user lacks a right on the ledger; most often it may be read and not written to."""
 
@@ -119,3 +134,8 @@ def needing(what: str, packages: str = "", *, extra: str = "") -> Iterator[None]
 def described(fault: BaseException) -> str:
     """A fault that is not ours on purpose, by its type and its message: "KeyError: 'id'"."""
     return f"{type(fault).__name__}: {fault}" if str(fault) else type(fault).__name__
+
+
+def without_password(address: str) -> str:
+    """An address as it may be printed."""
+    return _PASSWORD.sub(r"\1@", _PASSWORD_OPTION.sub("", address)).rstrip("?&")

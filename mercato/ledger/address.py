@@ -5,14 +5,11 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from mercato.errors import Misused
+from mercato.errors import Misused, without_password
 
 SCHEMES = ("postgresql://", "postgres://")
 # How other programs name a database. Taken for a path, it would become folders with a password in their names.
 _OTHER_ADDRESS = re.compile(r"[a-z][a-z0-9+:]+://|postgres(?:ql)?:|(?:host|dbname|user|service)=", re.IGNORECASE)
-# Up to the last `@`, as a password may hold any sign; but `:5432/news?user=me@desk` is a port and an option.
-_PASSWORD = re.compile(r"^([a-z]+://[^:/?]*):(?![0-9]+/[^@]*\?\w+=).*@", re.IGNORECASE | re.DOTALL)
-_PASSWORD_OPTION = re.compile(r"(?<=[?&])[a-z]*password=[^&]*&?", re.IGNORECASE)
 
 
 def is_address(place: Path | str) -> bool:
@@ -34,6 +31,4 @@ def as_place(text: str) -> Path | str:
 
 def shown(place: Path | str) -> str:
     """The place as it may be printed: an address of any kind loses its password."""
-    if isinstance(place, Path) or "://" not in place:
-        return str(place)
-    return _PASSWORD.sub(r"\1@", _PASSWORD_OPTION.sub("", place.strip())).rstrip("?&")
+    return str(place) if isinstance(place, Path) or "://" not in place else without_password(place.strip())

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from mercato.interfaces.cli.main import main
+from mercato.ledger import Ledger
 from tests.cli.support import ARTICLE, WordReader
 from tests.ledger.cluster import Cluster, running
 
@@ -87,3 +88,17 @@ def test_a_team_with_the_roles_of_the_documentation(
         assert (run("ada", *writing)[0], run("ben", *writing)[0]) == (0, 1)
     for asking in (("rumours",), ("outcomes",), ("records",), ("score",), ("ledger", "backup", tmp_path)):
         assert run("ben", *asking)[0] == 0
+
+
+@pytest.mark.parametrize(
+    "command", ["outcomes import", "register import", "rumour", "register show", "forecast --model"]
+)
+def test_an_address_in_the_place_of_a_file_or_a_name_is_told_without_its_password(
+    command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    Ledger.open(tmp_path / "ledger.sqlite").close()
+    assert main([*command.split(), "postgresql://me:hush-hush@db.example/news"]) == 1
+    told = "".join(capsys.readouterr())
+    assert "/me@db.example/news" in told
+    assert "hush" not in told
