@@ -12,7 +12,7 @@ from contextlib import suppress
 from types import ModuleType
 from typing import TYPE_CHECKING
 
-from mercato.errors import LedgerBusy, LedgerError, Misused, NoRight
+from mercato.errors import LedgerAway, LedgerBusy, LedgerError, Misused, NoRight
 from mercato.ledger.address import shown
 from mercato.ledger.dialect import KEPT, POSTGRES, Database, Row, not_unicode
 from mercato.ledger.lock import DEFAULT_WAIT
@@ -64,7 +64,7 @@ class Postgres(Database):
                 self._address, autocommit=True, **self._defaults()
             )
         except (self._psycopg.Error, UnicodeError) as error:
-            raise LedgerError(
+            raise LedgerAway(
                 f"{self.place}: no connection to the database ({_first_line(error)}). Check the address "
                 "(postgresql://user@host:5432/database) and the password, that the server runs and that the database "
                 "is there."
@@ -202,7 +202,7 @@ class Postgres(Database):
         except self._psycopg.Error as error:
             if not self._connection.closed:
                 raise self._explained(error) from error
-            raise LedgerError(
+            raise LedgerAway(
                 f"{self.place}: the connection was lost while the document at hand was being stored; whether it is "
                 f"stored is not known ({_first_line(error)}). Run the same command again: nothing is stored twice."
             ) from error
@@ -312,7 +312,7 @@ class Postgres(Database):
         """The server's error as one of ours: names the place, says what stands and what to do."""
         state, said = getattr(error, "sqlstate", None) or "", _first_line(error)
         if self._connection_lost():
-            return LedgerError(
+            return LedgerAway(
                 f"{self.place}: the connection to the server was lost. {KEPT} Run the same command again when the "
                 f"server is there ({said})"
             )

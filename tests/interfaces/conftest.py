@@ -83,7 +83,7 @@ def ledger_file(samples_ledger: Callable[[], Path]) -> Path:
     return path
 
 
-def make_app(path: Path, token: str = "") -> FastAPI:
+def make_app(path: Path | str, token: str = "") -> FastAPI:
     return create_app(Desk(path, load_register(user=False), load_rates(), create=True), token)
 
 

@@ -12,7 +12,7 @@ from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 from starlette.middleware.gzip import GZipMiddleware
 
-from mercato.errors import DocumentSkipped, LedgerBusy, MercatoError, Misused, NotFound
+from mercato.errors import DocumentSkipped, LedgerAway, LedgerBusy, MercatoError, Misused, NotFound
 from mercato.interfaces.api import judging, live, reading, said, writing
 from mercato.interfaces.api.edges import HeadAlone, Limits, Unchanged
 from mercato.interfaces.api.envelope import Failure, failure
@@ -33,7 +33,7 @@ _FAILS: dict[int | str, dict[str, Any]] = {
         (404, "Not there."),
         (414, "The address is too long."),
         (422, "A value has the wrong form."),
-        (503, "The ledger is being written; ask again."),
+        (503, "The ledger is being written, or its server is away; ask again."),
     )
 }
 _WRITE_FAILS: dict[int | str, dict[str, Any]] = {
@@ -113,7 +113,8 @@ async def _known(request: Request, error: Exception) -> Response:
         case _:
             _LOG.error("%s", error)
             # What it says may name files of this machine.
-            return _failed(request, 500, ["The ledger can't be used at the moment; the server's log says why."])
+            said = "The ledger can't be used at the moment; the server's log says why."
+            return _failed(request, 503 if isinstance(error, LedgerAway) else 500, [said])
     return _failed(request, status, [str(error)])
 
 
