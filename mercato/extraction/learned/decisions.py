@@ -22,6 +22,7 @@ from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, wit
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.hanging import Hanging
+from mercato.extraction.learned.homes import home_among
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
 from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.linear import LinearModel
@@ -56,7 +57,6 @@ from mercato.model import (
 
 # All of these are log-odds, chosen on the texts that training keeps aside.
 _WORTH_TELLING = -2.5  # of a claim that the rules don't have; what is told by default is far above
-_AT_HOME = -1.5
 _BELONGS = -1.0
 _BESIDES = -1.0  # of add-ons or a total
 _NO_DEAL = 1.0  # by how much "none is told" must be likelier than any deal
@@ -94,7 +94,7 @@ class Decisions:
         self._vetoes = Vetoes(found, wordings)
         self._other_expiries = expiries_of_others(found.trace, wordings)
         self._odds = Odds(found, wordings, scores)
-        self._claimed, self._home = self._odds.claimed, self._odds.home
+        self._claimed = self._odds.claimed
         self._parts = Parts(self._odds, wordings)
         correct(self._odds, wordings)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
@@ -194,12 +194,12 @@ class Decisions:
                 yield candidate, claim
 
     def _of_person(self, his: dict[int, Candidate], least: float) -> Iterator[tuple[Candidate, Claim]]:
-        """Nobody moves to his own club, no player from his country's team, and a move needs no exit beside it."""
+        """Nobody moves to his own club, and a move needs no exit beside it."""
         worth = (at for at, candidate in his.items() if candidate.proposed or self._claimed[at] >= _WORTH_TELLING)
         told = [at for at in worth if self._confidence(at) >= least]
         if not told:
             return
-        home = self._home_among(his)
+        home = home_among(his, self._odds, self._may_be_home)
         moving = False
         for at in told:
             lender = self._odds.lent_by.get(at)
@@ -210,19 +210,13 @@ class Decisions:
                 moving = moving or (claim.stage not in ENDS and self._is_told(claim))
                 yield his[at], claim
 
-    def _home_among(self, his: dict[int, Candidate]) -> int | None:
-        """The candidate whose club is the person's own, if any is."""
-        homes: dict[int, float] = {}
-        for at, candidate in his.items():
-            being, club, least = candidate.being, candidate.club, max(_AT_HOME, self._claimed[at])
-            if club is None or self._home[at] + self._voice < least:
-                continue
-            if club.is_national and self._role(at, candidate) is Role.PLAYER:
-                continue
-            score = self._home[at] + self._voice * being.is_at(club)
-            if score >= least and (being.is_at(club) or not self._vetoes.is_anothers(being, club)):
-                homes[at] = score
-        return max(homes, key=homes.__getitem__, default=None)
+    def _may_be_home(self, at: int) -> bool:
+        """No player is his country's, and a club that is named only for another is not his."""
+        candidate = self.candidates.all[at]
+        being, club = candidate.being, candidate.club
+        if club is None or (club.is_national and self._role(at, candidate) is Role.PLAYER):
+            return False
+        return being.is_at(club) or not self._vetoes.is_anothers(being, club)
 
     def _claim(self, at: int, candidate: Candidate, home: ClubName | None) -> Claim | None:
         """A candidate's claim. None without what it needs: a contract its end, a price its sum, a stay its club."""

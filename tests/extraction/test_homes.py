@@ -1,0 +1,48 @@
+"""Who leaves, stays or has a contract has a club, though the networks doubt each by itself."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extraction.reading import steps
+
+
+def told(language: str, text: str) -> set[str]:
+    claims = steps(text.format("Tobias Hollbeck"), "2026-01-08", language)
+    return {f"{one.kind} {club.name if (club := one.goal) else '?'}" for one in claims}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lille have withdrawn their contract offer to Spain goalkeeper {}, 32."),
+        ("es", "{} no quiere ni oír hablar de renovar y ha devuelto sin firmar la oferta del Lille."),
+        ("pt", "O treinador {} nega ter sido abordado pelo Lille para prolongar o contrato."),
+        ("it", '"Non rinnovo, andrò via". Con quattro parole {} gela il Lille.'),
+    ],
+)
+def test_a_renewal_that_fails_is_no_move_to_the_only_club(language: str, text: str) -> None:
+    assert told(language, text) == {"stay Lille"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("fr", "Le LOSC coupe les ponts avec {}\n\nTrop souvent blessé, l'attaquant part à l'échéance de son entente."),
+        ("es", "{} asegura que es mentira que haya puesto a disposición su cargo de técnico del Lille"),
+    ],
+)
+def test_who_leaves_leaves_the_only_club(language: str, text: str) -> None:
+    assert told(language, text) == {"exit Lille"}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "{} will leave when his contract ends in June, and Lille want him."),
+        ("en", "Lille have made a bid for {}, whose contract runs until 2028."),
+        ("de", "{} will seinen Vertrag nicht verlängern. Lille ist an ihm interessiert."),
+    ],
+)
+def test_a_suitor_is_not_his_club_for_being_the_only_one(language: str, text: str) -> None:
+    assert told(language, text) - {"exit ?"} == {"move Lille"}
