@@ -20,11 +20,12 @@ from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node
-from mercato.model import AT_HAND, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span
+from mercato.model import AT_HAND, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage
 
 _THEIRS = "<theirs>"
 _BEHIND = 2  # words behind a phrase that may name whose loan it was: "after his loan at Hull"
 _LONGEST, _MOST = 500, 12  # characters of a sentence, and sentences on one person: they bound the time on hostile input
+_LEAD = 3  # of the sentences on him, those that tell the news: further down an ended loan is his past
 _OTHER_SIDE = {EvidenceRole.TO: EvidenceRole.FROM, EvidenceRole.FROM: EvidenceRole.TO}
 
 
@@ -34,34 +35,43 @@ class Sign(StrEnum):
     RETURN = "return"
     BACK = "back"
     LENT = "lent"
+    ENDED = "ended"
     UNLESS = "unless"
 
 
 @lru_cache(maxsize=16)
-def load_returns(code: str) -> Lexicon:
-    """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong."""
+def load_returns(code: str) -> Sequence[Lexicon]:
+    """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong.
+
+    Those that end a loan are apart: only the longest at a word is found, and they would hide others.
+    """
     table = load_table(code, "returns", optional=True)
     lists = {"him": [HIM, _THEIRS], **table.pop("lists", {})}
-    lexicon = Lexicon({}, lists=lists, barred={TO, FROM, *load_language(code).negations})
+    endings, others = (Lexicon({}, lists=lists, barred={TO, FROM, *load_language(code).negations}) for _ in range(2))
     for name, patterns in table.items():
         try:
             for pattern in patterns:
-                lexicon.add(pattern, Sign(name), name)
+                (endings if name == Sign.ENDED else others).add(pattern, Sign(name), name)
         except ValueError as fault:
             raise DataFileError(
                 f"extraction/languages/{code}/returns.yaml, entry {name!r}: {fault}; known keys: {', '.join(Sign)}"
             ) from fault
-    return lexicon
+    return endings, others
 
 
 def with_returns(claims: list[Claim], document: Document, language: Language, read: Sequence[Reading]) -> list[Claim]:
-    """The claims, each return from loan marked as one."""
+    """The claims, each return from loan marked as one, and without moves to a club whose loan of him has ended."""
     naming: dict[str, list[Reading]] = {}
     for reading in read:
         if reading.row.end - reading.row.start <= _LONGEST:
             for name in {one.being.name for node in reading.nodes.people for one in node.people if one.being}:
                 naming.setdefault(name, []).append(reading)
-    return [_marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST]) for claim in claims]
+    claims = [_marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST]) for claim in claims]
+    for claim in [one for one in claims if _may_be_return(one) and one.stage in (Stage.DONE, Stage.WITHDRAWN)]:
+        lead = naming.get(claim.person.name, [])[:_LEAD]
+        if not claim.loan_return and _ending(_turned(claim), document.text, language, lead):
+            claims = _without_arrival(claims, claim, document, language, lead)
+    return claims
 
 
 def as_return(claim: Claim, words: Span, day: date | None, read: Iterable[Reading]) -> Claim:
@@ -74,14 +84,59 @@ def as_return(claim: Claim, words: Span, day: date | None, read: Iterable[Readin
     return _turned(claim) if day and _is_to_borrower(claim, day, read) else claim
 
 
-def _marked(claim: Claim, document: Document, language: Language, read: Sequence[Reading]) -> Claim:
+def _may_be_return(claim: Claim) -> bool:
     is_bought = claim.fee is not None or claim.deal not in (None, Deal.LOAN)
-    if claim.kind is not ClaimKind.MOVE or claim.role is not Role.PLAYER or is_bought:
+    return claim.kind is ClaimKind.MOVE and claim.role is Role.PLAYER and not is_bought
+
+
+def _without_arrival(
+    claims: list[Claim], wrong: Claim, document: Document, language: Language, lead: Sequence[Reading]
+) -> list[Claim]:
+    """The networks take a loan that is ended for one that is made, or called off: the `wrong` move to the borrower.
+
+    It gives way to the return where that is told. Else who ends the loan may be the owner, and what is ended a deal
+    that was yet to begin: only a new loan is wrong for sure, or a signing from nowhere.
+    """
+    back = replace(_turned(wrong), stage=Stage.DONE)
+    borrower = tuple(words for words in back.evidence if words.role is EvidenceRole.FROM)
+    his = [one for one in claims if one is not wrong and one.person == wrong.person and _may_be_return(one)]
+    for other in (one for one in his if one.from_ in (None, wrong.to)):
+        whole = other if other.from_ else replace(other, from_=wrong.to, evidence=other.evidence + borrower)
+        if (marked := _marked(whole, document, language, lead)).loan_return:
+            return [marked if one is other else one for one in claims if one is not wrong]
+    if back.to and not his and (marked := _marked(back, document, language, lead)).loan_return:
+        return [marked if one is wrong else one for one in claims]
+    is_false = wrong.stage is Stage.DONE and (wrong.deal is Deal.LOAN or wrong.from_ is None)
+    return [one for one in claims if not (is_false and one is wrong)]
+
+
+def _marked(claim: Claim, document: Document, language: Language, read: Sequence[Reading]) -> Claim:
+    if not _may_be_return(claim):
         return claim
-    for reading in read:
-        if span := _telling(claim, document.text, language, reading):
-            return as_return(claim, span, document.published.day if document.published else None, read)
-    return claim
+    told = (span for reading in read if (span := _telling(claim, document.text, language, reading)))
+    span = next(told, None) or _after_ending(claim, document.text, language, read[:_LEAD])
+    return as_return(claim, span, document.published.day if document.published else None, read) if span else claim
+
+
+def _after_ending(claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
+    """The words that end his loan, where one of the sentences has him back with the club that he joins."""
+    if claim.stage not in AT_HAND or claim.from_ is None or not (ending := _ending(claim, text, language, lead)):
+        return None
+    return ending if any(_said((Sign.BACK, Sign.RETURN), claim, text, language, one) for one in lead) else None
+
+
+def _ending(claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
+    """The words that end his loan at the club that he leaves."""
+    naming = (one for one in lead if any(_part(node, claim) == FROM for node in one.nodes))
+    said = (span for one in naming if (span := _said((Sign.ENDED, Sign.RETURN), claim, text, language, one)))
+    ending = next(said, None)
+    return ending if ending and not any(rules_out(claim, text, language, one) for one in lead) else None
+
+
+def _said(signs: Iterable[Sign], claim: Claim, text: str, language: Language, reading: Reading) -> Span | None:
+    words = _words(claim, text, language, reading)
+    found = _phrases(words, load_returns(language.code))
+    return _his_first((at for sign in signs for at in found[sign]), words, text)
 
 
 def _telling(claim: Claim, text: str, language: Language, reading: Reading) -> Span | None:
@@ -93,8 +148,13 @@ def _telling(claim: Claim, text: str, language: Language, reading: Reading) -> S
     both = (range(min(a.start, b.start), max(a.stop, b.stop)) for a, b in product(found[Sign.BACK], found[Sign.LENT]))
     # Who is only wanted back after a loan is as often wanted by a former club.
     phrases = (*found[Sign.RETURN], *(both if claim.stage in AT_HAND else ()))
+    told = _his_first(phrases, words, text)
+    return told if told and not rules_out(claim, text, language, reading) else None
+
+
+def _his_first(phrases: Iterable[range], words: Sequence[Word], text: str) -> Span | None:
     told = next((at for at in phrases if _is_his(at, words)), None)
-    if not told or rules_out(claim, text, language, reading):
+    if not told:
         return None
     start, end = words[told[0]].start, words[told[-1]].end
     return Span(start, end, text[start:end])
@@ -133,10 +193,10 @@ def _side(club: ClubName, claim: Claim) -> str:
     return CLUB if club.is_national else {claim.from_: FROM, claim.to: TO}.get(club_ref(club), CLUB)
 
 
-def _phrases(words: Sequence[Word], lexicon: Lexicon) -> dict[str, list[range]]:
+def _phrases(words: Sequence[Word], lexicons: Sequence[Lexicon]) -> dict[str, list[range]]:
     keys = [word.key for word in words]
     found: dict[str, list[range]] = {sign: [] for sign in Sign}
-    for at, key in enumerate(keys):
+    for (at, key), lexicon in product(enumerate(keys), lexicons):
         if key in lexicon.first_words and (match := lexicon.match(keys, at)):
             for entry in match[1]:
                 found[entry.name].append(range(at, match[0]))

@@ -34,11 +34,7 @@ RETURNS = [
     pytest.param("es", "El Chelsea repesca a Tom Ashby. El central estaba cedido en el Getafe.", marks=UNSURE),
     pytest.param("fr", "Chelsea rapatrie Tom Ashby. Le défenseur était prêté à Lorient.", marks=UNSURE),
     ("it", "Il Chelsea ha richiamato Tom Ashby dal Lecce. Il prestito è stato interrotto lunedì."),
-    pytest.param(
-        "it",
-        "Il Lecce annuncia la risoluzione del prestito di Tom Ashby. Il difensore torna al Chelsea.",
-        marks=pytest.mark.xfail(strict=True, reason="the borrower's word on a loan's end is read as a loan to it"),
-    ),
+    ("it", "Il Lecce annuncia la risoluzione del prestito di Tom Ashby. Il difensore torna al Chelsea."),
     pytest.param("pt", "Tom Ashby regressa ao Chelsea. O defesa estava emprestado ao Braga.", marks=UNSURE),
 ]
 OTHER_MOVES = [
@@ -84,6 +80,42 @@ def test_the_move_to_the_lender_alone_is_a_return_and_no_loan(language: str, tex
 @pytest.mark.parametrize(("language", "text"), OTHER_MOVES)
 def test_other_moves_are_no_returns(language: str, text: str) -> None:
     assert {claim.loan_return for claim in steps(text, DAY, language) if claim.to} == {False}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lille have ended the loan of Tom Ashby, who returns to Chelsea."),
+        ("en", "Chelsea have terminated Tom Ashby's loan at Lille."),
+        ("fr", "Lille a mis fin au prêt de Tom Ashby, qui retourne à Chelsea."),
+        ("fr", "Lille casse le prêt de Tom Ashby, de retour à Chelsea"),
+        ("fr", "Chelsea met fin au prêt de Tom Ashby à Lille."),
+        ("it", "Il Lille interrompe il prestito di Tom Ashby, che torna al Chelsea."),
+        ("es", "El Lille pone fin a la cesión de Tom Ashby y el jugador regresa al Chelsea."),
+        ("de", "Lille löst den Leihvertrag mit Tom Ashby auf. Der Stürmer kehrt zum FC Chelsea zurück."),
+        ("pt", "O Lille encerra o empréstimo de Tom Ashby, que regressa ao Chelsea."),
+        ("pt", "O empréstimo de Tom Ashby ao Lille foi interrompido e o médio volta ao Chelsea."),
+    ],
+)
+def test_a_loan_that_is_ended_is_a_return_and_nothing_else(language: str, text: str) -> None:
+    (claim,) = steps(text, DAY, language)
+    assert "Lille → Chelsea" in headline(claim)
+    assert (claim.stage, claim.loan_return) == ("done", True)
+    words = {field.name: " ".join(field.words) for field in fields(claim)}
+    assert ("Lille" in words["from"], "Chelsea" in words["to"]) == (True, True)
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("fr", "Lille met fin au prêt de Tom Ashby."),
+        ("it", "Lille, risolto il prestito di Tom Ashby"),
+        ("es", "El Lille rescinde la cesión de Tom Ashby"),
+        ("pt", "Lille encerra empréstimo de Tom Ashby"),
+    ],
+)
+def test_the_only_club_that_ends_a_loan_signs_nobody(language: str, text: str) -> None:
+    assert not [claim for claim in steps(text, DAY, language) if claim.to]
 
 
 @pytest.mark.parametrize("clubs", [("Chelsea", "Crystal Palace"), ("Crystal Palace", "Chelsea")])

@@ -9,6 +9,7 @@ return:
   - "<to> holt|holte|beordert|beorderte [him] vorzeitig [von] <from> zurück"
   - "stammverein|stammklub <to> zurück"
 back:
+  - "[zu] <to> zurückkehrt"
   - "[zu] <to> zurück|zurückgekehrt|zurückkehren"
   - "zurück|rückkehr [zu]|bei|beim <to>"
   - "<to> holt|holte|beordert|beorderte [him] .. zurück"
@@ -19,7 +20,13 @@ lent:
   - "von|aus seiner|ihrer|seinem|<him>? [leihe]"
   - "[leihe] .. [bei] <from> .. beendet|abgebrochen|endet|aufgelöst"
   - "an <from> ausgeliehen|verliehen war"
+ended:
+  - "<from> beendet|beendete [leihe] von|mit [him]"
+  - "<from> hat [leihe] von|mit [him] vorzeitig? beendet|abgebrochen|aufgelöst"
+  - "<from> löst|löste|bricht|brach [leihe] von|mit [him] vorzeitig? auf|ab"
+  - "[leihe] von_<him>? [bei] <from> wurde|ist|wird? vorzeitig? abgebrochen|aufgelöst|beendet"
 unless:
+  - "[leihe] von [him] bei|beim|an <to>"
   - "[leihe] bei|beim|an <to>"
   - "an <to> ausgeliehen|verliehen"
   - "leihweise|leihbasis|rückleihe|per_leihe|erneute_leihe"

@@ -2,6 +2,7 @@
 # <to> and <from> are the claim's clubs, <club> any other. [him] is its person with all that describes him, or a pronoun;
 # <theirs> the same where he is called a player of <to>. A gap passes over him, and over no other name.
 lists:
+  broke: ["cut short", "cuts short", "terminate", "terminates", "terminated", "end", "ends", "ended"]
   recall: ["recall", "recalls", "recalled", "recalling"]
   end: ["cut short", "cuts short", "cutting short", "terminate", "terminates", "terminated", "terminating"]
   loan: ["loan", "loan spell", "loan deal", "loan stint", "loan stay", "loan move"]
@@ -38,8 +39,19 @@ lent:
   - "end|conclusion|expiry|termination of [his]? [long]? [loan] at|with <from>"
   - "[loan] at|with <from> was|is|has|has_been? [over]"
   - "<from> .. [end]|cancel|cancelled|ended [his] [long]? [loan]"
+# The loan at <from> has been broken off: no move to that club, and a return where a sentence has a phrase of `back`.
+# Verbs stand only in forms that tell a deed, and without a gap, which would let in "want to".
+ended:
+  - "<from> have|has? [broke] [him] [long]? [loan]"
+  - "<from> have|has? [broke] [long]? [loan] of [him]"
+  - "have|has [broke] [him] [long]? [loan] at|with <from>"
+  - "termination|early_end of|to [him] [long]? [loan] at|with <from>"
+  - "<from> confirm|confirms|announce|announces termination|early_end of|to [him] [long]? [loan]"
+  - "[loan] at|with <from> was|is|has_been? terminated|cut_short|ended_early|ends_early"
+  - "<from> [loan] was|is|has_been? terminated|cut_short|ended_early|ends_early"
 # A sentence with one of these tells of no return: <to> borrows him or buys him.
 unless:
+  - "[loan] of [him] at|to|with <to>"
   - "[loan]|loaned at|to|with <to>"
   - "loan|loans|loaned|lent [him] out? to <to>"
   - "<to> and|but .. [recall]"
