@@ -30,7 +30,7 @@ class Dated(NamedTuple):
 def first_told(claims: Iterable[StoredClaim], history: History) -> list[Dated]:
     """The claims in their order, without those that an earlier text of the same article had."""
     claims = list(claims)
-    edited = {stored.source.key for stored in claims if stored.source.version > 1}
+    edited = {stored.source.key for stored in claims if stored.source.is_edit}
     articles: dict[str, dict[str, dict[int, StoredClaim]]] = defaultdict(lambda: defaultdict(dict))
     found: dict[int, Dated] = {}
     for place, stored in enumerate(claims):
@@ -48,11 +48,11 @@ def first_told(claims: Iterable[StoredClaim], history: History) -> list[Dated]:
 
 def corrections(claims: Sequence[StoredClaim], maker: EntryMaker) -> dict[str, Entry]:
     """By the id of a claim with a misspelt name, what the first text without that name has in its place."""
-    edited = {stored.source.key for stored in claims if stored.source.version > 1}
-    articles: dict[str, dict[int, list[StoredClaim]]] = defaultdict(lambda: defaultdict(list))
+    edited = {stored.source.key for stored in claims if stored.source.is_edit}
+    articles: dict[str, dict[tuple[datetime, int], list[StoredClaim]]] = defaultdict(lambda: defaultdict(list))
     for stored in claims:
         if stored.source.key in edited and stored.claim.to:
-            articles[stored.source.key][stored.source.version].append(stored)
+            articles[stored.source.key][stored.source.seen_at, stored.source.version].append(stored)
     found: dict[str, Entry] = {}
     for texts in articles.values():
         standing: dict[object, list[StoredClaim]] = defaultdict(list)
@@ -71,7 +71,7 @@ def corrections(claims: Sequence[StoredClaim], maker: EntryMaker) -> dict[str, E
 def out_by(source: DocumentHead) -> datetime:
     """By when a text was surely out. A changed article often keeps its date: then only its sight tells."""
     latest = published(source).latest
-    return (latest if source.version == 1 else max(latest, source.seen_at)).astimezone(UTC)
+    return (max(latest, source.seen_at) if source.is_edit else latest).astimezone(UTC)
 
 
 def _first_on_a_person(claims: dict[int, StoredClaim], texts: Texts) -> Iterator[tuple[int, Dated]]:

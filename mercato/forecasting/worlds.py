@@ -78,7 +78,7 @@ def _announced(report: Report, names: Names) -> Iterator[Move]:
         season=f"{year}/{(year + 1) % 100:02}",
         window=window,
         # An outcome is known from its day on, and an edit no sooner than it was seen.
-        day=report.published if report.entry.source.version == 1 else report.day,
+        day=report.day if report.entry.source.is_edit else report.published,
         said_by=report.outlet.name,
     )
 

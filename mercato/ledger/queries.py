@@ -9,7 +9,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import as_words
 from mercato.ledger.records import ClaimFilter
-from mercato.ledger.rows import HEAD_COLUMNS, fold_outlet
+from mercato.ledger.rows import HEAD, fold_outlet
 from mercato.model import ReaderVersion
 from mercato.model.folding import fold
 
@@ -132,8 +132,7 @@ def date_bounds(asked: ClaimFilter, moment: datetime | None) -> tuple[str | None
     return first, stamp(min(ends)) if ends else None
 
 
-_HEAD = ", ".join(f"d.{column}" for column in HEAD_COLUMNS)
-_SELECT = f"SELECT c.body, c.seen_at, c.recorded_at, {_HEAD}"
+_SELECT = f"SELECT c.body, c.seen_at, c.recorded_at, {HEAD}"
 
 
 def _add_visible_claims(where: Where, moment: datetime | None) -> None:

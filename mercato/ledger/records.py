@@ -37,7 +37,10 @@ class StoredDocument:
 
 @dataclass(frozen=True, slots=True)
 class DocumentHead:
-    """A document without its text."""
+    """A document without its text.
+
+    It `is_edit` where its article had another text before. `version` doesn't tell: an older text may be read later.
+    """
 
     id: str
     key: str
@@ -49,6 +52,7 @@ class DocumentHead:
     published: Moment | None
     language: str | None
     seen_at: datetime
+    is_edit: bool = False
 
 
 @dataclass(frozen=True, slots=True)

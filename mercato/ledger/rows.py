@@ -26,10 +26,14 @@ CLAIM_COLUMNS = (
     "reader_name", "reader_version", "seen_at", "recorded_at", "body",
 )  # fmt: skip
 VERDICT_COLUMNS = ("author", "decided_at", "kind", "subject", "object", "withdraws", "recorded_at")
-HEAD_COLUMNS = (
+_HEAD_COLUMNS = (
     "id", "key", "version", "address", "outlet", "title", "author", "published_at", "published_precision",
     "language", "seen_at",
 )  # fmt: skip
+_IS_EDIT = """EXISTS (SELECT 1 FROM document o WHERE o.key = d.key AND o.version <> d.version
+    AND (o.seen_at, o.version) < (d.seen_at, d.version))"""
+HEAD = ", ".join([*(f"d.{column}" for column in _HEAD_COLUMNS), _IS_EDIT])
+"""What to select of a document `d` for `document_head`."""
 
 
 def insert(database: Database, table: str, columns: Sequence[str], row: Sequence[object]) -> int:
@@ -137,17 +141,17 @@ def link_rows(claim: Claim, number: int) -> list[Row]:
 
 
 def stored_claim(row: Row) -> StoredClaim:
-    """The claim of a row: body, seen_at, recorded_at, then HEAD_COLUMNS of its document."""
+    """The claim of a row: body, seen_at, recorded_at, then HEAD of its document."""
     body, seen_at, recorded_at, *head = row
     claim = msgspec.json.decode(cast(str, body), type=Claim)
     return StoredClaim(claim, document_head(tuple(head)), unstamp(cast(str, seen_at)), unstamp(cast(str, recorded_at)))
 
 
 def document_head(row: Row) -> DocumentHead:
-    """The document of a row of HEAD_COLUMNS, without its text."""
-    got: dict[str, Any] = dict(zip(HEAD_COLUMNS, row, strict=True))
+    """The document of a row of HEAD, without its text."""
+    got: dict[str, Any] = dict(zip(_HEAD_COLUMNS, row[:-1], strict=True))
     published = _moment(got.pop("published_at"), got.pop("published_precision"))
-    return DocumentHead(**{**got, "seen_at": unstamp(got["seen_at"])}, published=published)
+    return DocumentHead(**{**got, "seen_at": unstamp(got["seen_at"])}, published=published, is_edit=bool(row[-1]))
 
 
 def skip(row: Row) -> Skip:

@@ -14,7 +14,7 @@ import msgspec
 from mercato.ledger import DocumentHead
 from mercato.ledger.dialect import Database
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
-from mercato.ledger.rows import HEAD_COLUMNS, document_head
+from mercato.ledger.rows import HEAD, document_head
 from mercato.model import Block, Claim
 from mercato.model.folding import fold
 from mercato.rumours.edits import Since, Texts, Version, all_dated, carried, is_dated_alike, replaced_by, with_times
@@ -23,7 +23,6 @@ T = TypeVar("T")
 State = tuple[object, ...]
 
 _AT_ONCE = 500
-_HEAD = ", ".join(f"d.{column}" for column in HEAD_COLUMNS)
 _CLAIM = msgspec.json.Decoder(Claim)
 _BLOCKS = msgspec.json.Decoder(tuple[Block, ...])
 
@@ -71,7 +70,7 @@ def _claims(database: Database, moment: datetime | None, articles: Sequence[str]
     visible_documents(where, moment)
     latest_version(where, moment)
     chosen_reading(where, moment)
-    sql = f"SELECT c.number, c.body, {_HEAD} FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
+    sql = f"SELECT c.number, c.body, {HEAD} FROM document d JOIN claim c ON c.document_id = d.id{where.sql}"
     return map(_row, database.execute(sql, where.parameters))
 
 
@@ -79,7 +78,7 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
     """Claims by their numbers in the ledger."""
     for part in parts(numbers):
         sql = (
-            f"SELECT c.number, c.body, {_HEAD} FROM claim c JOIN document d ON d.id = c.document_id "
+            f"SELECT c.number, c.body, {HEAD} FROM claim c JOIN document d ON d.id = c.document_id "
             f"WHERE c.number IN ({marks(part)})"
         )
         yield from _dated(database, map(_row, database.execute(sql, part)), partial(_followed, database, None))
@@ -97,7 +96,7 @@ def claims_dropped(database: Database, articles: Sequence[str]) -> Iterator[Clai
             f"SELECT min(c.number) FROM {tables}{where.sql} GROUP BY c.person_folded, c.kind, c.to_folded "
             "HAVING count(CASE WHEN d.id = ? THEN 1 END) = 0"
         )
-        sql = f"SELECT c.number, c.body, {_HEAD} FROM {tables} WHERE c.number IN ({firsts})"
+        sql = f"SELECT c.number, c.body, {HEAD} FROM {tables} WHERE c.number IN ({firsts})"
         yield from map(_row, database.execute(sql, [*where.parameters, text]))
 
 
@@ -110,10 +109,10 @@ def _dated(
     """Those of an edited article with the times since which it has said them."""
     edited: dict[DocumentHead, list[ClaimRow]] = {}
     for row in rows:
-        if row.source.version == 1:
-            yield row
-        else:
+        if row.source.is_edit:
             edited.setdefault(row.source, []).append(row)
+        else:
+            yield row
     for head, held in edited.items():
         texts = history(database, head.key)
         heads = {one.id: one for one, _ in texts}
@@ -169,7 +168,7 @@ def _by_person(
 
 def history(database: Database, article: str) -> list[tuple[DocumentHead, str]]:
     """The texts that an article has had, the newest first."""
-    sql = f"SELECT d.text, {_HEAD} FROM document d WHERE d.key = ?"
+    sql = f"SELECT d.text, {HEAD} FROM document d WHERE d.key = ?"
     found = [(document_head(tuple(rest)), str(text)) for text, *rest in database.execute(sql, (article,))]
     return sorted(found, key=lambda one: (one[0].seen_at, one[0].version), reverse=True)
 

@@ -124,7 +124,7 @@ def test_a_deal_done_shortly_before_a_winter_window_counts_as_one_done_in_it(mod
 
 def test_what_a_changed_article_says_again_is_no_second_report():
     first = said("Ann Other", "Bexley", date(2021, 7, 1))
-    again = replace(first, source=replace(first.source, id="d:2", version=2))
+    again = replace(first, source=replace(first.source, id="d:2", version=2, is_edit=True))
     assert [report.document_id for report in world([again, first], []).reports.reports] == [first.source.id]
 
 

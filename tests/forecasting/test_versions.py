@@ -50,6 +50,15 @@ def test_a_rewritten_page_has_foretold_nothing(edited, first, seen):
     assert reports[-1].published_at == at(f"2025-{seen}")
 
 
+def test_nor_has_it_where_its_first_text_is_read_afterwards(tmp_path):
+    with Ledger.open(tmp_path / "l.sqlite") as ledger, open_store(tmp_path / "l.sqlite") as store:
+        desk = Desk(ledger, load_shipped())
+        desk.sees("07-20", "AS", MORNING, BID)
+        desk.sees("07-01T08", "AS", MORNING, "Read on.")
+        (report,) = open_world(ledger, store, by_date=True).reports.reports
+    assert report.published_at == at("2025-07-20")
+
+
 def test_a_page_that_is_only_dated_anew_is_one_report(edited):
     rumour, (report,) = edited((MORNING, BID), "07-09T12", ("07-09T06:00Z", BID, "It rained."))
     assert report.published_at == rumour.reports[0].when.latest < at("2025-07-02")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 from dataclasses import replace
+from itertools import permutations
 from unittest.mock import patch
 
 import pytest
@@ -265,3 +266,17 @@ def test_an_edit_that_is_read_before_the_first_text_is_still_an_edit(desk: Desk)
     desk.sees("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD)
     desk.sees("07-02T09:00", "Marca", "07-01T08:00Z", BID, RETOLD)
     assert [node.name for node in desk.rumour().independent_origins] == ["Marca", "Bild"]
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))), ids=str)
+def test_the_order_in_which_an_archive_is_read_changes_nothing(desk: Desk, order: tuple[int, ...]) -> None:
+    sightings = [
+        ("07-01T09:00", "Marca", "07-01T08:00Z", BID, TOLD),
+        ("07-01T12:00", "Bild", "07-01T11:00Z", BID, TOLD),
+        ("07-02T09:00", "Marca", "07-01T08:00Z", BID, RETOLD),
+    ]
+    for number in order:
+        desk.sees(*sightings[number])
+    rumour = desk.rumour()
+    assert [node.name for node in rumour.independent_origins] == ["Marca"]
+    assert rumour.reports[0].seen_at == at("2025-07-01T09:00")
