@@ -52,6 +52,7 @@ SETS = {
     "held_out/landmarks": "corpus, landmarks",
     "held_out/leads": "corpus, leads",
     "held_out/eves": "corpus, eves",
+    "held_out/endings": "corpus, endings",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",

@@ -6,7 +6,7 @@ looked at anew for each claim, with its names replaced by their parts in that cl
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from enum import StrEnum
@@ -36,7 +36,11 @@ class Sign(StrEnum):
     BACK = "back"
     LENT = "lent"
     ENDED = "ended"
+    ENDS = "ends"
     UNLESS = "unless"
+
+
+_ANY_ENDING = (Sign.ENDED, Sign.ENDS, Sign.RETURN)
 
 
 @lru_cache(maxsize=16)
@@ -51,7 +55,7 @@ def load_returns(code: str) -> Sequence[Lexicon]:
     for name, patterns in table.items():
         try:
             for pattern in patterns:
-                (endings if name == Sign.ENDED else others).add(pattern, Sign(name), name)
+                (endings if name in (Sign.ENDED, Sign.ENDS) else others).add(pattern, Sign(name), name)
         except ValueError as fault:
             raise DataFileError(
                 f"extraction/languages/{code}/returns.yaml, entry {name!r}: {fault}; known keys: {', '.join(Sign)}"
@@ -66,11 +70,14 @@ def with_returns(claims: list[Claim], document: Document, language: Language, re
         if reading.row.end - reading.row.start <= _LONGEST:
             for name in {one.being.name for node in reading.nodes.people for one in node.people if one.being}:
                 naming.setdefault(name, []).append(reading)
-    claims = [_marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST]) for claim in claims]
-    for claim in [one for one in claims if _may_be_return(one) and one.stage in (Stage.DONE, Stage.WITHDRAWN)]:
-        lead = naming.get(claim.person.name, [])[:_LEAD]
-        if not claim.loan_return and _ending(_turned(claim), document.text, language, lead):
-            claims = _without_arrival(claims, claim, document, language, lead)
+
+    def marked(claim: Claim) -> Claim:
+        return _marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST])
+
+    claims = list(map(marked, claims))
+    for claim in [one for one in claims if _may_be_return(one) and not one.loan_return]:
+        if ending := _against(claim, document.text, language, naming.get(claim.person.name, [])[:_LEAD]):
+            claims = list(_without_arrival(claims, claim, ending, marked))
     return claims
 
 
@@ -89,46 +96,60 @@ def _may_be_return(claim: Claim) -> bool:
     return claim.kind is ClaimKind.MOVE and claim.role is Role.PLAYER and not is_bought
 
 
+def _against(move: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
+    """The words that end his loan at the very club that he is said to join.
+
+    Who ends a loan may as well be the owner. But nobody goes to his owner on loan, or back to the borrower.
+    """
+    back = _turned(move)
+    ending = _ending(_ANY_ENDING, back, text, language, lead)
+    if ending is None or _is_back(move, text, language, lead):
+        return None
+    if move.deal is Deal.LOAN or move.from_ is None or _is_back(back, text, language, lead):
+        return ending
+    return _ending((Sign.ENDED, Sign.RETURN), back, text, language, lead)
+
+
 def _without_arrival(
-    claims: list[Claim], wrong: Claim, document: Document, language: Language, lead: Sequence[Reading]
-) -> list[Claim]:
+    claims: Sequence[Claim], wrong: Claim, ending: Span, marked: Callable[[Claim], Claim]
+) -> Iterator[Claim]:
     """The networks take a loan that is ended for one that is made, or called off: the `wrong` move to the borrower.
 
-    It gives way to the return where that is told. Else who ends the loan may be the owner, and what is ended a deal
-    that was yet to begin: only a new loan is wrong for sure, or a signing from nowhere.
+    It is turned into the return, unless he has another move, which may be that. A club that is named alone may be the
+    owner: then nothing is told.
     """
-    back = replace(_turned(wrong), stage=Stage.DONE)
+    back = replace(_turned(wrong), stage=Stage.DONE if wrong.stage is Stage.WITHDRAWN else wrong.stage)
     borrower = tuple(words for words in back.evidence if words.role is EvidenceRole.FROM)
-    his = [one for one in claims if one is not wrong and one.person == wrong.person and _may_be_return(one)]
-    for other in (one for one in his if one.from_ in (None, wrong.to)):
-        whole = other if other.from_ else replace(other, from_=wrong.to, evidence=other.evidence + borrower)
-        if (marked := _marked(whole, document, language, lead)).loan_return:
-            return [marked if one is other else one for one in claims if one is not wrong]
-    if back.to and not his and (marked := _marked(back, document, language, lead)).loan_return:
-        return [marked if one is wrong else one for one in claims]
-    is_false = wrong.stage is Stage.DONE and (wrong.deal is Deal.LOAN or wrong.from_ is None)
-    return [one for one in claims if not (is_false and one is wrong)]
+    others = [one for one in claims if one is not wrong and one.to and one.person == wrong.person]
+    for claim in claims:
+        if claim in others and claim.from_ is None:
+            whole = marked(replace(claim, from_=back.from_, evidence=claim.evidence + borrower))
+            yield whole if whole.loan_return else claim
+        elif claim is not wrong:
+            yield claim
+        elif back.to and not others:
+            yield as_return(back, ending, None, ())
 
 
 def _marked(claim: Claim, document: Document, language: Language, read: Sequence[Reading]) -> Claim:
     if not _may_be_return(claim):
         return claim
     told = (span for reading in read if (span := _telling(claim, document.text, language, reading)))
-    span = next(told, None) or _after_ending(claim, document.text, language, read[:_LEAD])
+    span, lead = next(told, None), read[:_LEAD]
+    if span is None and (ending := _ending(_ANY_ENDING, claim, document.text, language, lead)):
+        span = ending if _is_back(claim, document.text, language, lead) else None
     return as_return(claim, span, document.published.day if document.published else None, read) if span else claim
 
 
-def _after_ending(claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
-    """The words that end his loan, where one of the sentences has him back with the club that he joins."""
-    if claim.stage not in AT_HAND or claim.from_ is None or not (ending := _ending(claim, text, language, lead)):
-        return None
-    return ending if any(_said((Sign.BACK, Sign.RETURN), claim, text, language, one) for one in lead) else None
+def _is_back(claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> bool:
+    """Whether one of some sentences has him go back to the club that he joins."""
+    return any(_said((Sign.BACK, Sign.RETURN), claim, text, language, one) for one in lead)
 
 
-def _ending(claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
+def _ending(signs: Sequence[Sign], claim: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
     """The words that end his loan at the club that he leaves."""
     naming = (one for one in lead if any(_part(node, claim) == FROM for node in one.nodes))
-    said = (span for one in naming if (span := _said((Sign.ENDED, Sign.RETURN), claim, text, language, one)))
+    said = (span for one in naming if (span := _said(signs, claim, text, language, one)))
     ending = next(said, None)
     return ending if ending and not any(rules_out(claim, text, language, one) for one in lead) else None
 

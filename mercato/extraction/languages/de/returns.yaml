@@ -1,14 +1,16 @@
 # What makes a move a return from loan; the English file explains the groups.
 lists:
-  leihe: ["leihe", "ausleihe", "leihgeschäft", "leihvertrag", "leihjahr"]
   bei: ["bei", "beim", "in", "an", "zu", "zum", "zur", "nach"]
   zu: ["zu", "zum", "zur", "nach"]
   von: ["von", "vom", "aus"]
+  leihe: ["leihe", "ausleihe", "leihgeschäft", "leihvertrag", "leihjahr", "leihvereinbarung"]
+  beendet: ["beendet", "abgebrochen", "aufgelöst", "gekündigt", "aufgehoben", "beenden", "abbrechen", "auflösen"]
 return:
   - "<to> beendet|beendete [leihe] von [him] [bei] <from>"
   - "<to> holt|holte|beordert|beorderte [him] vorzeitig [von] <from> zurück"
   - "stammverein|stammklub <to> zurück"
 back:
+  - "[zu] <to> zurückgeht"
   - "[zu] <to> zurückkehrt"
   - "[zu] <to> zurück|zurückgekehrt|zurückkehren"
   - "zurück|rückkehr [zu]|bei|beim <to>"
@@ -21,10 +23,13 @@ lent:
   - "[leihe] .. [bei] <from> .. beendet|abgebrochen|endet|aufgelöst"
   - "an <from> ausgeliehen|verliehen war"
 ended:
-  - "<from> beendet|beendete [leihe] von|mit [him]"
-  - "<from> hat [leihe] von|mit [him] vorzeitig? beendet|abgebrochen|aufgelöst"
+  - "[leihe] von_<him>? [bei] <from> .. [beendet]"
+  - "[leihe] von_<him>? [bei] <from> endet vorzeitig"
+ends:
+  - "<from> beendet|beendete|beenden [leihe]"
+  - "<from> .. [leihe] von|mit [him] vorzeitig? [beendet]"
   - "<from> löst|löste|bricht|brach [leihe] von|mit [him] vorzeitig? auf|ab"
-  - "[leihe] von_<him>? [bei] <from> wurde|ist|wird? vorzeitig? abgebrochen|aufgelöst|beendet"
+  - "<from> .. leih-abbruch|leihabbruch"
 unless:
   - "[leihe] von [him] bei|beim|an <to>"
   - "[leihe] bei|beim|an <to>"
@@ -33,3 +38,4 @@ unless:
   - "fest|endgültig|dauerhaft|rückkauf|rückkaufoption|rückkaufklausel"
   - "ex-klub|ex-verein|jugendverein|jugendklub|heimatverein"
   - "zurück von|aus seiner|ihrer|seinem|<him>? [leihe]"
+  - "über|geplante [leihe]"

@@ -2,13 +2,16 @@
 # <to> and <from> are the claim's clubs, <club> any other. [him] is its person with all that describes him, or a pronoun;
 # <theirs> the same where he is called a player of <to>. A gap passes over him, and over no other name.
 lists:
-  broke: ["cut short", "cuts short", "terminate", "terminates", "terminated", "end", "ends", "ended"]
   recall: ["recall", "recalls", "recalled", "recalling"]
   end: ["cut short", "cuts short", "cutting short", "terminate", "terminates", "terminated", "terminating"]
   loan: ["loan", "loan spell", "loan deal", "loan stint", "loan stay", "loan move"]
   over: ["ends", "ended", "expires", "expired", "runs out", "ran out", "cut short", "terminated"]
   his: ["<him>", "<theirs>", "his", "her", "their"]
   long: ["season-long", "month-long", "year-long", "six-month", "successful", "short", "brief"]
+  breaks: ["cut short", "cuts short", "cutting short", "terminate", "terminates", "terminated", "terminating", "end", "ends",
+    "ended", "ending", "curtail", "curtailed", "termination of", "early end to", "early termination of"]
+  broken: ["terminated", "cut short", "curtailed", "ended early", "ends early", "end early", "cancelled early",
+    "ended prematurely", "brought to early end", "brought to early close", "come to early end"]
 # Enough by itself.
 return:
   - "<to> .. [recall] [him] early? from <from>"
@@ -39,16 +42,18 @@ lent:
   - "end|conclusion|expiry|termination of [his]? [long]? [loan] at|with <from>"
   - "[loan] at|with <from> was|is|has|has_been? [over]"
   - "<from> .. [end]|cancel|cancelled|ended [his] [long]? [loan]"
-# The loan at <from> has been broken off: no move to that club, and a return where a sentence has a phrase of `back`.
-# Verbs stand only in forms that tell a deed, and without a gap, which would let in "want to".
+# The loan at <from> is broken off, or is to be: no move to that club, but one from it. Not words that as often call off
+# a deal ("cancel") or tell of a loan that runs out ("at the end of"), unless with a word for early.
 ended:
-  - "<from> have|has? [broke] [him] [long]? [loan]"
-  - "<from> have|has? [broke] [long]? [loan] of [him]"
-  - "have|has [broke] [him] [long]? [loan] at|with <from>"
-  - "termination|early_end of|to [him] [long]? [loan] at|with <from>"
-  - "<from> confirm|confirms|announce|announces termination|early_end of|to [him] [long]? [loan]"
-  - "[loan] at|with <from> was|is|has_been? terminated|cut_short|ended_early|ends_early"
-  - "<from> [loan] was|is|has_been? terminated|cut_short|ended_early|ends_early"
+  - "<from> .. [breaks] <him> [long]? [loan] from <to>"
+  - "[breaks] [his] [long]? [loan] at|with <from>"
+  - "[loan] at|with <from> .. [broken]"
+  - "<from> 's? [loan] for_<him>|for_<theirs>? .. [broken]"
+# The same with the club as the subject. It may be the owner, so this counts only beside other signs.
+ends:
+  - "<from> .. [breaks] [him]? [long]? [loan]"
+  - "<from> .. [breaks] [long]? [loan] of|for [him]"
+  - "<from> .. cut|cuts|cutting [him] [loan] short"
 # A sentence with one of these tells of no return: <to> borrows him or buys him.
 unless:
   - "[loan] of [him] at|to|with <to>"
@@ -64,3 +69,6 @@ unless:
   - "[loan] last season|year|term"
   # He is back already, and this is his next move.
   - "back|returned|returning|recalled from [his]? [long]? [loan] at_<from>|with_<from>? [him]"
+  - "planned|proposed|prospective [loan]"
+  - "[loan] talks|interest|pursuit|bid|negotiations|search|hopes"
+  - "with <from> to|about|over [breaks]"

@@ -1,11 +1,16 @@
 # What makes a move a return from loan; the English file explains the groups.
 lists:
-  a_casse: ["casse", "rompt", "interrompt", "écourte", "résilie", "met fin au", "met un terme au", "a cassé", "a rompu", "a interrompu", "a écourté", "a résilié", "a mis fin au", "a mis un terme au"]
-  rompu: ["cassé", "rompu", "interrompu", "écourté", "résilié"]
   casse: ["casse", "cassé", "casser", "rompt", "rompu", "rompre", "interrompt", "interrompu", "interrompre", "écourte", "écourté", "écourter", "fin au", "terme au"]
+  rompt: ["casse", "cassé", "casser", "rompt", "rompu", "rompre", "interrompt", "interrompu", "interrompre", "écourte",
+    "écourté", "écourter", "résilie", "résilié", "résilier", "stoppe", "stoppé", "stopper", "abrège", "abrégé", "met fin au",
+    "mis fin au", "mettre fin au", "terme au", "rupture du", "résiliation du", "interruption du", "fin anticipée du",
+    "fin prématurée du", "rupture anticipée du"]
+  rompu: ["cassé", "rompu", "interrompu", "écourté", "résilié", "abrégé", "pris fin prématurément"]
 return:
   - "<to> .. [casse] prêt de|d'|du [him] à|au <from>"
 back:
+  - "regagne|regagné|retrouve|retrouvé <to>"
+  - "rentre|rentré|rendu|renvoyé à|au <to>"
   - "retour|retourne|retourné|retournera|revient|revenu|reviendra à|au <to>"
   - "réintègre|réintégré|réintégrera <to>"
   - "<to> .. rappelle|rappelé|rappeler [him]"
@@ -15,10 +20,12 @@ lent:
   - "prêt .. à|au <from> .. terminé|achevé|écourté|cassé|interrompu|rompu"
   - "prêté|prêtée à|au <from>"
 ended:
-  - "<from> [a_casse] prêt de|d'|du [him]"
-  - "<from> :|annonce|officialise|acte fin|résiliation|rupture anticipée? du prêt de|d'|du [him]"
-  - "prêt de|d'|du [him] à|au <from> est|a_été? [rompu]"
-  - "son prêt à|au <from> est|a_été? [rompu]"
+  - "[rompt] son? prêt de_<him>|d'_<him>? à|au <from>"
+  - "prêt de_<him>|d'_<him>? à|au <from> .. [rompu]"
+ends:
+  - "<from> :? .. [rompt] prêt"
+  - "<from> :? .. fin de|du prêt anticipée|prématurée"
+  - "<from> : prêt de|d'|du [him] .. [rompu]"
 unless:
   - "prêt de|d'|du [him] à|au <to>"
   - "prêt|prêté|prêtée à|au <to>"
@@ -27,3 +34,5 @@ unless:
   - "nouveau|second|deuxième prêt|prêté"
   - "rachat|racheté|rachète|définitif|définitivement|ancien_club|club_formateur"
   - "retour|revenu de|du|d' son|<him>? prêt"
+  - "recruter|acheter|racheter"
+  - "avec <from> pour|de|d'? [rompt]"

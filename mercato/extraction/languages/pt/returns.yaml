@@ -1,9 +1,11 @@
 # What makes a move a return from loan; the English file explains the groups.
 lists:
-  rompeu: ["interrompe", "interrompeu", "rompe", "rompeu", "rescinde", "rescindiu", "encerra", "encerrou", "põe fim ao", "pôs fim ao"]
   ao: ["ao", "à", "aos", "no", "na"]
   volta: ["volta", "voltou", "voltará", "regressa", "regressou", "regressará", "retorna", "retornou", "retornará", "de regresso", "devolvido"]
   rompe: ["interrompe", "interrompeu", "interromper", "rompe", "rompeu", "cancela", "cancelou", "encerra", "encerrou"]
+  encerra: ["interrompe", "interrompeu", "interromper", "rompe", "rompeu", "romper", "rescinde", "rescindiu", "rescindir",
+    "encerra", "encerrou", "encerrar", "termina", "terminar", "põe fim ao", "pôs fim ao", "pôr fim ao", "termo ao",
+    "rescisão do", "interrupção do", "quebra do", "cessação do", "fim antecipado do", "antecipa fim do", "antecipou fim do"]
 return:
   - "<to> .. [rompe] empréstimo de|do [him] [ao] <from>"
 back:
@@ -15,13 +17,16 @@ lent:
   - "após|findo|finda|terminado|terminada|encerrado|do|de|da empréstimo|cedência [ao] <from>"
   - "estava|esteve emprestado|emprestada|cedido|cedida [ao] <from>"
 ended:
-  - "<from> [rompeu] contrato_de? empréstimo|cedência de|do|com [him]"
-  - "<from> anuncia|anunciou|confirma|confirmou fim|rescisão|interrupção do empréstimo de|do [him]"
-  - "empréstimo|cedência de|do [him] [ao] <from> foi|é interrompido|interrompida|rescindido|encerrado"
+  - "[encerra] empréstimo|cedência de_<him>|do_<him>? [ao] <from>"
+  - "empréstimo|cedência de_<him>|do_<him>? [ao] <from> .. interrompido|interrompida|rescindido|encerrado"
+ends:
+  - "<from> .. [encerra] contrato_de? empréstimo|cedência"
 unless:
-  - "empréstimo de|do [him] [ao] <to>"
+  - "empréstimo|cedência de|do [him] [ao] <to>"
   - "empréstimo|cedência|emprestado|emprestada|cedido|cedida [ao] <to>"
   - "emprestado|emprestada|cedido|cedida pelo|pela <from>"
   - "por|novo|outro|segundo empréstimo"
   - "definitivo|definitivamente|recompra|ex-clube|antigo_clube"
   - "[volta] de|do empréstimo"
+  - "quando termina|terminar|encerra|encerrar"
+  - "com <from> para? [encerra]"
