@@ -23,7 +23,8 @@ pairs: [manchester clubs, manchester sides, manchester-klubs, clubs de mancheste
 # Small words that may stand inside a person's name.
 particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, lo, el, al, bin, ibn, ten, ter, von, zu, st, san, ben, abu, mc, mac, "o", e, y, af]
 # As they are written: what opens a surname behind a first name, whatever the word behind it is by itself;
-prefixes: ["al-", "el-", "St. ", "van 't ", "van ’t ", "van ", "de los ", "De los ", "De Los ", "Dalle ", "Degli ", "Delle ", "Delli "]
+prefixes: ["al-", "el-", "St. ", "van 't ", "van ’t ", "van ", "in 't ", "in ’t ", "op de ", "op den ", "op 't ", "op ’t ", "'t ", "’t ",
+  "de los ", "De los ", "De Los ", "Dalle ", "Degli ", "Delle ", "Delli "]
 # what opens one that stands alone, where it can be no preposition;
 lone_prefixes: [Da, De, Di, Del, Della, Degli, De la, De las, De los]
 # and what an apostrophe joins to one.

@@ -87,3 +87,5 @@ siblings: ["broers", "zussen", "tweeling"]
 durations:
   ending: ["afl*", "loopt", "eindig*", "rest", "terug*"]
   lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]
+# Words and labels that are an outlet's name too; behind a word of citing they are that outlet.
+no_outlets: ["correctie", "rectificatie", "analyse", "column", "overzicht", "samenvatting", "opstelling", "dezelfde krant"]

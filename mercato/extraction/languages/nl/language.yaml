@@ -97,3 +97,5 @@ consequents: ["dan"]
 bare_clubs: true
 # A strange name beside these is no club.
 agency_words: ["vertegenwoordigd door"]
+# An article or a preposition that opens a surname behind a first name: "Jan de Wit", "Mike te Wierik".
+surname_openers: ["de", "te"]
