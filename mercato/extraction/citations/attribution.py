@@ -172,6 +172,8 @@ class AttributionReader:
         if self.text[item.start - 1 : item.start] != "(" or self.text[item.end : item.end + 1] not in (")", ","):
             return None
         written = self.text[item.start : item.end].casefold()
+        if written in self.language.words.get("only_clubs", ()):
+            return None
         is_own = isinstance(item.value, ClubName) and item.value.name.casefold() == written  # "(Roma)" is no Il Roma
         names = (written, *(f"{article} {written}" for article in sorted(self.language.articles) if not is_own))
         return next(filter(None, map(self.register.outlet_names.get, names)), None)

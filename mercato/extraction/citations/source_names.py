@@ -157,7 +157,7 @@ def _is_foreign_outlet(written: str, item: Item, placed: bool, opens: bool, lang
     "El periódico" is any paper, "El Periódico" that one. A plain word must stand where a source would, and "Nos" and
     "Si" are no initials even there, nor is an "As" that `opens` a sentence and is no subject.
     """
-    if written.partition(" ")[2].islower():
+    if written.partition(" ")[2].islower() or written.lower() in language.words.get("only_clubs", ()):
         return False
     if item.key not in language.word_keys.vocabulary and written.lower() not in common_words(language.code):
         return True

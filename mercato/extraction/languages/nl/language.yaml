@@ -99,3 +99,5 @@ bare_clubs: true
 agency_words: ["vertegenwoordigd door"]
 # An article or a preposition that opens a surname behind a first name: "Jan de Wit", "Mike te Wierik".
 surname_openers: ["de", "te"]
+# Clubs that are called like a paper abroad, and are never taken for it.
+only_clubs: ["az", "standard"]
