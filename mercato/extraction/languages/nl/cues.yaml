@@ -1,8 +1,8 @@
 # Who said it, on what it hangs, and how sure it is.
 attribution:
   before: ["volgens", "volgens de|het|een", "volgens informatie|bronnen|berichten van|bij", "aldus", "aldus de|het", "zo meldt|schrijft|weet|bericht", "zo meldt|schrijft|weet de|het", "zoals de|het", "meldt|schrijft|bericht|onthult|weet", "meldden|schreven|meldde|schreef|berichtte", "dat meldt|schrijft|bericht|onthult", "dat meldt|schrijft|bericht|onthult de|het", "informatie van", "naar verluidt", "in gesprek met", "tegenover", "in een interview met", "bevestigt|bevestigde aan|tegenover", "bron", "via", "op gezag van", "bij", "in", "tegen", "aan", "de journalist van", "verneemt|vernam", "berichtgeving van"]
-  relay: ["via", "overgenomen door"]
-  origin: ["op basis van"]
+  relay: ["via", "overgenomen door", "geciteerd door"]
+  origin: ["op basis van", "baseert|baseren|beroept|beroepen op", "baseert|baseren|beroept|beroepen zich op", "onder verwijzing naar", "in navolging van"]
   after: ["{melden}", "{berichten}", "{schrijven}", "{weten}", "{onthullen}", "weet te melden", "{bevestigen}", "{bekendmaken}", "verneemt|vernam", "claimt", "stelt", "meent", "heeft vernomen", "is te horen"]
   told: ["in gesprek met", "tegenover", "tegen", "in een interview met", "vertelde aan", "aan"]
   back: ["dat meldt|schrijft|bericht|onthult|bevestigt", "dat melden|schrijven", "zo meldt|schrijft", "dat weet"]

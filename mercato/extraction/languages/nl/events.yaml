@@ -4,13 +4,13 @@
   frame: acquire
   core: done
   bare: interest
-  patterns: ["{overnemen}", "{aantrekken}", "{halen}", "{terughalen}", "{weghalen}", "{binnenhalen}", "{wegplukken}", "{wegkopen}", "{ophalen}", "{kopen}", "{contracteren}", "{vastleggen}", "{strikken}", "{inlijven}", "{lokken}", "{presenteren}", "{transfereren}", "{versterken} met", "{hengelen}", "{plukken}", "{vangen}"]
+  patterns: ["{overnemen}", "{aantrekken}", "{halen}", "{terughalen}", "{weghalen}", "{binnenhalen}", "{wegplukken}", "{wegkopen}", "{ophalen}", "{kopen}", "{contracteren}", "{vastleggen}", "{strikken}", "{inlijven}", "{lokken}", "{presenteren}", "{transfereren}", "{versterken} met", "{hengelen}", "{plukken}", "{vangen}", "{oppikken}", "los te weken", "losweken|losgeweekt"]
 - name: hire
   frame: acquire
   core: done
   bare: interest
   role: coach
-  patterns: ["{aanstellen}", "{aanstellen} als .. trainer|coach"]
+  patterns: ["{aanstellen}", "{aanstellen} als .. trainer|coach", "{benoemen}"]
 - name: borrow
   frame: acquire
   core: done
@@ -36,7 +36,7 @@
   core: done
   bare: interest
   unaccusative: true
-  patterns: ["{tekenen}", "{tekenen} bij|voor", "{tekenen} een|zijn .. contract", "{tekenen} een|zijn .. contract bij", "{gaan} naar", "{overkomen}", "{komen} over", "{overstappen}", "{terugkeren}", "{verkassen}", "{verhuizen}", "{maken} de overstap|stap", "{maken} .. overstap|stap naar", "{aansluiten}", "{aansluiten} bij", "{zetten} zijn handtekening", "{zetten} zijn handtekening bij", "{stappen} over", "{vertrekken} naar", "{trekken} naar", "{kiezen} voor", "{vliegen} naar", "nieuwe speler|aanwinst van"]
+  patterns: ["{tekenen}", "{tekenen} bij|voor", "{tekenen} een|zijn .. contract", "{tekenen} een|zijn .. contract bij", "{gaan} naar", "{overkomen}", "{komen} over", "{overstappen}", "{terugkeren}", "{verkassen}", "{verhuizen}", "{maken} de overstap|stap", "{maken} .. overstap|stap naar", "{aansluiten}", "{aansluiten} bij", "{zetten} zijn handtekening", "{zetten} zijn handtekening bij", "{stappen} over", "{vertrekken} naar", "{trekken} naar", "{kiezen} voor", "{vliegen} naar", "nieuwe speler|aanwinst van", "{ondertekenen} een|zijn .. contract"]
 - name: will_join
   frame: join
   core: advanced
@@ -47,7 +47,7 @@
   frame: pursue
   core: interest
   governs: plan
-  patterns: ["{willen}", "{willen} graag", "{hopen}", "{hopen} op", "{proberen}", "{overwegen}", "{azen}", "{azen} op", "{volgen}", "{jagen}", "{jagen} op", "{lonken}", "{lonken} naar", "{hengelen} naar", "{denken} aan", "{hebben} op het oog", "{hebben} op de radar|lijst", "{hebben} op het verlanglijstje|lijstje", "{hebben} in het vizier", "{hebben} zijn|het oog laten vallen op", "heeft laten vallen .. oog op", "{hebben} op de korrel", "{zien} in", "{zien} .. zitten", "{tonen} .. interesse|belangstelling", "geïnteresseerd", "geïnteresseerd in", "{hebben} .. interesse|belangstelling", "{hebben} .. interesse|belangstelling in|voor", "in de markt voor", "in de race voor", "aast op", "{werken} aan", "bereid", "van plan", "{zoeken}", "{dromen} van", "{doorzetten}"]
+  patterns: ["{willen}", "{willen} graag", "{hopen}", "{hopen} op", "{proberen}", "{overwegen}", "{azen}", "{azen} op", "{volgen}", "{jagen}", "{jagen} op", "{lonken}", "{lonken} naar", "{hengelen} naar", "{denken} aan", "{hebben} op het oog", "{hebben} op de radar|lijst", "{hebben} op het verlanglijstje|lijstje", "{hebben} in het vizier", "{hebben} zijn|het oog laten vallen op", "heeft laten vallen .. oog op", "{hebben} op de korrel", "{zien} in", "{zien} .. zitten", "{tonen} .. interesse|belangstelling", "geïnteresseerd", "geïnteresseerd in", "{hebben} .. interesse|belangstelling", "{hebben} .. interesse|belangstelling in|voor", "in de markt voor", "in de race voor", "aast op", "{werken} aan", "bereid", "van plan", "{zoeken}", "{dromen} van", "{doorzetten}", "{mikken} op", "{maken} werk van"]
 - name: interest
   frame: interest
   core: interest
@@ -110,7 +110,7 @@
   governs: refuse
   core: rejected
   preps: {against: any}
-  patterns: ["{vegen} van tafel", "{afwijzen}", "{weigeren}", "{afslaan}", "{afwimpelen}", "{zeggen} nee", "{zeggen} nee tegen", "nee tegen", "{bedanken}", "{bedanken} voor", "{wijzen} van de hand", "niet bereid", "{wimpelen} af"]
+  patterns: ["{vegen} van tafel", "{afwijzen}", "{weigeren}", "{afslaan}", "{afwimpelen}", "{zeggen} nee", "{zeggen} nee tegen", "nee tegen", "{bedanken}", "{bedanken} voor", "{wijzen} van de hand", "niet bereid", "{wimpelen} af", "{neerleggen} naast"]
 - name: no_sale
   frame: sell
   core: rejected
@@ -127,13 +127,13 @@
   core: withdrawn
   unaccusative: true
   preps: {about: player, source: player, for: player}
-  patterns: ["{afhaken}", "{terugtrekken}", "{uitstappen}", "niet langer geïnteresseerd", "geen interesse meer", "{trekken} terug", "uit de race", "{laten} schieten", "geen rol meer", "{gaan} niet verder"]
+  patterns: ["{afhaken}", "{terugtrekken}", "{uitstappen}", "niet langer geïnteresseerd", "geen interesse meer", "{trekken} terug", "uit de race", "{laten} schieten", "geen rol meer", "{gaan} niet verder", "geïnteresseerd niet langer|meer", "geïnteresseerd niet langer|meer in", "{afzien} van", "{mislopen}", "{grijpen} naast", "{afbreken} .. gesprekken|onderhandelingen", "{staken} .. gesprekken|onderhandelingen|jacht"]
 - name: collapse
   frame: collapse
   core: withdrawn
   bare: withdrawn
   unaccusative: true
-  patterns: ["{afketsen}", "{klappen}", "{gaan} niet door", "{doorgaan} niet", "niet {doorgaan}", "van de baan", "{springen} af", "geklapt", "gaat door niet", "{gaan} door niet"]
+  patterns: ["{afketsen}", "{klappen}", "{gaan} niet door", "{doorgaan} niet", "niet {doorgaan}", "van de baan", "{springen} af", "geklapt", "gaat door niet", "{gaan} door niet", "{stuklopen}"]
 - name: settled
   frame: settled
   core: done
@@ -171,7 +171,7 @@
   bare: interest
   unaccusative: true
   preps: {source: seller, place: seller, for: buyer}
-  patterns: ["{inruilen}", "{inruilen} voor", "{verlaten}", "{vertrekken}", "{vertrekken} bij|uit", "{weggaan}", "{weggaan} bij", "{nemen} afscheid van de?", "{trekken} de deur"]
+  patterns: ["{inruilen}", "{inruilen} voor", "{verlaten}", "{vertrekken}", "{vertrekken} bij|uit", "{weggaan}", "{weggaan} bij", "{nemen} afscheid van de?", "{trekken} de deur", "{verruilen}", "{verruilen} voor", "{opstappen}", "{opstappen} bij"]
 - name: exit_noun
   frame: leave
   core: done
@@ -184,7 +184,7 @@
   core: done
   bare: interest
   preps: {source: player, of: player, partner: player}
-  patterns: ["{ontslaan}", "{nemen} afscheid van", "{zetten} op straat", "{breken} met"]
+  patterns: ["{ontslaan}", "{nemen} afscheid van", "{zetten} op straat", "{breken} met", "{wegsturen}", "{sturen} de laan uit"]
 - name: terminated
   frame: leave
   core: done
@@ -198,13 +198,19 @@
   bare: interest
   preps: {goal: buyer, agent: seller, source: "player|seller"}
   patterns: ["{verkopen}", "{verkopen} aan", "verkoop van", "verkoop", "{laten} gaan", "{laten} vertrekken"]
+- name: let_go
+  frame: sell
+  core: interest
+  bare: interest
+  preps: {source: player, of: player}
+  patterns: ["{willen} af van", "{zetten} in de etalage"]
 - name: lend
   frame: sell
   core: done
   bare: interest
   deal: loan
   preps: {goal: buyer, agent: seller}
-  patterns: ["{verhuren}", "{verhuren} aan", "{uitlenen}", "{uitlenen} aan"]
+  patterns: ["{verhuren}", "{verhuren} aan", "{uitlenen}", "{uitlenen} aan", "{stallen}"]
 - name: keep
   frame: keep
   core: interest
@@ -245,7 +251,7 @@
   governs: agree
   alone: advanced
   preps: {place: buyer}
-  patterns: ["akkoord", "akkoord over|met|tussen|bij", "{bereiken} .. akkoord", "{bereiken} .. akkoord met|over", "{sluiten} .. akkoord", "{hebben} .. akkoord", "{hebben} .. akkoord met|over", "het eens", "het eens over|met", "{worden} .. het eens", "{worden} .. het eens over|met", "{rondkomen}", "{komen} rond", "principeakkoord", "here we go"]
+  patterns: ["akkoord", "akkoord over|met|tussen|bij", "{bereiken} .. akkoord", "{bereiken} .. akkoord met|over", "{sluiten} .. akkoord", "{hebben} .. akkoord", "{hebben} .. akkoord met|over", "het eens", "het eens over|met", "{worden} .. het eens", "{worden} .. het eens over|met", "{rondkomen}", "{komen} rond", "principeakkoord", "here we go", "{zijn} eruit", "in kannen en kruiken", "overeenstemming", "overeenstemming met|over"]
 - name: agree_part
   frame: agree
   core: advanced
@@ -266,6 +272,11 @@
   core: interest
   preps: {source: buyer, of: buyer}
   patterns: ["concurrentie van", "afgetroefd door"]
+- name: outdo
+  frame: rival
+  core: interest
+  wins: true
+  patterns: ["{aftroeven}"]
 - name: idle
   frame: none
   governs: none

@@ -29,7 +29,7 @@ money_kinds:
   option: ["optie tot koop", "koopoptie", "aankoopoptie"]
   obligation: ["verplichte koop", "aankoopverplichting"]
   add_ons: ["bonussen", "aan bonussen", "bonus"]
-  asking_price: ["{vragen}", "{eisen}", "vraagprijs", "prijskaartje"]
+  asking_price: ["{vragen}", "{eisen}", "vraagprijs", "prijskaartje", "{verlangen}"]
   valuation: ["marktwaarde"]
   release_clause: ["afkoopclausule", "afkoopsom", "gelimiteerde transfersom"]
 costs: ["transfervrij", "gratis", "symbolisch bedrag", "klein bedrag", "recordbedrag"]
@@ -84,6 +84,29 @@ open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]
 respectively: ["respectievelijk"]
 # Behind one of these, two first names share a surname.
 siblings: ["broers", "zussen", "tweeling"]
+# With one of these a move is not done yet.
+imminent: ["binnenkort officieel", "in de komende uren"]
+# With one of these a move drags on: it is neither done nor given up.
+delayed: ["loopt vertraging op", "sleept aan", "sleept zich voort"]
+# In a condition that names no destination, one of these tells that somebody leaves.
+going: ["weggaat", "kwijtraakt", "verliest"]
+# Said of a deal. In a condition that names nobody, that is the one spoken of last: "als dat afketst".
+falling_through: ["afketst", "mislukt", "klapt", "niet doorgaat", "niet lukt"]
+going_through: ["lukt", "doorgaat", "rondkomt"]
+# The words before the first and the last year of a spell.
+year_ranges: ["van tot", "tussen en"]
+# Beside a month one of these makes it the one that has gone, or the one to come.
+last_of_its_name: ["afgelopen", "vorige"]
+next_of_its_name: ["komende", "volgende", "aanstaande"]
+# Before a month or a season: when something happened.
+at_a_time: ["in"]
+# A contract is over at the time beside such a noun and verb, unless its clause has one of the last.
+expiring_nouns: ["contract", "verbintenis"]
+expired: ["afliep", "verliep", "eindigde"]
+unexpired: ["zou", "tot", "als", "zodra"]
+# Beside one of these and an earlier year a sum or a form of deal is an old move's; beside the next, an old offer's.
+arrivals: ["kwam", "overkwam", "overgekomen", "haalde", "gehaald", "overgenomen", "kocht", "gekocht", "kostte", "betaalde"]
+refusals: ["afgewezen", "wees", "geweigerd", "weigerde"]
 durations:
   ending: ["afl*", "loopt", "eindig*", "rest", "terug*"]
   lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]

@@ -1,6 +1,6 @@
 # The form of a deal, contracts and prices.
 deals:
-  loan: ["op huurbasis", "huurbasis", "uitleenbeurt", "verhuurperiode", "huurdeal", "huurovereenkomst", "{huren}", "{verhuren}", "{uitlenen}", "uitgeleend", "huurling", "huurcontract", "huurt", "verhuur"]
+  loan: ["op huurbasis", "huurbasis", "uitleenbeurt", "verhuurperiode", "huurdeal", "huurovereenkomst", "{huren}", "{verhuren}", "{uitlenen}", "uitgeleend", "huurling", "huurcontract", "huurt", "verhuur", "{stallen}"]
   loan+option: ["optie tot koop", "koopoptie", "aankoopoptie", "met koopoptie", "met een optie tot koop", "optie op definitieve"]
   loan+obligation: ["verplichte koop", "verplichte aankoopoptie", "aankoopverplichting", "koopverplichting", "verplichte koopoptie", "verplichting tot koop"]
   free: ["transfervrij", "transfervrije", "gratis", "clubloos", "clubloze", "einde contract", "zonder transfersom", "aflopend contract", "contract .. ontbonden", "{ontbinden} .. contract", "vrije transfer"]
@@ -22,7 +22,7 @@ time_left:
   season: ["laatste contractjaar", "laatste jaar van zijn|haar contract"]
   expiring: ["aflopend|aflopende contract"]
 prices:
-  asking: ["{vragen}", "{eisen}", "{vragen} minstens|minimaal|ongeveer|zo'n|circa|rond", "vraagprijs", "vraagprijs van|bedraagt|ligt", "prijskaartje", "prijskaartje van", "minimaal|minstens <money>", "marktwaarde van"]
+  asking: ["{vragen}", "{eisen}", "{vragen} minstens|minimaal|ongeveer|zo'n|circa|rond", "vraagprijs", "vraagprijs van|bedraagt|ligt", "prijskaartje", "prijskaartje van", "minimaal|minstens <money>", "marktwaarde van", "{verlangen}"]
   quoted: []
   paid: []
   clause: ["afkoopclausule", "afkoopsom", "gelimiteerde transfersom", "ontsnappingsclausule", "vertrekclausule", "afkoopclausule van", "clausule van"]

@@ -232,7 +232,7 @@ parts:
   unwanted:
     - "krijgt|kreeg .. geen nieuw contract"
     - "biedt|geeft <person> geen nieuw contract"
-    - "geen nieuw contract meer? aanbieden|aangeboden"
+    - "geen nieuw contract meer aanbieden|aangeboden"
     - "contract [midden] wordt niet verlengd"
     - "<club> verlengt het? aflopende? contract van? <person> niet"
     - "[niet_meer] onverkoopbaar"
