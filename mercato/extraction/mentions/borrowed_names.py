@@ -95,7 +95,9 @@ class BorrowedNames(NameShapes):
         if item.kind in (ItemKind.CLUB, ItemKind.DEMONYM) and self._opens_full_name(text, items, at + 1):
             return False  # "l'ex Milan Mattia Caldara", "German Lukas Brandt"
         follow = items[at + 1].key  # "Milan van Ewijk"; where "van" is a word of the language, it is Milan's
-        particled = listed and follow not in self.language.lexicon.vocabulary and self._is_particle(text, items, at + 1)
+        is_foreign = follow not in self.language.lexicon.vocabulary
+        is_opener = follow in self.language.words.get("surname_openers", ())  # "Milan de Wit"
+        particled = listed and (is_foreign or is_opener) and self._is_particle(text, items, at + 1)
         return given and not described and (particled or self._is_name_word(text, items, at + 1))
 
     def _is_somebody(self, text: str, items: list[Item], at: int, named: Container[str]) -> bool:

@@ -21,7 +21,7 @@ conditions:
   strong: ["als", "indien", "mits", "tenzij", "op voorwaarde dat", "wanneer", "in het geval dat", "bij een vertrek van", "in geval van", "enkel als", "alleen als", "pas als"]
   inverted: ["mocht", "mochten"]
   waiting: ["zodra"]
-  not: ["ook al", "zelfs als", "alsof", "als opvolger|vervanger", "als vervanger", "als trainer|speler|coach|aanvoerder|eerste|nieuwe|optie|kandidaat|invaller"]
+  not: ["ook al", "zelfs als", "alsof", "als opvolger|vervanger", "als vervanger", "als trainer|hoofdtrainer|hoofdcoach|bondscoach|assistent|technisch|speler|coach|aanvoerder|eerste|nieuwe|optie|kandidaat|invaller"]
   depends: ["hangt af van", "afhankelijk van"]
   doubt: ["toekomst .. onzeker", "toekomst .. ongewis"]
 hedges: ["zou", "zouden", "naar verluidt", "mogelijk", "misschien", "vermoedelijk", "waarschijnlijk", "wellicht", "lijkt"]

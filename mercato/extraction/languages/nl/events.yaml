@@ -184,7 +184,7 @@
   core: done
   bare: interest
   preps: {source: player, of: player, partner: player}
-  patterns: ["{ontslaan}", "{nemen} afscheid van", "{zetten} op straat", "{breken} met", "{wegsturen}", "{sturen} de laan uit"]
+  patterns: ["{ontslaan}", "{nemen} afscheid van", "{zetten} op straat", "{breken} met", "{sturen} de laan uit"]
 - name: terminated
   frame: leave
   core: done

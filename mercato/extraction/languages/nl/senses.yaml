@@ -1,7 +1,4 @@
 # Names that are plain words too. `_` is one of the `words`; docs/add-a-language.md explains the groups.
-plain:
-  - words: derby
-    phrases: ["de|een|deze _", "<demonym> _", "<start> _ tegen|tussen"]
 people:
   - words: blind bos groot klein kok koning lang post sterk vos wit zwart
     phrases:

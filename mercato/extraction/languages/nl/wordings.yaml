@@ -193,6 +193,7 @@ parts:
     - "eerder|voorheen|ooit|vroeger uitkwam|speelde|actief? bij|voor <club>"
     - "speelde|kwam eerder|voorheen|ooit|vroeger .. bij|voor <club>"
     - "met een verleden bij <club>"
+    - "speelde de afgelopen|laatste|voorbije <length>|jaren|seizoenen bij|voor <club>"
     - "[vorig] .. verhuurd|uitgeleend aan <club>"
     - "[vorig] .. op huurbasis bij|voor <club>"
   kept:
