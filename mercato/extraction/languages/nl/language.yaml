@@ -64,7 +64,7 @@ helper_readings: ["zijn is"]
 # Forms of helpers that close one.
 closing_verbs: ["hebben", "worden", "geworden", "geweest", "willen", "kunnen", "moeten", "mogen", "zullen", "laten", "gaan", "geïnteresseerd", "gewild", "begonnen"]
 # Words beside a verb that are read with it.
-closers: ["een feit", "niet kwijt", "van tafel", "op het oog", "op de radar", "op het verlanglijstje", "op de verlanglijst", "op het lijstje", "hoog op het verlanglijstje", "in het vizier", "in beeld", "in de belangstelling", "in de picture", "op de korrel", "een bod", "een eerste bod", "een nieuw bod", "een tweede bod", "een verbeterd bod", "een officieel bod", "een openingsbod", "een aanbieding", "een voorstel", "een akkoord", "een mondeling akkoord", "een persoonlijk akkoord", "akkoord", "het eens", "de overstap", "de stap", "zijn contract", "het contract", "een contract", "een nieuw contract", "een meerjarig contract", "belangstelling", "interesse", "concrete interesse", "geen interesse", "geïnteresseerd", "afscheid", "nee", "de deur", "in gesprek", "in onderhandeling", "onder contract", "contact", "de medische keuring", "een medische keuring", "medische tests", "zijn medische tests", "zo goed als rond", "rond", "zijn handtekening", "de deal", "de transfer", "de komst", "het vertrek", "op het punt om", "op het punt", "dicht bij", "dichtbij", "zijn oog", "het oog", "een oogje", "de knoop", "niet door", "te koop", "geen rol", "bekend", "op het punt om"]
+closers: ["een feit", "niet kwijt", "van tafel", "op het oog", "op de radar", "op het verlanglijstje", "op de verlanglijst", "op het lijstje", "hoog op het verlanglijstje", "in het vizier", "in beeld", "in de belangstelling", "in de picture", "op de korrel", "een bod", "een eerste bod", "een nieuw bod", "een tweede bod", "een verbeterd bod", "een officieel bod", "een openingsbod", "een aanbieding", "een voorstel", "een akkoord", "een mondeling akkoord", "een persoonlijk akkoord", "akkoord", "het eens", "de overstap", "de stap", "zijn contract", "het contract", "een contract", "een nieuw contract", "een meerjarig contract", "belangstelling", "interesse", "concrete interesse", "geen interesse", "geïnteresseerd", "afscheid", "nee", "de deur", "in gesprek", "in onderhandeling", "onder contract", "contact", "de medische keuring", "een medische keuring", "medische tests", "zijn medische tests", "zo goed als rond", "rond", "zijn handtekening", "de deal", "de transfer", "de komst", "het vertrek", "op het punt om", "op het punt", "dicht bij", "dichtbij", "zijn oog", "het oog", "een oogje", "de knoop", "niet door", "te koop", "geen rol", "bekend", "op het punt om", "op straat", "de laan uit", "in de etalage", "werk"]
 # No cases: nothing shows an object.
 object_articles: []
 object_pronouns: ["hem", "haar"]
@@ -97,3 +97,7 @@ consequents: ["dan"]
 bare_clubs: true
 # A strange name beside these is no club.
 agency_words: ["vertegenwoordigd door"]
+# An article or a preposition that opens a surname behind a first name: "Jan de Wit", "Mike te Wierik".
+surname_openers: ["de", "te"]
+# Clubs that are called like a paper abroad, and are never taken for it.
+only_clubs: ["az", "standard"]
