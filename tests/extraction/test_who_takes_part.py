@@ -96,3 +96,15 @@ def test_no_agent_or_official_is_the_club_of_a_player_whose_own_is_not_named(lan
 @pytest.mark.parametrize("tags", ["#EFC", "#everton #DeadlineDay"])
 def test_a_clubs_hashtag_is_no_part_of_the_name_before_it(tags: str) -> None:
     assert [claim.person.name for claim in steps(f"Everton want Tom Harkin {tags}")] == ["Tom Harkin"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "mover"),
+    [
+        ("en", "Tom Harkin follows Joe Marsh to Leeds", "Tom Harkin"),
+        ("en", "Tom Harkin has followed Joe Marsh to Leeds.", "Tom Harkin"),
+        ("it", "Luca Moretti raggiunge Paolo Bianchi al Pisa", "Luca Moretti"),
+    ],
+)
+def test_who_is_followed_to_a_club_is_there_already(language: str, text: str, mover: str) -> None:
+    assert [claim.person.name for claim in steps(text, language=language)] == [mover]

@@ -351,13 +351,18 @@ class Parts:
             self._odds.ruled_out |= dict.fromkeys(losers, (*LADDER, Stage.DENIED)) | {chosen: (*ENDS, Stage.INTEREST)}
 
     def _team_mate(self, wording: Wording) -> None:
-        """In "will join Y at Leeds" Y is there already."""
-        club, being = wording.last(ClubName), wording.last(Being)
-        there = self._odds.find(being, _MOVE, club) if club and self._odds.is_in_one_sentence(being) else None
-        others = (one for one in self._candidates.people if one is not being)
-        is_joined = any(self._odds.find(one, _MOVE, club) in self._odds.likely(one, _MOVE) for one in others)
-        if there is not None and is_joined:
-            self._odds.claimed[there] = -math.inf
+        """In "X will join Y at Leeds" Y is there already; what the networks tell of him alone is X's."""
+        odds, club, being = self._odds, wording.last(ClubName), wording.last(Being)
+        there = odds.find(being, _MOVE, club) if club and odds.is_in_one_sentence(being) else None
+        others = [one for one in self._candidates.people if one is not being]
+        if there is None or not others:
+            return
+        if any(odds.find(one, _MOVE, club) in odds.likely(one, _MOVE) for one in others):
+            odds.claimed[there] = -math.inf
+        elif odds.is_brief and len(others) == 1 and self._candidates.mentions[others[0]][0].start <= wording.start:
+            if there in odds.likely(being, _MOVE) and (his := odds.find(others[0], _MOVE, club)) is not None:
+                odds.repeat(there, his)
+                odds.claimed[there] = -math.inf
 
     def _abroad(self, wording: Wording) -> None:
         """Who moves to a country or a league leaves his club, where a brief text tells nothing else of him."""
