@@ -23,6 +23,7 @@ UNKNOWN = -1
 """The feature that stands for all without weights; the first of every vocabulary."""
 _LATEST = "wording.bias"  # of the step that the network was given last
 _PIECE = 2048  # rows that are reduced at once: they stay in the processor's cache
+_LARGE_BLOCK = 30 * 2**20  # bytes; glibc heeds one of up to 32 MB, and then keeps twice as much at most
 _HALF = np.array(0.5, np.float32)
 
 
@@ -53,6 +54,9 @@ class Ensemble:
         }
         self._cells = {name.split()[0]: self._cell(name.split()[0]) for name in steps if "forwards.weight_ih" in name}
         self._threads = ThreadpoolController().select(user_api="blas")
+        # Once it has freed so large a block, glibc keeps smaller ones for the next text. Else it gives them back, and
+        # each page is faulted in anew (M_MMAP_THRESHOLD in `man mallopt`). This block is never touched.
+        np.empty(_LARGE_BLOCK, np.uint8)
 
     def scores(self, given: Inputs) -> Scores:
         """Scores a document. On one thread: on matrices this small more would wait for each other."""
