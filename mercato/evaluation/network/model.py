@@ -90,6 +90,11 @@ class Model:
             self.steps[name] = nn.Linear(x.shape[1], width)
         return self.steps[name](x)
 
+    def linear_at(self, name: str, x: Array, rows: Array, width: int) -> Array:
+        """See `Steps`."""
+        used, places = rows.unique(return_inverse=True)
+        return self.take(self.linear(name, self.take(x, used), width), places)
+
     def recurrent(self, name: str, x: Array, ends: Array) -> Array:
         """See `Steps`. Sentences of about one length run side by side; what is read behind their end is left out."""
         lengths = ends.diff(prepend=torch.tensor([-1]))

@@ -49,6 +49,9 @@ class Steps(Protocol):
     def linear(self, name: str, x: Array, width: int, /) -> Array:
         """An affine map of each row."""
 
+    def linear_at(self, name: str, x: Array, rows: Array, width: int, /) -> Array:
+        """`linear` of some rows. They may repeat, and need not be mapped each time."""
+
     def recurrent(self, name: str, x: Array, ends: Array) -> Array:
         """The states of an LSTM run forwards and of one run backwards over each sentence, side by side."""
 
@@ -160,12 +163,12 @@ def _tokens(do: Steps, words: Array, given: Mapping[str, Array]) -> Array:
 
 def _cues(do: Steps, tokens: Array, sentences: Array, parties: Array, given: Mapping[str, Array]) -> Array:
     """Each cue by its token, its sentence, its person, and the nearest words for him."""
-    x = do.linear("cue", do.take(tokens, given["cue.token"]), WIDTH)
+    x = do.linear_at("cue", tokens, given["cue.token"], WIDTH)
     x = x + do.take(do.linear("cue sentence", sentences, WIDTH), given["token.sentence"][given["cue.token"]])
     x = x + do.take(do.linear("cue person", parties, WIDTH), given["cue.party"])
     for side, distance in (("before", "since"), ("after", "until")):
         steps = given[f"cue.{distance}"]
-        nearest = do.linear(f"cue {side}", do.take(tokens, given[f"cue.{side}.token"]), WIDTH)
+        nearest = do.linear_at(f"cue {side}", tokens, given[f"cue.{side}.token"], WIDTH)
         x = x + nearest * (0.5 + do.table(f"cue {side} counts", steps, DISTANCES, WIDTH))
         x = x + do.table(f"cue {distance}", given["cue.sort"] * DISTANCES + steps, len(SORTS) * DISTANCES, WIDTH)
     return do.relu(_contested(do, "cue", x, given["cue.token"], tokens.shape[-2]))
@@ -174,13 +177,14 @@ def _cues(do: Steps, tokens: Array, sentences: Array, parties: Array, given: Map
 def _ties(do: Steps, tokens: Array, cues: Array, given: Mapping[str, Array]) -> Array:
     """Each tie by its cue, the nearest words for the candidate's club, and what the rules say."""
     x = do.take(do.linear("tie", cues, _TIE_WIDTH), given["tie.cue"])
-    x = x + do.take(do.linear("tie club", tokens, _TIE_WIDTH), given["tie.before.token"])
-    x = x + do.table("tie since", given["tie.since"], DISTANCES, _TIE_WIDTH)
-    x = x + do.table("tie until", given["tie.until"], DISTANCES, _TIE_WIDTH)
-    x = x + do.table("tie voice", given["tie.voice"], VOICES, _TIE_WIDTH)
+    x += do.linear_at("tie club", tokens, given["tie.before.token"], _TIE_WIDTH)
+    x += do.table("tie since", given["tie.since"], DISTANCES, _TIE_WIDTH)
+    x += do.table("tie until", given["tie.until"], DISTANCES, _TIE_WIDTH)
+    x += do.table("tie voice", given["tie.voice"], VOICES, _TIE_WIDTH)
     x = _contested(do, "tie", x, given["tie.cue"], cues.shape[-2])
-    x = x + _LOUD * do.table("tie kind", given["candidate.kind"][given["tie.candidate"]], len(KINDS), _TIE_WIDTH)
-    return x + do.take(do.linear("tie after", tokens, _TIE_WIDTH), given["tie.after.token"])
+    x += do.take(_LOUD * do.table("tie kind", given["candidate.kind"], len(KINDS), _TIE_WIDTH), given["tie.candidate"])
+    x += do.linear_at("tie after", tokens, given["tie.after.token"], _TIE_WIDTH)
+    return x
 
 
 def _says(do: Steps, words: Array, cues: Array, given: Mapping[str, Array]) -> Array:
@@ -208,7 +212,7 @@ def _covered(do: Steps, tokens: Array, sentences: Array, heeded: Array, given: M
 def _contested(do: Steps, name: str, x: Array, groups: Array, count: int) -> Array:
     """Each row held against the strongest of its group: a refusal that is one suitor's is not the other's."""
     own, width = do.relu(x), x.shape[-1]
-    rivals = do.take(do.linear(f"{name} rivals", do.pool(own, groups, count), width), groups)
+    rivals = do.linear_at(f"{name} rivals", do.pool(own, groups, count), groups, width)
     return x + do.linear(f"{name} own", own, width) + rivals
 
 

@@ -110,6 +110,13 @@ class Ensemble:
         mapped += bias
         return mapped
 
+    def linear_at(self, name: str, x: Array, rows: Array, width: int) -> Array:
+        """See `Steps`."""
+        used = np.bincount(rows).nonzero()[0]
+        places = np.empty(x.shape[1], np.int64)
+        places[used] = np.arange(len(used))
+        return self.linear(name, x.take(used, 1), width).take(places[rows], 1)
+
     def recurrent(self, name: str, x: Array, ends: Array) -> Array:
         """See `Steps`. All sentences take each step together, the longest first, so that those left lie in front."""
         of_input, of_state, bias = self._cells[name]
