@@ -18,6 +18,7 @@ from mercato.extraction.learned.further.model import TermModel, figure_keys, own
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
 from mercato.extraction.learned.linear import LinearModel
+from mercato.extraction.learned.wordings import wordings_of
 
 PAY = "no price"
 """Among the figures of a fit, beside the terms: the sums that are taken for pay and the like."""
@@ -78,7 +79,7 @@ def _sums(texts: Iterable[LabelledText], reader: RuleReader) -> Iterator[_Sum]:
     """The sums that the network may take for a price, where a label tells whether they are one."""
     for text in texts:
         if (trace := reader.proposed(text.document)[1]) is not None:
-            figures = Figures(trace)
+            figures = Figures(trace, wordings_of(trace))
             for at in figures.possible_fees():
                 if (money := figures.all[at].money) and (is_pay := text.is_pay(money)) is not None:
                     yield _Sum(text.story, figures.traits(at), is_pay)

@@ -255,7 +255,4 @@ class _Sentence:
 
 def _found(words: Sequence[Word], lexicon: Lexicon) -> Iterator[tuple[range, str]]:
     """The longest phrase from each word on, with the name of its group."""
-    keys = [word.key for word in words]
-    for at, key in enumerate(keys):
-        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
-            yield from ((range(at, match[0]), entry.name) for entry in match[1])
+    return ((at, entry.name) for at, entries in lexicon.phrases([word.key for word in words]) for entry in entries)

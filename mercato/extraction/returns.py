@@ -6,6 +6,7 @@ looked at anew for each claim, with its names replaced by their parts in that cl
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
@@ -134,12 +135,10 @@ def _side(club: ClubName, claim: Claim) -> str:
 
 
 def _phrases(words: Sequence[Word], lexicon: Lexicon) -> dict[str, list[range]]:
-    keys = [word.key for word in words]
-    found: dict[str, list[range]] = {sign: [] for sign in Sign}
-    for at, key in enumerate(keys):
-        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
-            for entry in match[1]:
-                found[entry.name].append(range(at, match[0]))
+    found: dict[str, list[range]] = defaultdict(list)
+    for at, entries in lexicon.phrases([word.key for word in words]):
+        for entry in entries:
+            found[entry.name].append(at)
     return found
 
 

@@ -13,6 +13,7 @@ from mercato.extraction.finishing import NO_CURRENCY
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.further.quantities import Quantity, quantities
 from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.wordings import wordings_of
 from mercato.model import Money, Span, Wage
 
 _ROUNDED = 0.011  # a model may write 33.3 million for a third of a hundred
@@ -36,7 +37,7 @@ class QuotedFigures:
     def __init__(self, trace: Trace, text: str) -> None:
         self._text = text  # the rules' copy lacks what adorns a name: "£325,000-a-week Rashford"
         self._trace = trace
-        self._all = quantities(trace)
+        self._all = quantities(trace, wordings_of(trace))
 
     def sum(self, amount: float, currency: str | None, words: Span) -> Money | None:
         """A sum of the words, also one whose unit goes without saying ("they stop at 10"); any currency for None."""

@@ -17,6 +17,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import zip_longest
 from typing import Any
 
 GAP = 3
@@ -195,6 +196,32 @@ class Lexicon:
     def longest(self, branch: Branch, keys: Sequence[str], at: int) -> tuple[int, Entries] | None:
         """The longest phrase that goes on from `branch` with the word at `at`."""
         return _longest(branch, keys, at, self._barred)
+
+    def phrases(self, keys: Sequence[str]) -> Iterator[tuple[range, Entries]]:
+        """The longest phrase from each word on, those inside a longer one too: its places and what it stands for."""
+        branches = self.branches
+        for at, key in enumerate(keys):
+            if key in branches and (found := self.longest(branches[key], keys, at + 1)):
+                yield range(at, found[0]), found[1]
+
+
+class Lexicons:
+    """Several lexicons, of which none hides another's phrases. A word is looked up once for all of them."""
+
+    def __init__(self, lexicons: Iterable[Lexicon]) -> None:
+        self.all = tuple(lexicons)
+        self._by_first_word: dict[str, list[tuple[Lexicon, Branch]]] = {}
+        for lexicon in self.all:
+            for word, branch in lexicon.branches.items():
+                self._by_first_word.setdefault(word, []).append((lexicon, branch))
+
+    def phrases(self, keys: Sequence[str]) -> Iterator[tuple[range, Entries]]:
+        """The `Lexicon.phrases` of all, word by word."""
+        for at, (key, following) in enumerate(zip_longest(keys, keys[1:])):
+            for lexicon, branch in self._by_first_word.get(key, ()):
+                may_match = following in branch.edges or branch.gap or branch.entries.all
+                if may_match and (found := lexicon.longest(branch, keys, at + 1)):
+                    yield range(at, found[0]), found[1]
 
 
 def _longest(node: Branch, keys: Sequence[str], at: int, barred: frozenset[str]) -> tuple[int, Entries] | None:

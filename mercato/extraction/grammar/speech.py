@@ -64,13 +64,14 @@ class Speech:
         return list(islice(self._all(text, start, end), _MOST_CUES))
 
     def _all(self, text: str, start: int, end: int) -> Iterator[Cue]:
-        words = list(_WORD.finditer(text, start, end))
-        keys = [word[0].lower().replace("’", "'") for word in words]
-        reached, begins = 0, self._lexicon.first_words
-        for at, key in enumerate(keys):
-            if at >= reached and key in begins and (found := self._lexicon.match(keys, at)):
-                reached, entries = found
-                yield Cue(Act(entries.all[0].name), words[at].start(), words[reached - 1].end())
+        keys = list(map(str.lower, _WORD.findall(text[start:end].replace("’", "'"))))
+        found = list(self._lexicon.phrases(keys))
+        words = list(_WORD.finditer(text, start, end)) if found else []  # most sentences have none
+        reached = 0
+        for at, entries in found:
+            if at.start >= reached:
+                reached = at.stop
+                yield Cue(Act(entries.all[0].name), words[at.start].start(), words[reached - 1].end())
 
 
 speech_of = lru_cache(maxsize=16)(Speech)

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import load_language, load_table
-from mercato.extraction.grammar.lexicon import Lexicon, PatternError
+from mercato.extraction.grammar.lexicon import Lexicon, Lexicons, PatternError
 from mercato.model import AT_HAND, ENDS, LADDER, ClaimKind, Stage
 
 
@@ -223,12 +223,12 @@ MEANINGS = {
 
 
 @lru_cache(maxsize=16)
-def load_wordings(code: str) -> tuple[Lexicon, ...]:
+def load_wordings(code: str) -> Lexicons:
     """The wordings of a language, file by file: only the longest at a word is found, and none shall hide another's.
 
     A file may be missing. Raises DataFileError where one is wrong.
     """
-    return tuple(lexicon for file in _FILES if (lexicon := _lexicon(code, file)).branches)
+    return Lexicons(lexicon for file in _FILES if (lexicon := _lexicon(code, file)).branches)
 
 
 def _lexicon(code: str, file: str) -> Lexicon:

@@ -104,7 +104,7 @@ class Judge:
     ) -> tuple[list[Claim], list[Claim], Questions]:
         """The claims that are told by default, the others, and the questions on the terms of the first."""
         scores = corrected(self.briefs, candidates, scores) if self.briefs else scores
-        figures = Figures(candidates.trace)
+        figures = Figures(candidates.trace, candidates.wordings)
         no_prices = self.terms.no_prices(figures) if self.terms else set()
         decisions = Decisions(document, candidates, given, scores, self.record, no_prices)
         told, others = decisions.claims(least, self.conditions)

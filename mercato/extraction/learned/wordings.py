@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from itertools import islice, pairwise, product, takewhile
+from itertools import islice, pairwise, takewhile
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
@@ -70,7 +70,7 @@ def meets(start: int, end: int, wordings: Sequence[Wording]) -> bool:
 
 def wordings_of(trace: Trace) -> list[Wording]:
     """In the order of the text: the longest at each word, those inside a longer one too; none that is void."""
-    if not load_wordings(trace.language.code):
+    if not load_wordings(trace.language.code).all:
         return []
     mentions: dict[int, list[Mention]] = defaultdict(list)
     for mention in trace.mentions:
@@ -83,10 +83,8 @@ def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iter
     lexicons, negations = load_wordings(trace.language.code), trace.language.negations
     words, contrasts = _all_words(trace, number), trace.language.words["contrasts"]
     keys = [word.key for word in words]
-    for (at, first), lexicon in product(enumerate(words), lexicons):
-        if first.key not in lexicon.branches or (match := lexicon.match(keys, at)) is None:
-            continue
-        after, entries = match
+    for places, entries in lexicons.phrases(keys):
+        at, after, first = places.start, places.stop, words[places.start]
         # A mark that closes a pattern only shows that the phrase is whole.
         end = next((word.end for word in reversed(words[at:after]) if word.key not in _CLOSING), first.end)
         named = tuple(m for m in mentions if m.hides > m.start and first.start < m.end and m.start < end)
@@ -103,8 +101,10 @@ def _all_words(trace: Trace, number: int) -> list[Item]:
     row, language = trace.sentences[number].row, trace.language
     words, reached = [], row.start
     for item in (*row.items, Item(ItemKind.MARK, row.end, row.end, ".")):
-        unknown = language.tokens.finditer(trace.text, reached, item.start) if item.start - reached > 1 else ()
-        words += [*(Item(ItemKind.WORD, *word.span(), word[0].lower().replace("’", "'")) for word in unknown), item]
+        if item.start - reached > 1:
+            for word in language.tokens.finditer(trace.text, reached, item.start):
+                words.append(Item(ItemKind.WORD, word.start(), word.end(), word[0].lower().replace("’", "'")))
+        words.append(item)
         reached = item.end
     kept = [word for word, after in pairwise(words) if not (after.key in _NAMES and word.key in language.articles)]
     return [*kept, words[-1]]

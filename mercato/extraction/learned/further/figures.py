@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from bisect import bisect
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
@@ -12,6 +12,7 @@ from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.quantities import Quantity, quantities
 from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.terms.scene import times_of
 
 _ZONES = (
@@ -28,9 +29,9 @@ _TIME_REACH = 40
 class Figures:
     """`all` quantities of a text, and the traits of each."""
 
-    def __init__(self, trace: Trace) -> None:
+    def __init__(self, trace: Trace, wordings: Sequence[Wording]) -> None:
         self.trace = trace
-        self.all = quantities(trace)
+        self.all = quantities(trace, wordings)
         self._starts = [start for start, _ in trace.spans]
         self._traits: dict[int, Features] = {}
         self._dated: dict[int, tuple[list[Stretch], list[Time]]] = {}

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.loose_figures import FRACTION
 from mercato.extraction.learned.trace import Mention, Reading, Trace
-from mercato.extraction.learned.wordings import wordings_of
+from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.extras import in_years, running
 from mercato.extraction.terms.money_kinds import OTHER
@@ -45,13 +45,13 @@ class Quantity(NamedTuple):
     date: str | None = None
 
 
-def quantities(trace: Trace) -> list[Quantity]:
+def quantities(trace: Trace, wordings: Sequence[Wording]) -> list[Quantity]:
     """All of a text, in its order; none overlaps another."""
     found = list(_sums_and_years(trace))
     for number, reading in enumerate(trace.sentences):
         found += (one for one in _in_sentence(trace, reading, number) if not _is_known_as_other(one, trace, reading))
     if any(one.may_be is FurtherTerm.SELL_ON for one in found):  # "will pay 75% of his wages"
-        of_wages = {wording.start for wording in wordings_of(trace) if wording.name == "wage_shares"}
+        of_wages = {wording.start for wording in wordings if wording.name == "wage_shares"}
         found = [one for one in found if one.start not in of_wages]
     apart: list[Quantity] = []
     for quantity in sorted(found, key=lambda one: (one.start, -one.end)):
