@@ -165,7 +165,7 @@ class Circumstances:
             return word
         ahead = int(word.key) - self._year
         is_season = not ahead and self._trace.text.startswith(("/", "-"), word.end)
-        return word._replace(key=_SEASON if is_season else f"<year {np.sign(ahead)}>")
+        return Word(word.start, word.end, _SEASON if is_season else f"<year {np.sign(ahead)}>")
 
     def _zones(self, claim: Claim, reading: Reading, words: list[Word], at: int) -> list[set[int]]:
         """The features of a cue within its sentence, in the order of `Zone`."""

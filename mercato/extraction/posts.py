@@ -19,6 +19,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, check_keys, load_table
 from mercato.extraction.grammar.lexicon import Lexicon
 from mercato.extraction.learned.trace import Reading
+from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.masking import CLUB, PERSON, Word, masked
 from mercato.extraction.phrases.nodes import Node
 from mercato.extraction.terms.dating import STEP_ROLES
@@ -131,8 +132,10 @@ def with_posts(claims: list[Claim], document: Document, language: Language, read
     moving = {claim.person.name: False for claim in steps}
     moving |= {claim.person.name: True for claim in steps if claim.kind is ClaimKind.MOVE}
     told: dict[str, list[Told]] = defaultdict(list)
+    is_brief, claimed = len(read) <= _BRIEF, {claim.person.name for claim in claims}
     for reading in read[:_MOST] if steps else ():
-        if reading.row.end - reading.row.start <= _LONGEST:
+        may_tell = is_brief or any(one.name in claimed for one in _beings(reading))
+        if may_tell and reading.row.end - reading.row.start <= _LONGEST:
             for name, post in _Sentence(document.text, language, reading, moving).posts():
                 told[name].append(post)
     if not told:
@@ -140,7 +143,7 @@ def with_posts(claims: list[Claim], document: Document, language: Language, read
     staff = {name for name, posts in told.items() if any(one.is_of_staff for one in posts)} - _players(read)
     # The title of a goalkeeping coach has a position in it.
     staff |= {name for name, posts in told.items() if any(one.sort is Sort.SPECIALIST for one in posts)}
-    is_brief, has_head_coach = len(read) <= _BRIEF, any(one.sort is Sort.PLAIN for one in chain(*told.values()))
+    has_head_coach = any(one.sort is Sort.PLAIN for one in chain(*told.values()))
     if is_brief and len(moving) == 1 and not has_head_coach:
         told[steps[0].person.name] += told[_NOBODY]
     cast = (_as_staff(claim) if claim.person.name in staff else claim for claim in claims)
@@ -154,8 +157,12 @@ def _as_staff(claim: Claim) -> Claim:
 
 def _players(read: Sequence[Reading]) -> set[str]:
     """Those who have a position in the text, or play by the register."""
-    beings = (one.being for reading in read for node in reading.nodes.people for one in node.people if one.being)
+    beings = (one for reading in read for one in _beings(reading))
     return {one.name for one in beings if one.positions or (one.person and one.person.role == Role.PLAYER)}
+
+
+def _beings(reading: Reading) -> Iterator[Being]:
+    return (one.being for node in reading.nodes.people for one in node.people if one.being)
 
 
 def _marked(claim: Claim, told: Sequence[Told], *, is_brief: bool) -> Claim:

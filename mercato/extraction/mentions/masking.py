@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+
+import msgspec
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.sentences import Sentence
@@ -12,7 +13,7 @@ TO, FROM, CLUB = "<to>", "<from>", "<club>"
 HIM, PERSON = "<him>", "<person>"
 
 
-class Word(NamedTuple):
+class Word(msgspec.Struct, frozen=True, order=True, gc=False):
     """Its characters, and how a table writes it."""
 
     start: int
@@ -34,4 +35,4 @@ def _plain(text: str, start: int, end: int, language: Language) -> Iterator[Word
     for word in language.tokens.finditer(text, start, end):
         key = word[0].lower().replace("’", "'")
         if key not in language.articles or key in language.negations:
-            yield Word(*word.span(), key)
+            yield Word(word.start(), word.end(), key)
