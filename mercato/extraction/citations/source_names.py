@@ -53,9 +53,12 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
         plain = [item for item in plain if not site.start <= item.start < site.end]
     named = (_without_opener(text, run, items, language) for run in runs(text, plain, language))
     for run in (*sites, *(_without_title(run, language) for run in named)):
+        start, end = run[0].start, run[-1].end
+        is_listed = len(run) == 1 and any(entry.kind is NameKind.OUTLET for entry in run[0].names)
+        if not (is_listed or _may_be_a_name(run, start - 1 in leads, language)):
+            continue  # most are known people and clubs
         if _is_epithet(text, run, items, language):
             continue
-        start, end = run[0].start, run[-1].end
         if _has_outlet(text, run, language) or _is_no_source(run, language):
             continue
         if all(item.value is NO_NAME for item in run) and not any(0 < start - lead <= _ARTICLE for lead in leads):
@@ -69,16 +72,17 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             or (text[start - 1 : start] in QUOTES and text[end : end + 1] in QUOTES)
             or (_is_unknown(run[0], language) and beside_report(text, start, end, language))
         )
-        if len(run) == 1 and any(entry.kind is NameKind.OUTLET for entry in run[0].names):
+        if is_listed:
             opens = run[0] is items[0] and end + 1 not in follows
             if _is_foreign_outlet(text[start:end], run[0], placed, opens, language):
                 yield run
-        elif placed and (
-            _is_title(run)
-            or _is_set_off(run[0], start - 1 in leads, language)
-            or any(_is_unknown(item, language) for item in run)
-        ):
+        elif placed:
             yield run
+
+
+def _may_be_a_name(run: list[Item], led: bool, language: Language) -> bool:
+    """Of a source that the register lacks; `led` where a cue stands right before it."""
+    return _is_title(run) or _is_set_off(run[0], led, language) or any(_is_unknown(item, language) for item in run)
 
 
 def _without_opener(text: str, run: list[Item], items: list[Item], language: Language) -> list[Item]:
@@ -109,8 +113,9 @@ def _has_outlet(text: str, run: list[Item], language: Language) -> bool:
 def _is_label(text: str, run: list[Item], items: list[Item]) -> bool:
     """ "Sportando: Everton want ...": a name before a headline, and no surname; who speaks is mostly quoted."""
     first, end = run[0], run[-1].end
-    is_listed = len(run) == 1 and fold_name(text[first.start : end]) in last_names()
-    return first is items[0] and not is_listed and _LABELS.match(text, end) is not None
+    if first is not items[0] or not _LABELS.match(text, end):
+        return False
+    return len(run) > 1 or fold_name(text[first.start : end]) not in last_names()
 
 
 def without_picture_credits(text: str, items: list[Item]) -> list[Item]:
