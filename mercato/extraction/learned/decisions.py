@@ -6,6 +6,7 @@ import math
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Set
 from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import groupby
 
 import numpy as np
@@ -113,13 +114,7 @@ class Decisions:
 
     def drafts(self, least: float) -> tuple[list[Told], Hanging]:
         """The claims that are worth telling and have the `least` chance, still with the conditions of the rules."""
-        cited = self._cited()
-        possible = (
-            (at, candidate)
-            for at, candidate in enumerate(self.candidates.all)
-            if not (self._vetoes.is_mispaired(candidate) or self._vetoes.is_a_source(candidate.club, cited))
-        )
-        people = groupby(possible, key=lambda pair: pair[1].being)
+        people = groupby(enumerate(self.candidates.all), key=lambda pair: pair[1].being)
         least = min(least, self.record.threshold)  # what is told by default bears on the others, whoever asks
         drafted = [Told(*pair, self._tied(pair[0])) for _, his in people for pair in self._of_person(dict(his), least)]
         return drafted, Hanging(self.candidates, self.scores, [one for one in drafted if self._is_told(one.claim)])
@@ -139,6 +134,10 @@ class Decisions:
         """A candidate's tie to each of its tokens."""
         return {self._tokens[tie]: tie for tie in self._ties(self.candidates.all.index(candidate))}
 
+    def _is_possible(self, candidate: Candidate) -> bool:
+        return not (self._vetoes.is_mispaired(candidate) or self._vetoes.is_a_source(candidate.club, self._cited))
+
+    @cached_property
     def _cited(self) -> list[Mention]:
         """The names that are taken for the source of some likely claim."""
         likely = (at for at, score in enumerate(self._claimed) if score > 0)
@@ -196,7 +195,7 @@ class Decisions:
     def _of_person(self, his: dict[int, Candidate], least: float) -> Iterator[tuple[Candidate, Claim]]:
         """Nobody moves to his own club, no player from his country's team, and a move needs no exit beside it."""
         worth = (at for at, candidate in his.items() if candidate.proposed or self._claimed[at] >= _WORTH_TELLING)
-        told = [at for at in worth if self._confidence(at) >= least]
+        told = [at for at in worth if self._confidence(at) >= least and self._is_possible(his[at])]
         if not told:
             return
         home = self._home_among(his)
@@ -215,7 +214,7 @@ class Decisions:
         homes: dict[int, float] = {}
         for at, candidate in his.items():
             being, club, least = candidate.being, candidate.club, max(_AT_HOME, self._claimed[at])
-            if club is None or self._home[at] + self._voice < least:
+            if club is None or self._home[at] + self._voice < least or not self._is_possible(candidate):
                 continue
             if club.is_national and self._role(at, candidate) is Role.PLAYER:
                 continue
