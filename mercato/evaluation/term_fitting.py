@@ -12,11 +12,11 @@ from mercato.evaluation.scoring import Match
 from mercato.evaluation.term_labels import LabelledText, Values, is_right
 from mercato.extraction import RuleReader
 from mercato.extraction.learned import Judge, Proposal
-from mercato.extraction.learned.features import Features
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TermModel, figure_keys, owner_keys, pay_keys
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
+from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
 from mercato.extraction.learned.wordings import wordings_of
 
@@ -38,7 +38,7 @@ class FittedTerms:
 
 class _Sum(NamedTuple):
     story: str
-    traits: Features
+    traits: Ints
     is_pay: bool
 
 

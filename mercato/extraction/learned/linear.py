@@ -39,8 +39,8 @@ class LinearModel:
 
     def scores(self, keys: Ints) -> NDArray[np.float32]:
         """The same for each column, where a key has several weights."""
-        at = self.keys.searchsorted(keys).clip(0, len(self.keys) - 1)
-        return np.asarray(self.weights[at[self.keys[at] == keys]].sum(0))
+        at = self.keys.searchsorted(keys)
+        return np.asarray(self.weights[at[self.keys.take(at, mode="clip") == keys]].sum(0))
 
     def __or__(self, other: LinearModel) -> LinearModel:
         """Both models in one; they are of different questions, and share no key."""

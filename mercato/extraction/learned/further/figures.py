@@ -5,19 +5,23 @@ from __future__ import annotations
 import math
 from bisect import bisect
 from collections.abc import Iterator, Sequence
+from itertools import chain
+
+import numpy as np
 
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.grammar.word_lists import any_of
-from mercato.extraction.learned.features import Features, named
+from mercato.extraction.learned.features import named
 from mercato.extraction.learned.further.quantities import Quantity, quantities
+from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.terms.scene import times_of
 
-_ZONES = (
+_ZONES = np.array([
     (0, 1), (-1, 0), (-2, 0), (-4, 0), (-8, 0), (-16, 0), (1, 2), (1, 3), (1, 6), (1, 12), (-3, 4), (-6, 7), (-40, 40),
-)  # fmt: skip
+])  # fmt: skip
 """Stretches of tokens, counted from the figure's, whose words count in any order."""
 _ZONE_BITS = 4
 _YEARS_AHEAD = (1, 2, 3, 4, 5, 6)
@@ -33,19 +37,19 @@ class Figures:
         self.trace = trace
         self.all = quantities(trace, wordings)
         self._starts = [start for start, _ in trace.spans]
-        self._traits: dict[int, Features] = {}
+        self._traits: dict[int, Ints] = {}
         self._dated: dict[int, tuple[list[Stretch], list[Time]]] = {}
 
     def token(self, character: int) -> int:
         """The place of the token that a character belongs to."""
         return max(bisect(self._starts, character) - 1, 0)
 
-    def traits(self, at: int) -> Features:
+    def traits(self, at: int) -> Ints:
         """Of the figure at this place among all."""
         if at not in self._traits:
             figure = self.all[at]
             own = {*self._of_figure(figure), *self._of_sentence(figure), *self._of_neighbours(at)}
-            self._traits[at] = self._around(figure) + named(*sorted(own))
+            self._traits[at] = np.concatenate([self._around(figure), named(*sorted(own))])
         return self._traits[at]
 
     def tense(self, figure: Quantity) -> tuple[bool, bool]:
@@ -78,16 +82,15 @@ class Figures:
             self._dated[sentence] = stretches, times
         return self._dated[sentence]
 
-    def _around(self, figure: Quantity) -> Features:
+    def _around(self, figure: Quantity) -> Ints:
         """The words of its sentence as the network is told them, once for each zone that they stand in."""
         tokens, place, (first, last) = self.trace.tokens, self.token(figure.start), self._bounds(figure.sentence)
-        found = {
-            feature << _ZONE_BITS | zone
-            for zone, (low, high) in enumerate(_ZONES, 1)
-            for token in tokens[max(place + low, first) : max(min(place + high, last), first)]
-            for feature in token
-        }
-        return tuple(sorted(found))
+        own = tokens[first:last]
+        features = np.fromiter(chain.from_iterable(own), np.int64)
+        apart = np.arange(first - place, last - place).repeat([len(token) for token in own])
+        zone, at = np.nonzero((apart >= _ZONES[:, :1]) & (apart < _ZONES[:, 1:]))
+        found = np.sort(features[at] << _ZONE_BITS | zone + 1)
+        return np.concatenate([found[:1], found[1:][found[1:] > found[:-1]]])  # each once, sooner than by `np.unique`
 
     def _of_figure(self, figure: Quantity) -> Iterator[str]:
         """Its size, and what the tables make of it."""

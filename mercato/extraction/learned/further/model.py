@@ -35,17 +35,17 @@ def figure_keys(question: Question) -> Ints:
 
 def owner_keys(question: Question, owner: int) -> Ints:
     """The weights that count for one claim. Who is spoken of is the same for all terms, so they share some."""
-    traits = question.owners[owner]
+    traits = np.array(question.owners[owner], np.int64)
     return np.concatenate([_keys(traits, _SLOTS[question.quantity.may_be]), _keys(traits, _ANY_TERM)])
 
 
-def pay_keys(traits: Features) -> Ints:
+def pay_keys(traits: Ints | Features) -> Ints:
     """The weights that count for a sum being pay, or anything else that no club gets for a player."""
     return _keys(traits, _PAY)
 
 
-def _keys(traits: Features, slot: int) -> Ints:
-    return np.array(traits, np.int64) << _SLOT_BITS | slot
+def _keys(traits: Ints | Features, slot: int) -> Ints:
+    return np.asarray(traits, np.int64) << _SLOT_BITS | slot
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +60,7 @@ class TermModel:
         others = (figure for figure in figures.all if figure.may_be is not FurtherTerm.WAGE)
         return {place for figure in (*pay, *others) for place in range(figure.start, figure.end)}
 
-    def is_pay(self, traits: Features) -> bool:
+    def is_pay(self, traits: Ints) -> bool:
         """Whether a sum with these traits is taken for pay."""
         return self.linear.score(pay_keys(traits)) > _SURELY_PAY
 

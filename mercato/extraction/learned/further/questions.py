@@ -9,11 +9,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
+import numpy as np
+
 from mercato.extraction.learned.candidates import Candidate, Candidates
 from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.quantities import FurtherTerm, Quantity
 from mercato.extraction.learned.layers import Scores
+from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.neighbours import neighbours
 from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
@@ -46,7 +49,7 @@ class Question(NamedTuple):
     """
 
     quantity: Quantity
-    traits: Features
+    traits: Ints
     owners: dict[int, Features]
     resting: Mapping[int, list[Evidence]]
 
@@ -73,7 +76,8 @@ class Questions:
             owners = {d: named(*sorted({*self._of_pair(figure, d, near, resting.get(d, ()))})) for d in near}
             if owners:
                 taken = {f"is {w.role} of a {self._told[c].claim.kind}" for c, some in resting.items() for w in some}
-                yield Question(figure, self._figures.traits(at) + named(*sorted(taken)), owners, resting)
+                traits = np.concatenate([self._figures.traits(at), np.array(named(*sorted(taken)), np.int64)])
+                yield Question(figure, traits, owners, resting)
 
     def _resting(self) -> list[dict[int, list[Evidence]]]:
         """For each figure and claim the evidence that overlaps the figure."""
