@@ -75,7 +75,9 @@ def is_persons_name(name: str) -> bool:
 @lru_cache(maxsize=1024)  # a language has some forty lists, and a feed mixes all languages
 def any_of(phrases: frozenset[str]) -> re.Pattern[str]:
     """Finds any of these phrases as whole words; of none, nothing."""
-    return re.compile(_whole_words(phrases), re.IGNORECASE)
+    # At most places no phrase begins, and one look at the letter tells that sooner than trying each.
+    letters = re.escape("".join(sorted({phrase[:1] for phrase in phrases}))).replace("'", "'’")
+    return re.compile(f"(?=[{letters}]){_whole_words(phrases)}" if letters else "(?!)", re.IGNORECASE)
 
 
 @lru_cache(maxsize=32)
