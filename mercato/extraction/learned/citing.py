@@ -74,8 +74,8 @@ class Citing:
         row = trace.sentences[source.sentence].row
         if not ends_in_brackets(row):
             return False
-        people = self._candidates.people
-        there = [
-            one for one in people if any(trace.sentences[m.sentence].row.block == row.block for m in mentions[one])
-        ]
-        return being not in there and any(map(trace.resolver.is_player, there))
+
+        def is_there(one: Being) -> bool:
+            return any(trace.sentences[mention.sentence].row.block == row.block for mention in mentions[one])
+
+        return not is_there(being) and any(map(trace.resolver.is_player, filter(is_there, self._candidates.people)))
