@@ -32,6 +32,12 @@ _PARAGRAPHS = 3
 COVER_DISTANCES = 1 + (_AHEAD + 1 + _BEHIND) * _PARAGRAPHS * 2
 
 
+def distinct(values: Ints) -> Ints:
+    """In order and each once, as by `np.unique`, which takes several times as long."""
+    ordered = np.sort(values)
+    return np.concatenate([ordered[:1], ordered[1:][ordered[1:] > ordered[:-1]]])
+
+
 def as_one(documents: Sequence[Inputs]) -> Inputs:
     """Several documents as one: a column that numbers the rows of a table goes on counting."""
     sizes = {name.split(".")[0]: [len(document[name]) for document in documents] for name in documents[0]}

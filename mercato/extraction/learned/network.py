@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from itertools import accumulate, pairwise
 from pathlib import Path
 from zipfile import BadZipFile
@@ -13,7 +12,7 @@ from threadpoolctl import ThreadpoolController
 
 from mercato.errors import DataFileError
 from mercato.extraction.learned.layers import SCORED, Array, Scores, scores
-from mercato.extraction.learned.layout import Inputs, Ints, as_one
+from mercato.extraction.learned.layout import Inputs, Ints, as_one, distinct
 
 Weights = Mapping[str, Array]
 """Those of one network, named as PyTorch names them."""
@@ -41,7 +40,7 @@ class Ensemble:
     """
 
     def __init__(self, networks: Sequence[Weights]) -> None:
-        self._vocabulary = reduce(np.union1d, (weights["vocabulary"] for weights in networks))
+        self._vocabulary = distinct(np.concatenate([weights["vocabulary"] for weights in networks]))
         self._vectors = np.array(
             [weights["vectors"][feature_rows(weights["vocabulary"], self._vocabulary)] for weights in networks],
             np.float32,

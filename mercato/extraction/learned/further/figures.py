@@ -14,7 +14,7 @@ from mercato.extraction.grammar.times import Time
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.features import named
 from mercato.extraction.learned.further.quantities import Quantity, quantities
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.layout import Ints, distinct
 from mercato.extraction.learned.trace import Trace
 from mercato.extraction.learned.wordings import Wording
 from mercato.extraction.terms.scene import times_of
@@ -89,8 +89,7 @@ class Figures:
         features = np.fromiter(chain.from_iterable(own), np.int64)
         apart = np.arange(first - place, last - place).repeat([len(token) for token in own])
         zone, at = np.nonzero((apart >= _ZONES[:, :1]) & (apart < _ZONES[:, 1:]))
-        found = np.sort(features[at] << _ZONE_BITS | zone + 1)
-        return np.concatenate([found[:1], found[1:][found[1:] > found[:-1]]])  # each once, sooner than by `np.unique`
+        return distinct(features[at] << _ZONE_BITS | (zone + 1))
 
     def _of_figure(self, figure: Quantity) -> Iterator[str]:
         """Its size, and what the tables make of it."""
