@@ -8,8 +8,9 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from mercato.extraction.grammar.items import ItemKind
-from mercato.extraction.grammar.lexicon import Lexicon
+from mercato.extraction.grammar.lexicon import Lexicon, Lexicons
 from mercato.extraction.grammar.tokens import WordKeys, one_of
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.phrases.nodes import Node, NodeKind, PersonMention, Row, phrase_node
 
 
@@ -75,6 +76,30 @@ def test_the_longest_phrase_wins_through_gaps_and_without() -> None:
     assert name("make an offer and") == (1, "make")
     assert name("make an improved bid") == (4, "make .. bid")
     assert name("take an offer") is None
+
+
+def test_several_lexicons_give_their_phrases_word_by_word_and_hide_none() -> None:
+    """Those of one word, of two and with a gap; one that breaks off at the end of the sentence is none."""
+    first, second = Lexicon({}), Lexicon({})
+    for lexicon, pattern in ((first, "make .. bid"), (first, "bid"), (second, "make a"), (second, "bid for")):
+        lexicon.add(pattern, "event", pattern)
+    found = Lexicons([first, second]).phrases(["they", "make", "a", "bid"])
+    assert [(at, entries.all[0].name) for at, entries in found] == [
+        (range(1, 4), "make .. bid"),
+        (range(1, 3), "make a"),
+        (range(3, 4), "bid"),
+    ]
+
+
+def test_a_listed_phrase_is_found_however_its_first_letter_is_written() -> None:
+    listed = any_of(frozenset({"être", "'s talks", "-a-week", "in that case"}))
+    assert listed.findall("Être Leeds’s talks, 9-a-week. IN that case") == [
+        "Être",
+        "’s talks",
+        "-a-week",
+        "IN that case",
+    ]
+    assert any_of(frozenset()).search("anything") is None
 
 
 def test_kinds_are_one_object_each_and_told_apart() -> None:
