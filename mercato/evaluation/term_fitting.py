@@ -12,12 +12,13 @@ from mercato.evaluation.scoring import Match
 from mercato.evaluation.term_labels import LabelledText, Values, is_right
 from mercato.extraction import RuleReader
 from mercato.extraction.learned import Judge, Proposal
-from mercato.extraction.learned.features import Features
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TermModel, figure_keys, owner_keys, pay_keys
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
+from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
+from mercato.extraction.learned.wordings import wordings_of
 
 PAY = "no price"
 """Among the figures of a fit, beside the terms: the sums that are taken for pay and the like."""
@@ -37,7 +38,7 @@ class FittedTerms:
 
 class _Sum(NamedTuple):
     story: str
-    traits: Features
+    traits: Ints
     is_pay: bool
 
 
@@ -78,7 +79,7 @@ def _sums(texts: Iterable[LabelledText], reader: RuleReader) -> Iterator[_Sum]:
     """The sums that the network may take for a price, where a label tells whether they are one."""
     for text in texts:
         if (trace := reader.proposed(text.document)[1]) is not None:
-            figures = Figures(trace)
+            figures = Figures(trace, wordings_of(trace))
             for at in figures.possible_fees():
                 if (money := figures.all[at].money) and (is_pay := text.is_pay(money)) is not None:
                     yield _Sum(text.story, figures.traits(at), is_pay)

@@ -6,6 +6,7 @@ looked at anew for each claim, with its names replaced by their parts in that cl
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
@@ -15,7 +16,7 @@ from itertools import product
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import Language, load_language, load_table
-from mercato.extraction.grammar.lexicon import Lexicon
+from mercato.extraction.grammar.lexicon import Lexicon, Lexicons
 from mercato.extraction.learned.trace import Reading
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, club_ref
@@ -44,7 +45,7 @@ _ANY_ENDING = (Sign.ENDED, Sign.ENDS, Sign.RETURN)
 
 
 @lru_cache(maxsize=16)
-def load_returns(code: str) -> Sequence[Lexicon]:
+def load_returns(code: str) -> Lexicons:
     """The phrases of a language; none where it has no such file. Raises DataFileError where that is wrong.
 
     Those that end a loan are apart: only the longest at a word is found, and they would hide others.
@@ -60,7 +61,7 @@ def load_returns(code: str) -> Sequence[Lexicon]:
             raise DataFileError(
                 f"extraction/languages/{code}/returns.yaml, entry {name!r}: {fault}; known keys: {', '.join(Sign)}"
             ) from fault
-    return endings, others
+    return Lexicons([endings, others])
 
 
 def with_returns(claims: list[Claim], document: Document, language: Language, read: Sequence[Reading]) -> list[Claim]:
@@ -214,13 +215,11 @@ def _side(club: ClubName, claim: Claim) -> str:
     return CLUB if club.is_national else {claim.from_: FROM, claim.to: TO}.get(club_ref(club), CLUB)
 
 
-def _phrases(words: Sequence[Word], lexicons: Sequence[Lexicon]) -> dict[str, list[range]]:
-    keys = [word.key for word in words]
-    found: dict[str, list[range]] = {sign: [] for sign in Sign}
-    for (at, key), lexicon in product(enumerate(keys), lexicons):
-        if key in lexicon.first_words and (match := lexicon.match(keys, at)):
-            for entry in match[1]:
-                found[entry.name].append(range(at, match[0]))
+def _phrases(words: Sequence[Word], lexicons: Lexicons) -> dict[str, list[range]]:
+    found: dict[str, list[range]] = defaultdict(list)
+    for at, entries in lexicons.phrases([word.key for word in words]):
+        for entry in entries:
+            found[entry.name].append(at)
     return found
 
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from itertools import accumulate, pairwise
 from pathlib import Path
 from zipfile import BadZipFile
@@ -13,7 +12,7 @@ from threadpoolctl import ThreadpoolController
 
 from mercato.errors import DataFileError
 from mercato.extraction.learned.layers import SCORED, Array, Scores, scores
-from mercato.extraction.learned.layout import Inputs, Ints, as_one
+from mercato.extraction.learned.layout import Inputs, Ints, as_one, distinct
 
 Weights = Mapping[str, Array]
 """Those of one network, named as PyTorch names them."""
@@ -23,6 +22,7 @@ UNKNOWN = -1
 """The feature that stands for all without weights; the first of every vocabulary."""
 _LATEST = "wording.bias"  # of the step that the network was given last
 _PIECE = 2048  # rows that are reduced at once: they stay in the processor's cache
+_LARGE_BLOCK = 30 * 2**20  # bytes; glibc heeds one of up to 32 MB, and then keeps twice as much at most
 _HALF = np.array(0.5, np.float32)
 
 
@@ -40,7 +40,7 @@ class Ensemble:
     """
 
     def __init__(self, networks: Sequence[Weights]) -> None:
-        self._vocabulary = reduce(np.union1d, (weights["vocabulary"] for weights in networks))
+        self._vocabulary = distinct(np.concatenate([weights["vocabulary"] for weights in networks]))
         self._vectors = np.array(
             [weights["vectors"][feature_rows(weights["vocabulary"], self._vocabulary)] for weights in networks],
             np.float32,
@@ -53,6 +53,9 @@ class Ensemble:
         }
         self._cells = {name.split()[0]: self._cell(name.split()[0]) for name in steps if "forwards.weight_ih" in name}
         self._threads = ThreadpoolController().select(user_api="blas")
+        # Once it has freed so large a block, glibc keeps smaller ones for the next text. Else it gives them back, and
+        # each page is faulted in anew (M_MMAP_THRESHOLD in `man mallopt`). This block is never touched.
+        np.empty(_LARGE_BLOCK, np.uint8)
 
     def scores(self, given: Inputs) -> Scores:
         """Scores a document. On one thread: on matrices this small more would wait for each other."""
@@ -105,6 +108,13 @@ class Ensemble:
         mapped = x @ matrix
         mapped += bias
         return mapped
+
+    def linear_at(self, name: str, x: Array, rows: Array, width: int) -> Array:
+        """See `Steps`."""
+        used = np.bincount(rows).nonzero()[0]
+        places = np.empty(x.shape[1], np.int64)
+        places[used] = np.arange(len(used))
+        return self.linear(name, x.take(used, 1), width).take(places[rows], 1)
 
     def recurrent(self, name: str, x: Array, ends: Array) -> Array:
         """See `Steps`. All sentences take each step together, the longest first, so that those left lie in front."""
