@@ -30,8 +30,8 @@ from mercato.extraction.learned.briefs import (
     with_votes,
     zones_of,
 )
-from mercato.extraction.learned.candidates import Candidates
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.candidates import Candidates
+from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
 from mercato.model import STEP_KINDS
 

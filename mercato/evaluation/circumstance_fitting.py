@@ -29,7 +29,7 @@ from mercato.extraction.circumstances import (
     is_undecided,
     likeliest,
 )
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.linear import LinearModel, zones_of
 from mercato.model import Document
 from mercato.model.schema import claim_to_schema

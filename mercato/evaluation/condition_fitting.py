@@ -22,7 +22,7 @@ from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned import Judge, Proposal
 from mercato.extraction.learned.hanging import Option, Zone, chosen
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.linear import LinearModel, zones_of
 from mercato.model.schema import claim_to_schema
 

@@ -11,7 +11,7 @@ from scipy.optimize import minimize
 from scipy.sparse import csr_array
 from scipy.special import log_softmax
 
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
 
 FEWEST = 3

@@ -16,9 +16,9 @@ from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TermModel, figure_keys, owner_keys, pay_keys
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.wordings import wordings_of
 from mercato.extraction.learned.linear import LinearModel
-from mercato.extraction.learned.wordings import wordings_of
 
 PAY = "no price"
 """Among the figures of a fit, beside the terms: the sums that are taken for pay and the like."""

@@ -21,10 +21,10 @@ from mercato.extraction.grammar.language import check_keys, load_table
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import SEASON_ENDS
 from mercato.extraction.grammar.word_lists import any_like
-from mercato.extraction.learned.features import named, of_words
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.features import named, of_words
+from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.trace import Reading, Trace
 from mercato.extraction.learned.linear import ZONE_BITS, LinearModel, zoned
-from mercato.extraction.learned.trace import Reading, Trace
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, PersonName, club_ref
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS

@@ -8,7 +8,7 @@ from typing import TypeVar
 
 from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.posts import with_posts
 from mercato.extraction.returns import with_returns
 from mercato.extraction.terms.calendar_seasons import CalendarSeasons

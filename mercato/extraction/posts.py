@@ -18,7 +18,7 @@ from mercato.errors import DataFileError
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, check_keys, load_table
 from mercato.extraction.grammar.lexicon import Lexicon
-from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.masking import CLUB, PERSON, Word, masked
 from mercato.extraction.phrases.nodes import Node

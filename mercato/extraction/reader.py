@@ -21,7 +21,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
-from mercato.extraction.learned.trace import Reading, Trace
+from mercato.extraction.learned.inputs.trace import Reading, Trace
 from mercato.extraction.mentions.anaphors import anaphors_of
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.capitals import as_written, plainly

@@ -17,7 +17,7 @@ from itertools import product
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import Language, load_language, load_table
 from mercato.extraction.grammar.lexicon import Lexicon, Lexicons
-from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.list_words import list_words
-from mercato.extraction.learned.trace import Reading
+from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.model import STEP_KINDS, Block, BlockKind, Claim, ClaimKind, ClubRef, Document, EvidenceRole
 

@@ -26,10 +26,10 @@ from mercato.evaluation.runner import gold_folder_sets, sample_set
 from mercato.evaluation.training import is_kept_aside
 from mercato.extraction import RuleReader
 from mercato.extraction.learned import network
-from mercato.extraction.learned.features import named
+from mercato.extraction.learned.inputs.features import named
+from mercato.extraction.learned.inputs.layout import Inputs
 from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.layers import scores
-from mercato.extraction.learned.layout import Inputs
 from tests.extraction.reading import candidates, document, reader
 
 pytestmark = pytest.mark.long

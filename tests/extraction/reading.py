@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from mercato.extraction.learned.candidates import Candidates
+from mercato.extraction.learned.inputs.candidates import Candidates
 from mercato.extraction.reader import RuleReader
 from mercato.model import Claim, ClaimKind, Document
 from mercato.register.loading import load_register

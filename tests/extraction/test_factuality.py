@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from mercato.errors import DataFileError
-from mercato.extraction.learned import factuality
+from mercato.extraction.learned.inputs import factuality
 from tests.extraction.reading import steps
 from tests.extraction.test_wordings import DAY, entries, in_short
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from mercato.extraction.learned.grounds import Grounds
+from mercato.extraction.learned.fields.grounds import Grounds
+from mercato.extraction.learned.fields.stage_words import StageWords
 from mercato.extraction.learned.layers import STAGES, Scores
-from mercato.extraction.learned.stage_words import StageWords
 from mercato.model import Claim, ClaimKind, EvidenceRole, Stage
 from tests.extraction.reading import candidates, document, reader, steps
 

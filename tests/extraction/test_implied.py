@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.regions import regions
 from mercato.model import ClaimKind, Link, Money

@@ -19,9 +19,9 @@ from mercato.extraction.grammar.language import languages
 from mercato.extraction.grammar.thesaurus import Thesaurus, load_thesaurus
 from mercato.extraction.learned import LONGEST, network
 from mercato.extraction.learned.decisions import Record
-from mercato.extraction.learned.features import named
+from mercato.extraction.learned.inputs.features import named
+from mercato.extraction.learned.inputs.layout import SLOTS, SOURCE
 from mercato.extraction.learned.judge import SHIPPED, load_judge
-from mercato.extraction.learned.layout import SLOTS, SOURCE
 from mercato.model import ClaimKind, Money
 from tests.extraction.reading import candidates, document, reader
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from mercato.extraction.learned.respective import of_the_others
+from mercato.extraction.learned.corrections.respective import of_the_others
 from tests.extraction.reading import candidates, steps
 
 

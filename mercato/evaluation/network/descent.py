@@ -21,8 +21,8 @@ from mercato.evaluation.network.loss import discord, read
 from mercato.evaluation.network.model import Model, Settings, batch_of
 from mercato.evaluation.network.muon import Muon
 from mercato.evaluation.network.word_vectors import NO_VECTORS, WordVectors
+from mercato.extraction.learned.inputs.layout import Inputs, Ints
 from mercato.extraction.learned.layers import Array, Scores
-from mercato.extraction.learned.layout import Inputs, Ints
 from mercato.extraction.learned.network import UNKNOWN, feature_rows
 
 _THREADS = 2  # on any machine: the weights depend on it

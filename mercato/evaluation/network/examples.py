@@ -10,10 +10,10 @@ import numpy as np
 from mercato.evaluation.corpus import rationales
 from mercato.evaluation.matching import ClaimRow, same_club, same_outlet, same_person, same_year
 from mercato.extraction.conditions.clauses import Clause
-from mercato.extraction.learned.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.layout import STEP, Inputs, Ints
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.learned.layers import DEALS, STAGES
-from mercato.extraction.learned.layout import STEP, Inputs, Ints
-from mercato.extraction.learned.trace import Trace
 from mercato.extraction.phrases.nodes import Mark
 from mercato.model import ClaimKind, Link, Money, Role
 

@@ -25,10 +25,10 @@ from mercato.evaluation.runner import GoldSet
 from mercato.evaluation.training import ASIDE, Fit, fit, gather, is_kept_aside
 from mercato.extraction import RuleReader
 from mercato.extraction.learned.briefs import BRIEFS_FILE, BRIEFS_RECORD
-from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Record
+from mercato.extraction.learned.inputs.candidates import Candidates
+from mercato.extraction.learned.inputs.layout import Inputs
 from mercato.extraction.learned.judge import RECORD, Judge, Proposal, load_judge
-from mercato.extraction.learned.layout import Inputs
 from mercato.extraction.learned.network import (
     UNKNOWN,
     WEIGHTS,

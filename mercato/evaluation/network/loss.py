@@ -14,9 +14,9 @@ import torch
 from torch.nn import functional
 
 from mercato.evaluation.network.examples import NOT_ASKED
-from mercato.extraction.learned.candidates import KINDS
+from mercato.extraction.learned.inputs.candidates import KINDS
+from mercato.extraction.learned.inputs.layout import CLUB, CONDITION, SENTENCE, SOURCE, STEP
 from mercato.extraction.learned.layers import SELDOM, STAGES, Array, Scores, Steps, Workings, scores
-from mercato.extraction.learned.layout import CLUB, CONDITION, SENTENCE, SOURCE, STEP
 from mercato.model import ClaimKind
 
 Batch = Mapping[str, Array]

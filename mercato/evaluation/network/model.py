@@ -13,8 +13,8 @@ from torch.nn import functional
 
 from mercato.evaluation.network.loss import Batch
 from mercato.evaluation.network.word_vectors import WordVectors
+from mercato.extraction.learned.inputs.layout import Inputs, Ints, as_one
 from mercato.extraction.learned.layers import FEATURE_WIDTH, WIDTH, Array
-from mercato.extraction.learned.layout import Inputs, Ints, as_one
 from mercato.extraction.learned.network import UNKNOWN, feature_rows
 
 _MEANING = "meaning"  # the step from a pretrained vector to ours

@@ -23,8 +23,8 @@ from mercato.evaluation.network.examples import CLUBS, as_read
 from mercato.evaluation.texts import with_text
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.grammar.tokens import Offsets, one_of
-from mercato.extraction.learned.candidates import Candidates
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.inputs.candidates import Candidates
+from mercato.extraction.learned.inputs.trace import Mention
 from mercato.model import ClaimKind, Document, Link, LinkKind, Role
 
 _SHORT = 400  # characters of an item or a brief

@@ -15,9 +15,9 @@ from typing import NamedTuple
 import numpy as np
 
 from mercato.errors import Misused, needing
-from mercato.extraction.learned.features import of_words
+from mercato.extraction.learned.inputs.features import of_words
+from mercato.extraction.learned.inputs.layout import Inputs, Ints
 from mercato.extraction.learned.layers import Array
-from mercato.extraction.learned.layout import Inputs, Ints
 from mercato.extraction.learned.network import UNKNOWN
 from mercato.model import Document
 

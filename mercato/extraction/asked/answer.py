@@ -18,7 +18,7 @@ from mercato.extraction.asked.schema import ASKED_CERTAINTIES, ASKED_KINDS, CLUB
 from mercato.extraction.citations.speakers import NAMELESS, with_speaker
 from mercato.extraction.conditions.binding import with_condition
 from mercato.extraction.drafts.draft import claim_id, held
-from mercato.extraction.learned.fees import PURCHASE_OF
+from mercato.extraction.learned.fields.fees import PURCHASE_OF
 from mercato.extraction.learned.further.quantities import LONGEST_CONTRACT, WHOLE_SHARE
 from mercato.extraction.learned.further.questions import WITH_TERMS
 from mercato.extraction.terms.money_kinds import or_usual

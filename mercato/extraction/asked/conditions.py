@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from mercato.extraction.asked.names import found_in
 from mercato.extraction.conditions.clauses import Clause
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event

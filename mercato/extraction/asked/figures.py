@@ -12,8 +12,8 @@ from mercato.extraction.asked.names import found_in
 from mercato.extraction.finishing import NO_CURRENCY
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.learned.further.quantities import Quantity, quantities
-from mercato.extraction.learned.trace import Trace
-from mercato.extraction.learned.wordings import wordings_of
+from mercato.extraction.learned.inputs.trace import Trace
+from mercato.extraction.learned.inputs.wordings import wordings_of
 from mercato.model import Money, Span, Wage
 
 _ROUNDED = 0.011  # a model may write 33.3 million for a third of a hundred

@@ -10,7 +10,7 @@ from typing import TypeVar
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.coreference.resolver import SHORT_FORM
 from mercato.extraction.grammar.word_lists import is_persons_name, last_names, name_words
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, PersonName, club_ref
 from mercato.model import Claim, ClubRef, Link, LinkKind, PersonRef, Span

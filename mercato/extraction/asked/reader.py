@@ -20,7 +20,7 @@ from mercato.extraction.asked.schema import answer_schema, messages, parts, prom
 from mercato.extraction.drafts.draft import claim_id
 from mercato.extraction.finishing import with_windows
 from mercato.extraction.grammar.tokens import Offsets
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.mentions.capitals import as_written
 from mercato.extraction.posts import with_posts
 from mercato.extraction.reader import RuleReader

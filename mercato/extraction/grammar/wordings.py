@@ -23,7 +23,7 @@ class Trait(Flag):
     AFFIRMS = auto()
     """A negation before them takes them back; other words hold with one, or need one."""
     HAPPENS = auto()
-    """They tell what has happened: void where they are supposed or bygone (`learned/factuality.py`)."""
+    """They tell what has happened: void where they are supposed or bygone (`learned/inputs/factuality.py`)."""
     OVERTAKES = auto()
     """They hold against a step of an earlier sentence."""
     NO_STAY = auto()

@@ -16,12 +16,12 @@ from itertools import chain
 import numpy as np
 
 from mercato.extraction.grammar.wordings import MEANINGS
-from mercato.extraction.learned.candidates import KINDS, Candidates
-from mercato.extraction.learned.features import class_features, named
+from mercato.extraction.learned.inputs.candidates import KINDS, Candidates
+from mercato.extraction.learned.inputs.features import class_features, named
+from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.trace import Mention
 from mercato.extraction.learned.layers import STAGES, Array, Scores
-from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.linear import LinearModel, zoned
-from mercato.extraction.learned.trace import Mention
 from mercato.extraction.learned.votes import sureness, voice_in
 from mercato.model import STEP_KINDS, ClaimKind
 

@@ -14,27 +14,27 @@ import numpy as np
 from mercato.extraction.assembly import READER_VERSION
 from mercato.extraction.drafts.draft import claim_id, held
 from mercato.extraction.drafts.opinions import WISHES
-from mercato.extraction.learned.add_ons import with_add_ons
-from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.citing import CITED_TOO, Citing
-from mercato.extraction.learned.corrections import correct
-from mercato.extraction.learned.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
-from mercato.extraction.learned.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
+from mercato.extraction.learned.attributions.citing import CITED_TOO, Citing
+from mercato.extraction.learned.attributions.no_sources import is_no_source
+from mercato.extraction.learned.corrections.odds import Odds
+from mercato.extraction.learned.corrections.order import correct
+from mercato.extraction.learned.corrections.parts import Parts
+from mercato.extraction.learned.fields.add_ons import with_add_ons
+from mercato.extraction.learned.fields.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
+from mercato.extraction.learned.fields.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
+from mercato.extraction.learned.fields.grounds import Grounds
+from mercato.extraction.learned.fields.homes import home_among
+from mercato.extraction.learned.fields.purchases import DEAL_OF, purchases_of
+from mercato.extraction.learned.fields.qualifiers import Qualifiers
+from mercato.extraction.learned.fields.stage_words import StageWords
+from mercato.extraction.learned.fields.vetoes import Vetoes
 from mercato.extraction.learned.further.questions import Told
-from mercato.extraction.learned.grounds import Grounds
 from mercato.extraction.learned.hanging import Hanging
-from mercato.extraction.learned.homes import home_among
+from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.layout import SENTENCE, SOURCE, STEP, Inputs
+from mercato.extraction.learned.inputs.trace import Mention
 from mercato.extraction.learned.layers import DEALS, STAGES, Scores
-from mercato.extraction.learned.layout import SENTENCE, SOURCE, STEP, Inputs
 from mercato.extraction.learned.linear import LinearModel
-from mercato.extraction.learned.no_sources import is_no_source
-from mercato.extraction.learned.odds import Odds
-from mercato.extraction.learned.parts import Parts
-from mercato.extraction.learned.purchases import DEAL_OF, purchases_of
-from mercato.extraction.learned.qualifiers import Qualifiers
-from mercato.extraction.learned.stage_words import StageWords
-from mercato.extraction.learned.trace import Mention
-from mercato.extraction.learned.vetoes import Vetoes
 from mercato.extraction.learned.votes import VOICE, sureness, voice_in
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.terms.money_kinds import or_usual

@@ -17,14 +17,14 @@ import numpy as np
 from mercato.extraction.conditions.binding import with_condition
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.grammar.tenses import tenses_of
-from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.features import named
 from mercato.extraction.learned.further.questions import Told
+from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.features import named
+from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.trace import Mention, Reading
 from mercato.extraction.learned.layers import Scores
-from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.linear import LinearModel, zoned
 from mercato.extraction.learned.neighbours import neighbours
-from mercato.extraction.learned.trace import Mention, Reading
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import Mark

@@ -13,19 +13,19 @@ from typing import NamedTuple
 from mercato import settings
 from mercato.errors import DataFileError
 from mercato.extraction.learned.briefs import BRIEFS_FILE, COLUMNS, corrected
-from mercato.extraction.learned.candidates import Candidates
 from mercato.extraction.learned.decisions import Decisions, Record
-from mercato.extraction.learned.expiries import without_new_contracts
+from mercato.extraction.learned.fields.expiries import without_new_contracts
 from mercato.extraction.learned.further.answers import with_terms
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.model import TERMS_FILE, TermModel
 from mercato.extraction.learned.further.questions import Question, Questions
 from mercato.extraction.learned.hanging import CONDITIONS_FILE, Option
+from mercato.extraction.learned.inputs.candidates import Candidates
+from mercato.extraction.learned.inputs.layout import Inputs
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.learned.layers import Scores
-from mercato.extraction.learned.layout import Inputs
 from mercato.extraction.learned.linear import LinearModel, load_linear_model
 from mercato.extraction.learned.network import Ensemble, load_ensemble
-from mercato.extraction.learned.trace import Trace
 from mercato.model import Claim, ClaimKind, Document
 
 SHIPPED = Path(str(files("mercato"))) / "extraction" / "learned"

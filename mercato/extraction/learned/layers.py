@@ -12,8 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Protocol
 
-from mercato.extraction.learned.candidates import KINDS, VOICES
-from mercato.extraction.learned.layout import COVER_DISTANCES, DISTANCES, SLOTS, SORTS, SOURCE
+from mercato.extraction.learned.inputs.candidates import KINDS, VOICES
+from mercato.extraction.learned.inputs.layout import COVER_DISTANCES, DISTANCES, SLOTS, SORTS, SOURCE
 from mercato.model import Deal, Stage
 
 Array = Any

@@ -11,7 +11,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from mercato.errors import DataFileError
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.layout import Ints
 
 ZONE_BITS = 3
 

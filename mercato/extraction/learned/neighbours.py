@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
-from mercato.extraction.learned.trace import Mention
+from mercato.extraction.learned.inputs.trace import Mention
 
 _MOST_RIVALS = 2
 _PLACE = attrgetter("place")

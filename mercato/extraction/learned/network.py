@@ -11,8 +11,8 @@ import numpy as np
 from threadpoolctl import ThreadpoolController
 
 from mercato.errors import DataFileError
+from mercato.extraction.learned.inputs.layout import Inputs, Ints, as_one, distinct
 from mercato.extraction.learned.layers import SCORED, Array, Scores, scores
-from mercato.extraction.learned.layout import Inputs, Ints, as_one, distinct
 
 Weights = Mapping[str, Array]
 """Those of one network, named as PyTorch names them."""

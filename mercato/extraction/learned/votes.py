@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from mercato.extraction.citations.attribution import POST_LENGTH
-from mercato.extraction.learned.candidates import Candidate
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.candidates import Candidate
+from mercato.extraction.learned.inputs.trace import Trace
 
 VOICE = 0.7
 """In log-odds, chosen on the texts that training keeps aside."""

@@ -8,7 +8,7 @@ from dataclasses import replace
 from mercato.extraction.learned.further.model import Answers
 from mercato.extraction.learned.further.quantities import FurtherTerm, Quantity
 from mercato.extraction.learned.further.questions import WITH_TERMS, Question
-from mercato.extraction.learned.trace import Trace
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.model import Claim, Document, Evidence, EvidenceRole, Terms
 
 _ROLES = {

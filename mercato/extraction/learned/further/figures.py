@@ -12,11 +12,11 @@ import numpy as np
 from mercato.extraction.grammar.tenses import Stretch, tenses_of
 from mercato.extraction.grammar.times import Time
 from mercato.extraction.grammar.word_lists import any_of
-from mercato.extraction.learned.features import named
 from mercato.extraction.learned.further.quantities import Quantity, quantities
-from mercato.extraction.learned.layout import Ints, distinct
-from mercato.extraction.learned.trace import Trace
-from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.learned.inputs.features import named
+from mercato.extraction.learned.inputs.layout import Ints, distinct
+from mercato.extraction.learned.inputs.trace import Trace
+from mercato.extraction.learned.inputs.wordings import Wording
 from mercato.extraction.terms.scene import times_of
 
 _ZONES = np.array([

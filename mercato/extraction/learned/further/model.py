@@ -10,11 +10,11 @@ from dataclasses import dataclass
 
 import numpy as np
 
-from mercato.extraction.learned.features import Features
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
-from mercato.extraction.learned.layout import Ints
+from mercato.extraction.learned.inputs.features import Features
+from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.linear import LinearModel
 
 TERMS_FILE = "terms.npz"

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.loose_figures import FRACTION
-from mercato.extraction.learned.trace import Mention, Reading, Trace
-from mercato.extraction.learned.wordings import Wording
+from mercato.extraction.learned.inputs.trace import Mention, Reading, Trace
+from mercato.extraction.learned.inputs.wordings import Wording
 from mercato.extraction.terms.bygone import is_bygone
 from mercato.extraction.terms.extras import in_years, running
 from mercato.extraction.terms.money_kinds import OTHER

@@ -11,14 +11,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from mercato.extraction.learned.candidates import Candidate, Candidates
-from mercato.extraction.learned.features import Features, named
 from mercato.extraction.learned.further.figures import Figures
 from mercato.extraction.learned.further.quantities import FurtherTerm, Quantity
+from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.features import Features, named
+from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.trace import Mention
 from mercato.extraction.learned.layers import Scores
-from mercato.extraction.learned.layout import Ints
 from mercato.extraction.learned.neighbours import neighbours
-from mercato.extraction.learned.trace import Mention
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import SETTLED, Claim, ClaimKind, Evidence, EvidenceRole, rung

@@ -1,0 +1,132 @@
+"""The networks' odds on the candidates of a document, while wordings correct them."""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Collection, Sequence
+
+import numpy as np
+
+from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.grammar.wordings import Trait
+from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
+from mercato.extraction.learned.inputs.trace import Mention
+from mercato.extraction.learned.inputs.wordings import Wording, meets
+from mercato.extraction.learned.layers import DEALS, STAGES, Scores
+from mercato.extraction.learned.votes import sureness, voice_in
+from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
+from mercato.model import ENDS, LADDER, LOANS, STEP_KINDS, ClaimKind, Deal, Stage
+
+SURE = 2.0
+"""Log-odds of what the words say outright."""
+LIKELY = -0.5
+"""About where a claim is told."""
+TOLD = 0.5
+"""Of a claim that the words imply and the networks doubt."""
+COURTING = frozenset({"acquire", "pursue", "interest", "bid", "link", "radar"})
+"""The frames of a club that is after somebody."""
+BEYOND_INTEREST = (*LADDER[1:], *ENDS)
+"""The stages to rule out where words tell a wish and no more."""
+NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
+"""The deals to rule out where words tell a loan."""
+_BRIEF = 2  # sentences
+
+
+class Odds:
+    """By the number of a candidate: the log-odds that it is `claimed`, and that its club is the person's `home`."""
+
+    def __init__(self, candidates: Candidates, wordings: Sequence[Wording], scores: Scores) -> None:
+        self.candidates, self.trace = candidates, candidates.trace
+        voice, scored = voice_in(candidates.trace), zip(scores.claimed.tolist(), candidates.all, strict=True)
+        self.claimed: list[float] = [score + voice * sureness(candidate) for score, candidate in scored]
+        self.home: list[float] = scores.home.tolist()
+        self._stages, self._deals = scores.stages, scores.deals
+        self.ruled_out: dict[int, Collection[Stage]] = {}
+        self.deals_ruled_out: dict[int, Collection[Deal | None]] = {}
+        self.staged_as: dict[int, int] = {}
+        """For a candidate that the networks have overlooked, the one under which they have read its stage."""
+        self.dealt_as: dict[int, int] = {}
+        """Likewise for its deal."""
+        self.told_by: dict[int, Wording] = {}
+        """For a step that is not said again, the words in its place: "the same goes for"."""
+        self.lent_by: dict[int, ClubName] = {}
+        """For a loan that follows a purchase, the buyer: it does not set out from the person's home."""
+        self.ends_at: dict[int, Mention] = {}
+        """For a contract that the networks have overlooked, the date on which it ends."""
+        self.is_brief = len(candidates.trace.sentences) <= _BRIEF
+        self.his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
+        for at, candidate in enumerate(candidates.all):
+            self.his[candidate.being][at] = candidate
+        self._explaining = [wording for wording in wordings if wording.has(Trait.NO_STAY)]
+
+    def find(self, being: Being | None, kind: ClaimKind, club: ClubName | None = None) -> int | None:
+        """The number of somebody's candidate of a kind; a move needs its club."""
+        key = club and club.key
+        fitting = (at for at, one in self.his[being].items() if one.kind is kind and (one.club and one.club.key) == key)
+        return next(fitting, None)
+
+    def likely(self, being: Being | None, kind: ClaimKind) -> list[int]:
+        """Those of his candidates of a kind that would be told."""
+        return [at for at, one in self.his[being].items() if one.kind is kind and self.claimed[at] >= LIKELY]
+
+    def stage(self, at: int) -> Stage:
+        """The one that the networks find likeliest for a candidate."""
+        return STAGES[int(self._stages[at].argmax())]
+
+    def deal(self, at: int) -> Deal:
+        """The form that they find likeliest, if it is to have any."""
+        return max(Deal, key=lambda one: self._deals[self.dealt_as.get(at, at)][DEALS.index(one)])
+
+    def clubs(self, being: Being | None) -> dict[int, ClubName]:
+        """Those that somebody may join or leave, by their candidates. A country that bids is no team."""
+        return {at: one.club for at, one in self.his[being].items() if one.club and not one.club.is_national}
+
+    def likeliest_home(self, being: Being | None) -> int | None:
+        """The candidate whose club is his own, if any is likely to be."""
+        clubs = [at for at, one in self.his[being].items() if one.club is not None and self.home[at] >= LIKELY]
+        return max(clubs, key=self.home.__getitem__, default=None)
+
+    def steps(self, being: Being) -> list[int]:
+        """His moves, exits and stays that would be told."""
+        return [at for at, one in self.his[being].items() if one.kind in STEP_KINDS and self.claimed[at] >= LIKELY]
+
+    def is_in_one_sentence(self, being: Being | None) -> bool:
+        """Whether a single sentence speaks of him."""
+        return being is not None and len(self.candidates.sentences_of(being)) == 1
+
+    def is_only_in(self, party: Being | ClubName, wordings: Sequence[Wording]) -> bool:
+        """Whether the text speaks of a person or a club nowhere but in these wordings."""
+        mentions = self.candidates.mentions[party.key if isinstance(party, ClubName) else party]
+        return all(meets(one.start, one.end, wordings) for one in mentions)
+
+    def has_step(self, being: Being) -> bool:
+        """Whether a move, an exit or a stay of his would be told."""
+        return bool(self.steps(being))
+
+    def subject(self, wording: Wording) -> Being | None:
+        """Whom it is about: the one that it names, else the only one of a likely step who is spoken of there."""
+        if (named := wording.last(Being)) is not None and self.has_step(named):
+            return named
+        return wording.sole_player(self.candidates, self.has_step)
+
+    def may_stay(self, being: Being) -> bool:
+        """Whether the rules have words of staying that no wording explains, of him or of nobody."""
+        his = (e for e in self.trace.events if e.frame in STAYING and (not e.people or being in dict(e.people)))
+        return not all(meets(*event.span, self._explaining) for event in his)
+
+    def is_new_to(self, being: Being, club: ClubName) -> bool:
+        """Whether the register has his career, and no time at this club in it."""
+        return bool(being.person and being.person.spells) and not self.trace.resolver.has_served(being, club)
+
+    def hand_over(self, wrong: int, right: int) -> None:
+        """What speaks for one candidate speaks for another, whose club is then not the person's own."""
+        self.claimed[right] = float(np.logaddexp(self.claimed[right], self.claimed[wrong]))
+        self.claimed[wrong] = self.home[right] = -math.inf
+
+    def repeat(self, original: int, step: int) -> None:
+        """A step is told too, with the stage and the deal of another."""
+        self.claimed[step], self.home[step] = max(min(self.claimed[original], SURE), self.claimed[step]), -math.inf
+        self.staged_as[step] = self.staged_as.get(original, original)
+        self.dealt_as[step] = self.dealt_as.get(original, original)
