@@ -77,19 +77,16 @@ def kept_aside(texts: Path | None) -> dict[str, GoldSet]:
     return {some.name: some for some in found if some is not None}
 
 
-def table(columns: Mapping[str, tuple[Report, Report]]) -> Iterator[str]:
-    """A column for each pair of reports, the second in brackets; a cell is empty where nothing was asked."""
-    yield f"| | {' | '.join(columns)} |"
-    yield "|---|" + "---:|" * len(columns)
-    sizes = (f"{report.texts:,}, {report.move_pairs.gold:,}" for report, _ in columns.values())
-    yield f"| texts, moves | {' | '.join(sizes)} |"
-    figures = [(figures_of(report), figures_of(beside)) for report, beside in columns.values()]
-    for name, title in FIGURES.items():
+def table(rows: Mapping[str, tuple[Report, Report]]) -> Iterator[str]:
+    """A row for each pair of reports, the second in brackets; a cell is empty where nothing was asked."""
+    yield f"| | texts, moves | {' | '.join(FIGURES.values())} |"
+    yield "|---|---:|" + "---:|" * len(FIGURES)
+    for title, (report, other) in rows.items():
+        ours, beside = figures_of(report), figures_of(other)
         cells = (
-            f"{ours[name]:.2f} ({beside[name]:.2f})" if name in ours and name in beside else ""
-            for ours, beside in figures
+            f"{ours[name]:.2f} ({beside[name]:.2f})" if name in ours and name in beside else "" for name in FIGURES
         )
-        yield f"| {title} | {' | '.join(cells)} |"
+        yield f"| {title} | {report.texts:,}, {report.move_pairs.gold:,} | {' | '.join(cells)} |"
 
 
 def figures_of(report: Report) -> dict[str, float]:

@@ -14,11 +14,12 @@ RICE = {"kind": "move", "person": "Rice", "to": "Arsenal", "stage": "done"}
 
 def test_a_cell_has_both_readers_and_is_empty_where_nothing_was_asked() -> None:
     gold = {"a": [KANE, RICE]}
-    lines = list(table({"few": (score(gold, gold), score(gold, {"a": [{**KANE, "stage": "talks"}]}))}))
-    assert "| texts, moves | 1, 2 |" in lines
-    assert "| person and destination, F1 | 1.00 (0.67) |" in lines
-    assert "| stage | 1.00 (0.00) |" in lines
-    assert "| fee |  |" in lines
+    head, _, row = table({"few": (score(gold, gold), score(gold, {"a": [{**KANE, "stage": "talks"}]}))})
+    cells = dict(zip(*(map(str.strip, line.split("|")) for line in (head, row)), strict=True))
+    assert cells["texts, moves"] == "1, 2"
+    assert cells["person and destination, F1"] == "1.00 (0.67)"
+    assert cells["stage"] == "1.00 (0.00)"
+    assert cells["fee"] == ""
 
 
 def test_the_network_has_learned_from_none_of_the_sets() -> None:
