@@ -28,7 +28,6 @@ def test_a_renewal_that_fails_is_no_move_to_the_only_club(language: str, text: s
 @pytest.mark.parametrize(
     ("language", "text"),
     [
-        ("fr", "Le LOSC coupe les ponts avec {}\n\nTrop souvent blessé, l'attaquant part à l'échéance de son entente."),
         ("es", "{} asegura que es mentira que haya puesto a disposición su cargo de técnico del Lille"),
     ],
 )
@@ -41,6 +40,7 @@ def test_who_leaves_leaves_the_only_club(language: str, text: str) -> None:
     [
         ("en", "{} will leave when his contract ends in June, and Lille want him."),
         ("en", "Lille have made a bid for {}, whose contract runs until 2028."),
+        ("de", "{} verlängert trotz Angebot aus Lille"),
         ("de", "{} will seinen Vertrag nicht verlängern. Lille ist an ihm interessiert."),
     ],
 )

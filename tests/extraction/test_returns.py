@@ -93,6 +93,7 @@ def test_other_moves_are_no_returns(language: str, text: str) -> None:
         ("it", "Il Lille interrompe il prestito di Tom Ashby, che torna al Chelsea."),
         ("es", "El Lille pone fin a la cesión de Tom Ashby y el jugador regresa al Chelsea."),
         ("de", "Lille löst den Leihvertrag mit Tom Ashby auf. Der Stürmer kehrt zum FC Chelsea zurück."),
+        ("nl", "Lille beëindigt de huur van Tom Ashby, die terugkeert naar Chelsea."),
         ("pt", "O Lille encerra o empréstimo de Tom Ashby, que regressa ao Chelsea."),
         ("pt", "O empréstimo de Tom Ashby ao Lille foi interrompido e o médio volta ao Chelsea."),
     ],
