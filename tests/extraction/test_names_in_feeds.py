@@ -134,3 +134,21 @@ def test_a_step_shows_a_doubtful_word_beside_it_to_be_a_name(language: str, text
 )
 def test_a_club_may_be_the_surname_of_who_opens_a_sentence(text: str, name: str) -> None:
     assert people(text, "en") == [name]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "name"),
+    [
+        ("de", "Lille hat ein Angebot für Gibbs-White abgegeben.", "Gibbs-White"),
+        ("de", "Lille denkt an eine Borowski-Rückkehr", "Borowski"),
+        ("it", "Dewsbury-Hall vuole andare al Lille.", "Dewsbury-Hall"),
+        ("it", "Il Lille è pronto a ricoprire d'oro Messi.", "Messi"),
+        ("es", "El Lille ha presentado una oferta por Dumfries.", "Dumfries"),
+        ("pt", "O Lille fez uma proposta por Leão.", "Leão"),
+    ],
+)
+def test_a_surname_stays_whole_though_it_looks_like_a_compound_a_town_or_a_word(
+    language: str, text: str, name: str
+) -> None:
+    (found,) = people(text, language)
+    assert found.endswith(name)

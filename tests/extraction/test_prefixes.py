@@ -79,3 +79,8 @@ def test_a_strange_word_before_a_name_is_no_seller(language: str, text: str) -> 
 def test_a_korean_is_the_same_man_in_any_order_of_his_names() -> None:
     names = ("Hwang Hee-chan", "Hwang Heechan", "Heechan Hwang", "Hee Chan Hwang")
     assert [claim.person.id for name in names for claim in steps(f"Lille want {name}.", DAY)] == ["Q18551518"] * 4
+
+
+def test_an_article_is_no_first_name_before_a_saint() -> None:
+    (claim,) = steps("El St. Pauli ha presentado una oferta por Tom Harkin.", DAY, "es")
+    assert (claim.person.name, claim.to and claim.to.name) == ("Tom Harkin", "St. Pauli")

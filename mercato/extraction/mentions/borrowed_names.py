@@ -117,7 +117,7 @@ class BorrowedNames(NameShapes):
         described = behind[:1] == [","] and behind[-1] in self.language.words["position_nouns"]
         if described and self.joined and beside and role != "of":  # "vuole Zamora, centrocampista del Lecce"
             return item.kind is not ItemKind.DEMONYM
-        if item.kind is not ItemKind.CITY or role not in (None, "for", "about"):
+        if item.kind is not ItemKind.CITY or role not in (None, "for", "about", "agent"):  # "oferta por"
             return False
         bearers = self.parts.by_surname(text[item.start : item.end])
         if len(bearers) == 1 and bearers[0].shipped and item.value not in named:

@@ -90,6 +90,8 @@ class Gazetteer:
         if not tail:
             is_owner = word.endswith(parts.genitive) and not (parts.is_surname(word) or parts.is_given_name(word))
             return (0, len(word) - 1) if is_owner and self._is_plain(word[:-1]) and not parts.is_word(word) else (0, 0)
+        if parts.is_well_known(word):
+            return 0, 0
         if parts.nouns:
             return (0, len(head)) if self._is_plain(head) and parts.is_common_noun(tail) else (0, 0)
         is_affair = "dropped_subjects" in self._words["switches"] or parts.is_surname(head) or parts.is_surname(tail)

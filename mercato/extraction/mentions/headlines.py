@@ -78,7 +78,9 @@ def _may_be_name(text: str, items: list[Item], at: int, parts: WordParts, has_so
         return False
     before = items[at - 1]
     is_either = before.key in language.articles and before.key in language.preposition_roles  # the Portuguese "a"
-    if parts.is_definite(items, at) and item.start - before.end <= 1 and not is_either:
+    head = [one.key for one in items[at + 1 : at + 2] if text[item.end : one.start] == "-"]
+    is_of_the_head = parts.nouns and bool(head) and parts.opens_step(head, 0)  # "eine Hollbeck-Rückkehr"
+    if parts.is_definite(items, at) and item.start - before.end <= 1 and not (is_either or is_of_the_head):
         return parts.is_surname(word) and not has_somebody
     if parts.is_surname(word):
         return True

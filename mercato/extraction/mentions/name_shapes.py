@@ -345,7 +345,8 @@ class NameShapes:
         before = items[at - 1].key if at else ""
         apart = at > 0 and items[at].start - items[at - 1].end > 1  # a word that no table has stands between
         bare = before in self.language.preposition_roles and before not in self.joined
-        if (apart or bare) and self.parts.is_surname(items[at].key):
+        is_star = apart and self.parts.is_well_known(items[at].key)  # though it is a plain word too: "d'oro Messi"
+        if is_star or ((apart or bare) and self.parts.is_surname(items[at].key)):
             return False  # "il chiacchierato Nkoulou", "oferta por Marinho"
         if before in self.joined and not self.parts.is_borne(items[at].key):
             return True  # "sul Bosforo": nobody has an article in front of his name

@@ -28,7 +28,8 @@ def with_prefixes(text: str, items: list[Item], parts: WordParts) -> list[Item]:
     sentence = text, items[0].start, items[-1].end
     for found in _BEHIND_GIVEN_NAME.finditer(*sentence):
         is_preposition = found["prefix"].strip() in parts.language.preposition_roles
-        if not is_preposition and (parts.is_given_name(found["first"]) or _is_person(items, found.start())):
+        is_given = parts.is_given_name(found["first"]) and found["first"].lower() not in parts.language.articles
+        if not is_preposition and (is_given or _is_person(items, found.start())):  # not "El St. Pauli"
             _join(items, found, found[0], parts)
     for found in _BEHIND_NICKNAME.finditer(*sentence):
         is_other = parts.register.index.lookup(found["first"]) or parts.is_word(found["first"])

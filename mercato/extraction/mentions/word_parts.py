@@ -50,7 +50,7 @@ class WordParts:
         self._known: dict[str, str] = {}
         # What many a team is called, and no person.
         teams = name_words()["commonplace"] - name_words()["club"]
-        self.nicknames = frozenset(word for word in teams if not self.is_surname(word))
+        self.nicknames = frozenset(word for word in teams if not (self.is_surname(word) or self.is_well_known(word)))
 
     @property
     def applies(self) -> bool:
@@ -122,8 +122,8 @@ class WordParts:
         return self.is_well_known(first) or (is_strange and likeness(self.language.code).log_odds(first) > _NAME_LIKE)
 
     def _is_double_name(self, first: str, tail: str, before: str) -> bool:
-        """ "Jean-Luc", "Joe Rankin-Costello": no compound, as its second part is no word."""
-        if is_korean_given_name(f"{first}-{tail}"):
+        """ "Jean-Luc", "Joe Rankin-Costello": no compound, as its second part is no word; or a star's name."""
+        if is_korean_given_name(f"{first}-{tail}") or self.is_well_known(f"{first}-{tail}"):
             return True
         if self.is_given_name(first) and self.is_given_name(tail):
             return tail not in self.vocabulary
