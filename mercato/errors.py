@@ -24,9 +24,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 # Up to the last `@`, as a password may hold any sign; but `:5432/news?user=me@desk` is a port and an option.
-_PASSWORD = re.compile(r"^([a-z]+://?[^:/?]*):(?![0-9]+/[^@]*\?\w+=).*@", re.IGNORECASE | re.DOTALL)
+_PASSWORD = re.compile(r"^([a-z][\w+]*://?[^:/?[]*):(?![0-9]+/[^@]*\?\w+=).*@", re.IGNORECASE | re.DOTALL)
 _PASSWORD_OPTION = re.compile(r"(?<=[?&])[a-z]*password=[^&]*&?", re.IGNORECASE)
-_DATABASE = re.compile(r"postgres(?:ql)?:/\S+", re.IGNORECASE)  # taken for a path, it has lost a slash
+_DATABASE = re.compile(r"postgres[\w+]{0,20}:/\S+", re.IGNORECASE)  # taken for a path, it has lost a slash
 
 
 class MercatoError(Exception):

@@ -6,7 +6,7 @@ from importlib import import_module
 
 import pytest
 
-from mercato.errors import NotInstalled, needing
+from mercato.errors import NotFound, NotInstalled, needing
 
 
 def test_a_missing_library_names_the_extra() -> None:
@@ -18,3 +18,7 @@ def test_a_missing_library_names_the_extra() -> None:
 def test_a_missing_module_of_ours_is_not_blamed_on_the_installation() -> None:
     with pytest.raises(ModuleNotFoundError), needing("Parquet", extra="archive"):
         import_module("mercato.no_such_module")
+
+
+def test_a_message_loses_the_password_of_an_address_in_another_programs_form() -> None:
+    assert str(NotFound("No postgresql+psycopg://me:hush@db/news here.")) == "No postgresql+psycopg://me@db/news here."

@@ -17,16 +17,18 @@ from itertools import product
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import Language, load_language, load_table
 from mercato.extraction.grammar.lexicon import Lexicon, Lexicons
+from mercato.extraction.learned.corrections.odds import COURTING
 from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node
-from mercato.model import AT_HAND, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage
+from mercato.model import AT_HAND, ENDS, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage
 
 _THEIRS = "<theirs>"
 _BEHIND = 2  # words behind a phrase that may name whose loan it was: "after his loan at Hull"
 _LONGEST, _MOST = 500, 12  # characters of a sentence, and sentences on one person: they bound the time on hostile input
 _LEAD = 3  # of the sentences on him, those that tell the news: further down an ended loan is his past
+_COMING = COURTING | {"join"}
 _OTHER_SIDE = {EvidenceRole.TO: EvidenceRole.FROM, EvidenceRole.FROM: EvidenceRole.TO}
 
 
@@ -77,8 +79,10 @@ def with_returns(claims: list[Claim], document: Document, language: Language, re
 
     claims = list(map(marked, claims))
     for claim in [one for one in claims if _may_be_return(one) and not one.loan_return]:
-        if ending := _against(claim, document.text, language, naming.get(claim.person.name, [])[:_LEAD]):
-            claims = list(_without_arrival(claims, claim, ending, marked))
+        his = (one for one in claims if one is not claim and one.person == claim.person)
+        others = [one for one in his if one.to and one.stage not in ENDS]
+        if ending := _against(claim, others, document.text, language, naming.get(claim.person.name, [])[:_LEAD]):
+            claims = list(_without_arrival(claims, claim, others, ending, marked))
     return claims
 
 
@@ -97,31 +101,35 @@ def _may_be_return(claim: Claim) -> bool:
     return claim.kind is ClaimKind.MOVE and claim.role is Role.PLAYER and not is_bought
 
 
-def _against(move: Claim, text: str, language: Language, lead: Sequence[Reading]) -> Span | None:
-    """The words that end his loan at the very club that he is said to join.
+def _against(
+    move: Claim, others: Sequence[Claim], text: str, language: Language, lead: Sequence[Reading]
+) -> Span | None:
+    """The words that end his loan at the very club that he is said to join; `others` are his other moves.
 
-    Who ends a loan may as well be the owner. But nobody goes to his owner on loan, or back to the borrower.
+    They hold where he goes back to another club. Else they must be all the news, and name this club as the borrower.
+    Who ends a loan may as well be the owner; named alone, he is sure only not to have made one.
     """
-    back = _turned(move)
+    back = _turned(move if move.from_ or not others else replace(move, from_=others[0].to))
     ending = _ending(_ANY_ENDING, back, text, language, lead)
     if ending is None or _is_back(move, text, language, lead):
         return None
-    if move.deal is Deal.LOAN or move.from_ is None or _is_back(back, text, language, lead):
+    if _is_back(back, text, language, lead):
         return ending
-    return _ending((Sign.ENDED, Sign.RETURN), back, text, language, lead)
+    is_lone_loan = back.to is None and (move.stage, move.deal) == (Stage.DONE, Deal.LOAN)
+    ending = _ending(_ANY_ENDING if is_lone_loan else (Sign.ENDED,), back, text, language, lead[:1])
+    steps = (step.span for reading in lead for step in reading.events if step.frame in _COMING)
+    return ending if ending and all(ending.start < end and start < ending.end for start, end in steps) else None
 
 
 def _without_arrival(
-    claims: Sequence[Claim], wrong: Claim, ending: Span, marked: Callable[[Claim], Claim]
+    claims: Sequence[Claim], wrong: Claim, others: Sequence[Claim], ending: Span, marked: Callable[[Claim], Claim]
 ) -> Iterator[Claim]:
     """The networks take a loan that is ended for one that is made, or called off: the `wrong` move to the borrower.
 
-    It is turned into the return, unless he has another move, which may be that. A club that is named alone may be the
-    owner: then nothing is told.
+    It is turned into the return, unless he has `others`, of which one may be that. Without an owner nothing is told.
     """
     back = replace(_turned(wrong), stage=Stage.DONE if wrong.stage is Stage.WITHDRAWN else wrong.stage)
     borrower = tuple(words for words in back.evidence if words.role is EvidenceRole.FROM)
-    others = [one for one in claims if one is not wrong and one.to and one.person == wrong.person]
     for claim in claims:
         if claim in others and claim.from_ is None:
             whole = marked(replace(claim, from_=back.from_, evidence=claim.evidence + borrower))

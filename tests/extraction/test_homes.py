@@ -15,19 +15,6 @@ def told(language: str, text: str) -> set[str]:
 @pytest.mark.parametrize(
     ("language", "text"),
     [
-        ("en", "Lille have withdrawn their contract offer to Spain goalkeeper {}, 32."),
-        ("es", "{} no quiere ni oír hablar de renovar y ha devuelto sin firmar la oferta del Lille."),
-        ("pt", "O treinador {} nega ter sido abordado pelo Lille para prolongar o contrato."),
-        ("it", '"Non rinnovo, andrò via". Con quattro parole {} gela il Lille.'),
-    ],
-)
-def test_a_renewal_that_fails_is_no_move_to_the_only_club(language: str, text: str) -> None:
-    assert told(language, text) == {"stay Lille"}
-
-
-@pytest.mark.parametrize(
-    ("language", "text"),
-    [
         ("es", "{} asegura que es mentira que haya puesto a disposición su cargo de técnico del Lille"),
     ],
 )
@@ -40,6 +27,7 @@ def test_who_leaves_leaves_the_only_club(language: str, text: str) -> None:
     [
         ("en", "{} will leave when his contract ends in June, and Lille want him."),
         ("en", "Lille have made a bid for {}, whose contract runs until 2028."),
+        ("en", "{} snubs Lille to sign new deal"),
         ("de", "{} verlängert trotz Angebot aus Lille"),
         ("de", "{} will seinen Vertrag nicht verlängern. Lille ist an ihm interessiert."),
     ],

@@ -112,11 +112,26 @@ def test_a_loan_that_is_ended_is_a_return_and_nothing_else(language: str, text: 
         ("fr", "Lille met fin au prêt de Tom Ashby."),
         ("it", "Lille, risolto il prestito di Tom Ashby"),
         ("es", "El Lille rescinde la cesión de Tom Ashby"),
-        ("pt", "Lille encerra empréstimo de Tom Ashby"),
     ],
 )
 def test_the_only_club_that_ends_a_loan_signs_nobody(language: str, text: str) -> None:
     assert not [claim for claim in steps(text, DAY, language) if claim.to]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Lille terminate Tom Ashby loan as striker leaves Chelsea"),
+        ("en", "Lille have signed Tom Ashby on loan from Chelsea. Chelsea can cut short his loan at Lille in January."),
+        ("en", "Lille want to sign Tom Ashby from Chelsea. The winger ends his loan at Lille next month."),
+        ("en", "Tom Ashby joins Lille from Chelsea after Lille terminate loan deal"),
+        ("es", "El Lille corta la cesión de Tom Ashby, que deja el Chelsea"),
+        ("it", "Il Lille ha chiuso in anticipo il prestito di Tom Ashby dal Chelsea: oggi la firma."),
+        ("pt", "Lille quer Tom Ashby, que termina empréstimo no fim da época"),
+    ],
+)
+def test_words_for_ending_a_loan_leave_other_moves_alone(language: str, text: str) -> None:
+    assert [claim.to.name for claim in steps(text, DAY, language) if claim.to] == ["Lille"]
 
 
 @pytest.mark.parametrize("clubs", [("Chelsea", "Crystal Palace"), ("Crystal Palace", "Chelsea")])

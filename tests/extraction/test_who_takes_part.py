@@ -103,8 +103,8 @@ def test_a_clubs_hashtag_is_no_part_of_the_name_before_it(tags: str) -> None:
     [
         ("en", "Tom Harkin follows Joe Marsh to Leeds", "Tom Harkin"),
         ("en", "Tom Harkin has followed Joe Marsh to Leeds.", "Tom Harkin"),
-        ("it", "Luca Moretti raggiunge Paolo Bianchi al Pisa", "Luca Moretti"),
+        ("en", "Cole Palmer could link up with Morgan Rogers at Chelsea", "Morgan Rogers"),
     ],
 )
 def test_who_is_followed_to_a_club_is_there_already(language: str, text: str, mover: str) -> None:
-    assert [claim.person.name for claim in steps(text, language=language)] == [mover]
+    assert [claim.person.name for claim in steps(text, "2026-01-08", language)] == [mover]

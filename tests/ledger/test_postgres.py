@@ -27,6 +27,7 @@ psycopg = pytest.importorskip("psycopg")
         ("postgresql://me:se%40cret@[::1]/news", "postgresql://me@[::1]/news"),
         ("postgresql://me:se#c?r/e[t@x@db/news", "postgresql://me@db/news"),
         ("postgresql:///news?host=/run&password=se@cret", "postgresql:///news?host=/run"),
+        ("postgresql://[::1]:5432/news?user=me@desk", "postgresql://[::1]:5432/news?user=me@desk"),
         ("postgresql://db:5432/news?user=me@desk", "postgresql://db:5432/news?user=me@desk"),
     ],
 )

@@ -167,6 +167,7 @@ MEANINGS = {
     "associates": Meaning("landmarks"),
     "stand_ins": Meaning("landmarks"),
     "successors": Meaning("landmarks"),
+    "followed": Meaning("landmarks"),
     "opponents": Meaning("landmarks"),
     "contests": Meaning("landmarks"),
     "not_but": Meaning("oppositions", Trait.HAPPENS),

@@ -26,10 +26,9 @@ ended:
   - "[leihe] von_<him>? [bei] <from> .. [beendet]"
   - "[leihe] von_<him>? [bei] <from> endet vorzeitig"
 ends:
-  - "<from> beendet|beendete|beenden [leihe]"
+  - "<from> beendet|beendete|beenden [leihe] von|mit [him]"
   - "<from> .. [leihe] von|mit [him] vorzeitig? [beendet]"
   - "<from> löst|löste|bricht|brach [leihe] von|mit [him] vorzeitig? auf|ab"
-  - "<from> .. leih-abbruch|leihabbruch"
 unless:
   - "[leihe] von [him] bei|beim|an <to>"
   - "[leihe] bei|beim|an <to>"
@@ -39,3 +38,5 @@ unless:
   - "ex-klub|ex-verein|jugendverein|jugendklub|heimatverein"
   - "zurück von|aus seiner|ihrer|seinem|<him>? [leihe]"
   - "über|geplante [leihe]"
+  - "verhandlungen|gespräche .. [leihe]"
+  - "klausel|kauft|kann|könnte"

@@ -6,6 +6,8 @@ lists:
 landmarks:
   successors:
     - "<person> 's? replacement|successor"
+  followed:
+    - "<person> follows|has_followed [which]? [kin]? <person> to <club>"
   associates:
     - "<person> 's|' [which]? [kin]"
     - "[kin] of <person>"

@@ -46,13 +46,13 @@ lent:
 # a deal ("cancel") or tell of a loan that runs out ("at the end of"), unless with a word for early.
 ended:
   - "<from> .. [breaks] <him> [long]? [loan] from <to>"
-  - "[breaks] [his] [long]? [loan] at|with <from>"
+  - "[end] [his] [long]? [loan] at|with <from>"
   - "[loan] at|with <from> .. [broken]"
   - "<from> 's? [loan] for_<him>|for_<theirs>? .. [broken]"
 # The same with the club as the subject. It may be the owner, so this counts only beside other signs.
 ends:
-  - "<from> .. [breaks] [him]? [long]? [loan]"
-  - "<from> .. [breaks] [long]? [loan] of|for [him]"
+  - "<from> .. [breaks] [him] [long]? [loan]"
+  - "<from> .. [breaks] [long]? [loan] of [him]"
   - "<from> .. cut|cuts|cutting [him] [loan] short"
 # A sentence with one of these tells of no return: <to> borrows him or buys him.
 unless:
@@ -72,3 +72,7 @@ unless:
   - "planned|proposed|prospective [loan]"
   - "[loan] talks|interest|pursuit|bid|negotiations|search|hopes"
   - "with <from> to|about|over [breaks]"
+  - "can|could|may|might|would be? [end]|[broken]"
+  - "option|right|attempt|attempts|bid|clause to [breaks]"
+  - "against|deny|denies|denied .. [breaks]"
+  - "previous|earlier|first|last [long]? [loan]"

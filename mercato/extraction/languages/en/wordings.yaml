@@ -272,7 +272,6 @@ parts:
   team_mates:
     - "join|joins|joining <person> at <club>"
     - "reunited|reunite with <person> at <club>"
-    - "follow|follows|followed former|ex? team-mate|teammate|compatriot? <person> to <club>"
     - "link|links|linking|team|teams|teaming up with .. <person> at <club>"
   unwanted:
     - "will? [not] offer|offering .. [new_deal] [then]"

@@ -21,7 +21,7 @@ ended:
   - "[rompe] su [cesión] en|al <from>"
   - "[rompe] [cesión] de|del [him] en <from>"
 ends:
-  - "<from> .. [rompe] contrato_de? [cesión]"
+  - "<from> .. [rompe] contrato_de? [cesión] de|del [him]"
 unless:
   - "[cesión] de|del|a [him] en|al|a <to>"
   - "[cesión]|cedido|cedida en|al|a <to>"
@@ -33,3 +33,5 @@ unless:
   - "opción|derecho de|a [rompe]"
   - "cláusula"
   - "con <from> para? [rompe]"
+  - "puede|podrá|podría [rompe]"
+  - "compra|comprar"

@@ -23,8 +23,8 @@ ended:
   - "[rompt] son? prêt de_<him>|d'_<him>? à|au <from>"
   - "prêt de_<him>|d'_<him>? à|au <from> .. [rompu]"
 ends:
-  - "<from> :? .. [rompt] prêt"
-  - "<from> :? .. fin de|du prêt anticipée|prématurée"
+  - "<from> :? .. [rompt] prêt de|d'|du [him]"
+  - "<from> :? .. fin de|du prêt anticipée|prématurée de|d'|pour [him]"
   - "<from> : prêt de|d'|du [him] .. [rompu]"
 unless:
   - "prêt de|d'|du [him] à|au <to>"
@@ -36,3 +36,5 @@ unless:
   - "retour|revenu de|du|d' son|<him>? prêt"
   - "recruter|acheter|racheter"
   - "avec <from> pour|de|d'? [rompt]"
+  - "peut|pourra|pourrait être? [rompt]|[rompu]"
+  - "clause"

@@ -6,8 +6,7 @@ lists:
   richiama: ["richiama", "richiamato", "richiamata", "richiamare"]
   rompe: ["interrompe", "interrotto", "interrompere", "risolve", "risolto", "risolvere", "rescinde", "rescisso", "rescindere",
     "tronca", "troncato", "interruzione del", "risoluzione del", "rescissione del", "risoluzione anticipata del",
-    "interruzione anticipata del", "fine anticipata del", "chiusura anticipata del", "chiude in anticipo", "chiuso in anticipo",
-    "chiudere in anticipo", "termina in anticipo"]
+    "interruzione anticipata del", "fine anticipata del", "chiusura anticipata del", "termina in anticipo"]
   rotto: ["interrotto", "risolto", "rescisso", "finito in anticipo", "concluso in anticipo", "terminato in anticipo"]
 return:
   - "<to> .. interrompe|interrotto|interrompere prestito di|del [him] [a] <from>"
@@ -25,7 +24,7 @@ ended:
   - "[rompe] in_anticipo|anticipatamente? prestito di_<him>? [a] <from>"
   - "prestito di_<him>? [a] <from> .. [rotto]"
 ends:
-  - "<from> :? .. [rompe] in_anticipo|anticipatamente? prestito"
+  - "<from> :? .. [rompe] in_anticipo|anticipatamente? prestito di|del [him]"
 unless:
   - "prestito di|del [him] [a] <to>"
   - "[richiama] <from>|<club>"
@@ -36,3 +35,5 @@ unless:
   - "definitivo|definitivamente|recompra|riacquisto|controriscatto|ex_club|ex_squadra"
   - "rientrato|rientrata|tornato|tornata|ritorno|rientro|reduce dal prestito"
   - "con <from> per? [rompe]"
+  - "può|potrà|potrebbe essere? [rompe]"
+  - "clausola|riscatta|riscattato|compra|acquista"

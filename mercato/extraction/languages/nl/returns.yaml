@@ -15,7 +15,7 @@ lent:
 ended:
   - "[huur] van_<him>? aan|bij <from> .. afgebroken|ontbonden|stopgezet|voortijdig_beëindigd|vroegtijdig_beëindigd"
 ends:
-  - "<from> beëindigt|beëindigde|ontbindt|ontbond [huur]"
+  - "<from> beëindigt|beëindigde|ontbindt|ontbond [huur] van [him]"
 unless:
   - "[huur] van [him] aan|bij <to>"
   - "[huur]|verhuurd|uitgeleend aan|bij <to>"

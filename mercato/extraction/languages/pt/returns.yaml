@@ -20,7 +20,7 @@ ended:
   - "[encerra] empréstimo|cedência de_<him>|do_<him>? [ao] <from>"
   - "empréstimo|cedência de_<him>|do_<him>? [ao] <from> .. interrompido|interrompida|rescindido|encerrado"
 ends:
-  - "<from> .. [encerra] contrato_de? empréstimo|cedência"
+  - "<from> .. [encerra] contrato_de? empréstimo|cedência de|do [him]"
 unless:
   - "empréstimo|cedência de|do [him] [ao] <to>"
   - "empréstimo|cedência|emprestado|emprestada|cedido|cedida [ao] <to>"
@@ -30,3 +30,5 @@ unless:
   - "[volta] de|do empréstimo"
   - "quando termina|terminar|encerra|encerrar"
   - "com <from> para? [encerra]"
+  - "pode|poderá|poderia [encerra]"
+  - "cláusula|compra|comprar"

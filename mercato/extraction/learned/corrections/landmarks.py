@@ -27,6 +27,8 @@ def settle_landmarks(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Takes the steps from those who are named for nothing else. In place."""
     _people(odds, [one for one in wordings if one.name in ("associates", "stand_ins")])
     _succeeded(odds, [one for one in wordings if one.name == "successors"])
+    for wording in (one for one in wordings if one.name == "followed"):
+        _followed(odds, wording)
     races = {one.sentence for one in wordings if one.name == "contests"}
     _clubs(odds, [one for one in wordings if one.name == "opponents" and one.sentence not in races])
 
@@ -48,6 +50,17 @@ def _succeeded(odds: Odds, wordings: Sequence[Wording]) -> None:
     is_before = odds.candidates.mentions[club.key][0].start < wordings[0].start
     if is_before and odds.is_only_in(being, wordings):
         odds.claimed[move] = -math.inf
+
+
+def _followed(odds: Odds, wording: Wording) -> None:
+    """In "X follows Y to Leeds" it is X who moves; where the networks tell it of Y alone."""
+    follower, first, club = wording.first(Being), wording.last(Being), wording.last(ClubName)
+    his, wrong = (odds.find(one, ClaimKind.MOVE, club) for one in (follower, first))
+    if follower is None or first is None or his is None or wrong not in odds.likely(first, ClaimKind.MOVE):
+        return
+    if odds.is_only_in(first, [wording]) and not odds.has_step(follower):
+        odds.repeat(wrong, his)
+        odds.claimed[wrong] = -math.inf
 
 
 def _people(odds: Odds, wordings: Sequence[Wording]) -> None:

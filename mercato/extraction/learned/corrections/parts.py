@@ -351,19 +351,13 @@ class Parts:
             self._odds.ruled_out |= dict.fromkeys(losers, (*LADDER, Stage.DENIED)) | {chosen: (*ENDS, Stage.INTEREST)}
 
     def _team_mate(self, wording: Wording) -> None:
-        """In "X will join Y at Leeds" Y is there already; what the networks tell of him alone is X's."""
-        odds, club, being = self._odds, wording.last(ClubName), wording.last(Being)
-        there = odds.find(being, _MOVE, club) if club and odds.is_in_one_sentence(being) else None
-        others = {one: odds.find(one, _MOVE, club) for one in self._candidates.people if one is not being}
-        if there is None or not others:
-            return
-        if not any(move in odds.likely(one, _MOVE) for one, move in others.items()):
-            (follower, his), *more = others.items()
-            is_subject = not more and self._candidates.mentions[follower][0].start <= wording.start
-            if his is None or not (odds.is_brief and is_subject and there in odds.likely(being, _MOVE)):
-                return
-            odds.repeat(there, his)
-        odds.claimed[there] = -math.inf
+        """In "will join Y at Leeds" Y is there already."""
+        club, being = wording.last(ClubName), wording.last(Being)
+        there = self._odds.find(being, _MOVE, club) if club and self._odds.is_in_one_sentence(being) else None
+        others = (one for one in self._candidates.people if one is not being)
+        is_joined = any(self._odds.find(one, _MOVE, club) in self._odds.likely(one, _MOVE) for one in others)
+        if there is not None and is_joined:
+            self._odds.claimed[there] = -math.inf
 
     def _abroad(self, wording: Wording) -> None:
         """Who moves to a country or a league leaves his club, where a brief text tells nothing else of him."""

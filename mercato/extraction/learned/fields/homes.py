@@ -8,7 +8,8 @@ from mercato.extraction.learned.corrections.odds import LIKELY, Odds
 from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.votes import voice_in
 from mercato.extraction.mentions.beings import Being
-from mercato.model import ENDS, ClaimKind
+from mercato.extraction.mentions.names import ClubName
+from mercato.model import ClaimKind
 
 # Log-odds, chosen on texts that the networks have not learned from.
 _AT_HOME = -1.5
@@ -27,22 +28,14 @@ def home_among(his: dict[int, Candidate], odds: Odds, may_be: Callable[[int], bo
 
 
 def _implied(being: Being, odds: Odds, clubs: Iterable[int]) -> int | None:
-    """Who leaves, stays or has a contract has a club: the likeliest by far, unless he is to join that."""
-    own = [at for kind in _NEED_ONE for at in odds.likely(being, kind)]
-    if not own:
+    """Who leaves, stays or has a contract has a club: the likeliest by far of those that he is not linked with.
+
+    A stay may be surer than a move to the only club, and both be true: "snubs Leeds to sign a new deal".
+    """
+    if not any(odds.likely(being, kind) for kind in _NEED_ONE):
         return None
-    free = (at for at in clubs if odds.claimed[at] < LIKELY or any(_is_rather(step, at, odds) for step in own))
+    people = {odds.find(being, ClaimKind.MOVE, ClubName(one.name)) for one in odds.candidates.people}  # weighed as both
+    free = (at for at in clubs if odds.claimed[at] < LIKELY and at not in people)
     ranked = sorted(free, key=odds.home.__getitem__, reverse=True)
     least = max([_IMPLIED, *(odds.home[at] + _AHEAD for at in ranked[1:2])])
     return ranked[0] if ranked and odds.home[ranked[0]] > least else None
-
-
-def _is_rather(step: int, move: int, odds: Odds) -> bool:
-    """Whether an exit or a stay is a likelier reading of the same news as a move.
-
-    They are two news where one is on and the other off ("renews despite an offer from Leeds"), or somebody is to join.
-    """
-    if odds.candidates.all[step].kind is ClaimKind.CONTRACT or odds.claimed[step] <= odds.claimed[move]:
-        return False
-    is_alike = (odds.stage(step) in ENDS) == (odds.stage(move) in ENDS)
-    return is_alike and not any(event.frame == "join" for event in odds.trace.events)
