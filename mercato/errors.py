@@ -26,7 +26,11 @@ from contextlib import contextmanager
 # Up to the last `@`, as a password may hold any sign; but `:5432/news?user=me@desk` is a port and an option.
 _PASSWORD = re.compile(r"^([a-z][\w+]*://?[^:/?[]*):(?![0-9]+/[^@]*\?\w+=).*@", re.IGNORECASE | re.DOTALL)
 _PASSWORD_OPTION = re.compile(r"(?<=[?&])[a-z]*password=[^&]*&?", re.IGNORECASE)
-_DATABASE = re.compile(r"postgres[\w+]{0,20}:/\S+", re.IGNORECASE)  # taken for a path, it has lost a slash
+# In a message an address ends at a space, unless that stands between `user:` and the host. The bounds keep a text
+# of many beginnings from costing its square.
+_LOGIN = r"/?[^\s:/@?[]{0,64}:(?![0-9]+/)[^@]{0,256}@(?:[^/]{0,256}@)?"
+DATABASE_ADDRESS = re.compile(rf"postgres[\w+]{{0,20}}:/(?:{_LOGIN})?\S+", re.IGNORECASE)
+"""Also with one slash, as it is once it was taken for a path."""
 
 
 class MercatoError(Exception):
@@ -36,7 +40,7 @@ class MercatoError(Exception):
 
     def __str__(self) -> str:
         """The message. It repeats what was given, which may be a ledger's address in the place of a file or a name."""
-        return _DATABASE.sub(lambda address: without_password(address[0]), super().__str__())
+        return DATABASE_ADDRESS.sub(lambda address: without_password(address[0]), super().__str__())
 
 
 class DocumentSkipped(MercatoError):

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any, TypeVar
 
 import click
 
-from mercato.errors import Misused
+from mercato.errors import DATABASE_ADDRESS, Misused, without_password
 from mercato.interfaces.moments import as_moment
 from mercato.settings import LEDGER
 
@@ -18,6 +18,24 @@ F = TypeVar("F", bound=Callable[..., Any])
 R = TypeVar("R")
 _GREATEST = 2**31 - 1
 _WORKER = "mercato.parser"
+
+
+class _Address(str):
+    """An argument that is a database's address. It reads without its password; `LedgerPlace` alone takes it `whole`."""
+
+    whole: str
+
+
+def without_passwords(arguments: Iterable[str]) -> Iterator[str]:
+    """The arguments as commands get them: an address in the place of a name would be repeated, or even stored."""
+    for argument in arguments:
+        option, _, value = argument.partition("=") if argument.startswith("--") else ("", "", argument)
+        if not DATABASE_ADDRESS.match(value.strip()):
+            yield argument
+            continue
+        address = _Address(without_password(value.strip()))
+        address.whole = value
+        yield from (option, address) if option else (address,)
 
 
 class LedgerPlace(click.ParamType[Path | str]):
@@ -34,7 +52,8 @@ class LedgerPlace(click.ParamType[Path | str]):
         """The path, or the address as text."""
         from mercato.ledger.address import as_place
 
-        return as_place(value) if isinstance(value, str) else value
+        given = value.whole if isinstance(value, _Address) else value
+        return as_place(given) if isinstance(given, str) else given
 
 
 class WholeNumber(click.IntRange):
