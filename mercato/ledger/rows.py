@@ -30,8 +30,8 @@ _HEAD_COLUMNS = (
     "id", "key", "version", "address", "outlet", "title", "author", "published_at", "published_precision",
     "language", "seen_at",
 )  # fmt: skip
-_IS_EDIT = """EXISTS (SELECT 1 FROM document o WHERE o.key = d.key AND o.version <> d.version
-    AND (o.seen_at, o.version) < (d.seen_at, d.version))"""
+# By the sightings, as only they have an index in the order of seeing: an article's first is that of its first text.
+_IS_EDIT = "d.id <> (SELECT s.document_id FROM sighting s WHERE s.key = d.key ORDER BY s.seen_at, s.number LIMIT 1)"
 HEAD = ", ".join([*(f"d.{column}" for column in _HEAD_COLUMNS), _IS_EDIT])
 """What to select of a document `d` for `document_head`."""
 
