@@ -52,11 +52,15 @@ _PATIENCE = 0.03  # seconds that a book waits for another to join; an article ta
 
 @dataclass(frozen=True, slots=True)
 class Change:
-    """A report that brought something new, or was edited away at `retracted_at`, and its rumour."""
+    """A report that brought something new, or was edited away at `retracted_at`, and its rumour.
+
+    With `called_off_by` the report is one of that other rumour, and has ended this one.
+    """
 
     rumour: Rumour
     report: Report
     retracted_at: datetime | None = None
+    called_off_by: str | None = None
 
     @property
     def at(self) -> datetime:

@@ -17,11 +17,12 @@ from mercato.rumours.posts import fills
 
 UNBROKEN = timedelta(days=21)
 """The longest silence over which a story of a coach is followed across a deadline."""
+DECIDED = (Stage.ADVANCED, Stage.AGREED)
+"""The stages of a decision to stay: less is a wish or talks, more is a new contract."""
 _AT_ONCE = timedelta(days=3)
 """Nobody is bought twice in so short a time; weeks later he may have been sold on."""
 _LONGEST_LOAN = timedelta(days=760)  # two seasons
 _STILL_CALLED_THEIRS = timedelta(days=30)
-_DECIDED = (Stage.ADVANCED, Stage.AGREED)  # of a stay: less is a wish or talks, more is a new contract
 _NEW_CLUB = "new club"
 
 
@@ -94,7 +95,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
         elsewhere=closing[0].id if closing else None,
         was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
-        called_off_by=next((other.id for other in others if _keeps(other, rumour, others)), None),
+        called_off_by=next((other.id for other in others if word_to_stay(other, rumour, others)), None),
     )
 
 
@@ -165,20 +166,22 @@ def _binds(done: Rumour, rumour: Rumour) -> bool:
     )
 
 
-def _keeps(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> bool:
-    """Whether the latest word on an exit is that he stays. A named suitor may go on trying, so no move ends by it."""
+def word_to_stay(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> Report | None:
+    """The report that has ended an exit, where the latest word is that he stays. A named suitor may go on trying."""
     if (stay.kind, rumour.kind, stay.club) != (ClaimKind.STAY, ClaimKind.EXIT, rumour.club):
-        return False
-    is_firm = stay.stage in _DECIDED and not (stay.conditions or stay.may_be_misread)
+        return None
+    is_firm = stay.stage in DECIDED and not (stay.conditions or stay.may_be_misread)
     if not is_firm or rumour.stage in SETTLED or not business_of(stay).excludes(business_of(rumour)):
-        return False
+        return None
     since = (one for one in stay.reports if one.is_news and one.when.latest > rumour.last_news.when.latest)
-    words = [one for one in since if one.stage in _DECIDED and one.certainty in (Certainty.REPORTED, Certainty.FACT)]
+    words = [one for one in since if one.stage in DECIDED and one.certainty in (Certainty.REPORTED, Certainty.FACT)]
     moves = [one for one in others if one.kind is ClaimKind.MOVE and one.stage in (Stage.BID, *AT_HAND)]
     if not words or _ends_by(words[-1], rumour.closes) or any(move.stage is Stage.AGREED for move in moves):
-        return False
+        return None
     told = [*rumour.reports, *(report for move in moves for report in move.reports if report.is_news)]
-    return Signing(words[-1:]).overtakes(told)
+    if not Signing(words[-1:]).overtakes(told):
+        return None
+    return next(word for word in words if Signing([word]).overtakes(told))
 
 
 def _ends_by(stay: Report, deadline: date) -> bool:

@@ -15,6 +15,7 @@ from mercato.model.amendments import HAND
 from mercato.model.documents import ELLIPSIS_MARKS
 from mercato.model.folding import fold
 from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.called_off import called_off
 from mercato.rumours.edits import Version
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.joining import join
@@ -29,10 +30,11 @@ _Stories = dict[tuple[object, ...], list[str]]
 
 
 def all_changes(book: RumourBook, since: datetime, count: int | None = None) -> list[Change]:
-    """The reports with news and the retractions since a moment, the latest first; all of them, or so many."""
+    """News, retractions and what was called off since a moment, the latest first; all of them, or so many."""
     found = book.latest_changes(since, count) if count else book.changes(since)
     since = found[-1].at if len(found) == count else since
-    return sorted([*found, *retractions(book, since)], key=lambda change: change.at, reverse=True)[:count]
+    found += [*retractions(book, since), *called_off(book, since)]
+    return sorted(found, key=lambda change: change.at, reverse=True)[:count]
 
 
 def retractions(book: RumourBook, since: datetime) -> Iterator[Change]:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
 from mercato.model import ENDS, ClaimKind, Deal, Stage
+from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.news import deal_fact
@@ -30,7 +31,11 @@ def with_halves(rumour: Rumour, halves: Sequence[Rumour]) -> Rumour:
     if not have_failed or rumour.stage in (*ENDS, Stage.DONE) or rumour.fees:
         return rumour
     last = max(halves, key=lambda one: (one.turned_at, one.id))
-    end = [report for report in last.reports if report.document_id == last.timeline[-1].document_id]
     is_swap = all(deal_fact(Deal.SWAP) in one.facts for one in rumour.reports)
-    is_over = rumour.last_news.when.latest < last.turned_at and Signing(end).overtakes(rumour.reports)
+    is_over = rumour.last_news.when.latest < last.turned_at and Signing([last_turn(last)]).overtakes(rumour.reports)
     return replace(rumour, called_off_by=last.id) if is_swap and is_over and rumour.deals[0] is Deal.SWAP else rumour
+
+
+def last_turn(rumour: Rumour) -> Report:
+    """The report by which a rumour has reached its stage."""
+    return next(report for report in rumour.reports if report.document_id == rumour.timeline[-1].document_id)

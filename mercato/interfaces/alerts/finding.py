@@ -13,7 +13,7 @@ from mercato.forecasting.chances import Chance
 from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
-from mercato.interfaces.wording.news import news_line, report_words
+from mercato.interfaces.wording.news import called_off_line, news_line, report_words
 from mercato.interfaces.wording.rumours import what
 from mercato.model import ENDS, ClaimKind, rung
 from mercato.model.folding import fold
@@ -69,6 +69,26 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
             alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
             # With another stage or other facts an article is news again, but no further origin.
             yield replace(alert, key=_key(*about), other_key=key) if _is_only_origin(rule, rumour, report) else alert
+
+
+def from_called_off(book: RumourBook, ended: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:
+    """The alerts of a rule on those of some rumours that were called off since a moment, the oldest first.
+
+    As any end it is a denial, and news where no least stage is asked for. It has no stage that a rule could name.
+    """
+    events = [one for one in rule.events if one is Event.DENIAL or (one is Event.NEWS and rule.stage is None)]
+    if not events or rule.stage in ENDS:
+        return
+    asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
+    for change in sorted(ended, key=lambda change: change.at):
+        rumour, report = change.rumour, change.report
+        is_new = report.seen_at >= since and since - report.when.latest <= OLD_NEWS
+        if is_new and book.fits(rumour, asked) and _is_from(book, rule.outlet, report):
+            article = book.view.document(report.document_id).document.key
+            key = _key(rule.name, "called off", article, *_about(book, rumour, rumour.reports[0]))
+            alert = _alert(key, rule, events[0], rumour, report, report_words(book.view, report))
+            body = alert.body | {"called_off_by": change.called_off_by}
+            yield replace(alert, title=called_off_line(rumour, report), body=body)
 
 
 def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:

@@ -37,7 +37,7 @@ class Event(StrEnum):
 _MEANINGS = {
     Event.NEWS: "a report that brought a new fact, stage or source",
     Event.ORIGIN: "a new independent origin",
-    Event.DENIAL: "a denial, a refusal or a withdrawal",
+    Event.DENIAL: "a denial, a refusal, a withdrawal, or a rumour that is called off",
     Event.RETRACTION: "a report that its outlet has edited away",
     Event.PROBABILITY: "a kept forecast that rose above, or fell below, the figure of `probability`",
 }

@@ -76,6 +76,7 @@ def change_record(change: Change) -> dict[str, Any]:
         "window": rumour.window,
         "report": msgspec.to_builtins(change.report),
         "retracted_at": msgspec.to_builtins(change.retracted_at),
+        "called_off_by": change.called_off_by,
     }
 
 

@@ -236,7 +236,7 @@ def changes(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> Response:
-    """The reports that brought something new since a moment, or were edited away (`retracted_at`), latest first."""
+    """Reports since a moment, latest first: news, edited away (`retracted_at`), ending another (`called_off_by`)."""
     start = as_beginning(since, as_of)
     with desk.book(as_of) as book:
         page, following = paged(

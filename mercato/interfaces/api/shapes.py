@@ -49,7 +49,10 @@ class PersonRecord(BaseModel):
 
 @dataclass(frozen=True, slots=True)
 class ChangeRecord:
-    """A report that brought news or was edited away, with its rumour's id, person, destination in words and window."""
+    """A report that brought news or was edited away, with its rumour's id, person, destination in words and window.
+
+    With `called_off_by` the report is one of that other rumour, and has ended this one.
+    """
 
     rumour: str
     person: str
@@ -57,6 +60,7 @@ class ChangeRecord:
     window: str
     report: Report
     retracted_at: datetime | None
+    called_off_by: str | None
 
 
 class BlockRecord(BaseModel):

@@ -13,7 +13,7 @@ from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_opti
 from mercato.interfaces.cli.output import print_json, print_table, say
 
 if TYPE_CHECKING:
-    from mercato.model.reports import Report
+    from mercato.rumours.book import Change
 
 _LATE = timedelta(days=2)
 _COLUMNS = ("known since", "rumour", "person", "what", "stage", "outlet", "rests on", "new")
@@ -28,7 +28,7 @@ _COLUMNS = ("known since", "rumour", "person", "what", "stage", "outlet", "rests
 def changes(
     ledger_file: Path | str | None, as_json: bool, as_of: datetime | None, since: datetime, limit: int | None
 ) -> None:
-    """List the reports that brought news or were edited away since a moment, latest first; no repetitions or echoes."""
+    """List what was news, edited away or called off since a moment, latest first; no repetitions or echoes."""
     import msgspec
 
     from mercato.interfaces.wording.claims import SHORT_ID
@@ -44,6 +44,7 @@ def changes(
             print_json(
                 {"rumour": rumour.id, "person": rumour.person_name, "what": what(rumour), "window": rumour.window}
                 | msgspec.to_builtins({"report": change.report, "retracted_at": change.retracted_at})
+                | {"called_off_by": change.called_off_by}
             )
     elif found:
         print_table(
@@ -57,7 +58,7 @@ def changes(
                     c.report.stage.value if c.report.stage else "",
                     c.report.outlet,
                     c.report.path[0] if len(c.report.path) > 1 else "",
-                    f"edited away (claim {c.report.claims[0][:SHORT_ID]})" if c.retracted_at else _new(c.report),
+                    _new(c),
                 )
                 for c in found
             ),
@@ -66,8 +67,14 @@ def changes(
         say(f"Nothing new since {since:%Y-%m-%d %H:%M} UTC.")
 
 
-def _new(report: Report) -> str:
+def _new(change: Change) -> str:
     """What a report has brought; an old one that was read late would look like today's news."""
-    new = ", ".join(item.value for item in report.new)
+    from mercato.interfaces.wording.claims import SHORT_ID
+    from mercato.interfaces.wording.rumours import why_called_off
+
+    report = change.report
+    if change.retracted_at:
+        return f"edited away (claim {report.claims[0][:SHORT_ID]})"
+    new = why_called_off(change.rumour) if change.called_off_by else ", ".join(item.value for item in report.new)
     is_late = report.known_at - report.when.latest > _LATE
     return f"{new} (published {report.when.latest:%Y-%m-%d})" if is_late else new

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from mercato.interfaces.wording.claims import Mark
 from mercato.interfaces.wording.harmless import one_line
-from mercato.interfaces.wording.rumours import what
+from mercato.interfaces.wording.rumours import what, why_called_off
 from mercato.model import Certainty, Document
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Rumour
@@ -29,7 +29,15 @@ def news_line(rumour: Rumour, report: Report) -> str:
         "one more source" if agrees else "",
         "may be misread" if rumour.may_be_misread else "",
     )
-    how = ", ".join(filter(None, notes))
+    return _line(rumour, report, ", ".join(filter(None, notes)))
+
+
+def called_off_line(rumour: Rumour, report: Report) -> str:
+    """The same for a rumour that the report of another has ended."""
+    return _line(rumour, report, why_called_off(rumour))
+
+
+def _line(rumour: Rumour, report: Report, how: str) -> str:
     who = ", via ".join(dict.fromkeys((*report.path[:1], report.outlet)))
     return f"{rumour.person_name}: {what(rumour)}{f' ({how})' if how else ''}, {who}"
 

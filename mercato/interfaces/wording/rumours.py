@@ -32,6 +32,11 @@ def what(rumour: Rumour) -> str:
             return f"stays with {rumour.club_name}{_noted('has moved since' if has_moved else rumour.post)}"
 
 
+def why_called_off(rumour: Rumour) -> str:
+    """Of one that is off by the word on another, what that was."""
+    return f"called off: {'he is to stay' if rumour.kind is ClaimKind.EXIT else 'the swap is off'}"
+
+
 def _noted(note: str) -> str:
     return f" ({note})" if note else ""
 
