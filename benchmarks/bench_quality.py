@@ -53,6 +53,7 @@ SETS = {
     "held_out/leads": "corpus, leads",
     "held_out/eves": "corpus, eves",
     "held_out/endings": "corpus, endings",
+    "held_out/sidelines": "corpus, sidelines",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",
