@@ -34,6 +34,8 @@ class Trait(Flag):
     """They tell what is still missing, and undo no step that was taken."""
     ANY_SUITOR = auto()
     """They may be said of a suitor without a name: "a bid from Turkey was turned down"."""
+    EACH_CLUB = auto()
+    """They hold for every suitor that they name: "neither A nor B"."""
 
 
 class Qualifier(NamedTuple):
@@ -78,6 +80,7 @@ _FILES = (
     "renewals",
     "prospects",
     "setbacks",
+    "sidelines",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -103,6 +106,7 @@ MEANINGS = {
     "refused_before": _qualifying(_MOVES, (_S.INTEREST,), (_S.REJECTED,), Trait.OVERTAKES),
     "given_up": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.WITHDRAWN,), _TURN | Trait.ANY_SUITOR),
     "denied": _qualifying(_MOVES, (_S.INTEREST,), (_S.DENIED,), _TURN),
+    "abstains": _qualifying(_MOVES, _OPEN[:2], (_S.DENIED, _S.WITHDRAWN), _TURN | Trait.EACH_CLUB),
     "step_denied": _qualifying(_MOVES, (*LADDER, _S.REJECTED), (_S.DENIED,), Trait.HAPPENS | Trait.AFFIRMS),
     "gainsaid": _qualifying(_MOVES, _OPEN[1:], (_S.DENIED,), _TURN),
     "undenied": _qualifying(_MOVES, (_S.DENIED,), LADDER),
@@ -170,6 +174,13 @@ MEANINGS = {
     "followed": Meaning("landmarks"),
     "opponents": Meaning("landmarks"),
     "contests": Meaning("landmarks"),
+    "fixtures": Meaning("sidelines"),
+    "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
+    "paid": Meaning("sidelines"),
+    "old_rights": Meaning("sidelines"),
+    "deductions": Meaning("sidelines"),
+    "buy_backs": Meaning("sidelines"),
+    "limits": Meaning("sidelines"),
     "not_but": Meaning("oppositions", Trait.HAPPENS),
     "and_not": Meaning("oppositions", Trait.HAPPENS),
     "outdone": Meaning("oppositions", Trait.HAPPENS | Trait.AFFIRMS),

@@ -225,7 +225,7 @@ class Decisions:
         leaves = kind in _LEAVING
         if home is None and kind is not ClaimKind.MOVE:
             is_headlined = kind is ClaimKind.STAY and self.candidates.is_named_in(being, 0)
-            home = being.club or (self.candidates.trace.resolver.publisher if is_headlined else None)
+            home = self._odds.ruled_home(being) or (self.candidates.trace.resolver.publisher if is_headlined else None)
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
         not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)

@@ -11,3 +11,5 @@ landmarks:
   stand_ins:
     - "<person> - backup|back-up|klon|double"
     - "neue|neuen|nächste|nächsten <person> .|,|:|\"|“"
+  contests:
+    - "poker|transferpoker|rennen|werben|tauziehen|wettbieten"

@@ -23,4 +23,4 @@ landmarks:
     - "<club> 's|' next|title|<competition>? rivals|opponents|neighbours"
     - "<club> opponents|conquerors|tormentor"
   contests:
-    - "race|chase|battle|hunt|pursuit|fight|rivals_for|rivals_in|rivals_to|rivals_over"
+    - "race|chase|battle|hunt|pursuit|fight|signature|bidding_war|bid_to_sign|rivals_for|rivals_in|rivals_to|rivals_over"

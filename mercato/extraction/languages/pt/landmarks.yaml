@@ -19,5 +19,5 @@ landmarks:
   opponents:
     - "adversário|adversária|rival|arquirrival do|da <club>"
   contests:
-    - "disputa|luta|tentativa|negociação|pela_contratação|corrida|briga"
+    - "disputa|luta|tentativa|negociação|pela_contratação|corrida|briga|queda_de_braço|braço_de_ferro"
     - "<club> por|pelo|pela|para|na_contratação|nas_negociações|no_interesse"

@@ -55,6 +55,8 @@ class Odds:
         """For a loan that follows a purchase, the buyer: it does not set out from the person's home."""
         self.ends_at: dict[int, Mention] = {}
         """For a contract that the networks have overlooked, the date on which it ends."""
+        self.disowned: set[tuple[Being, str]] = set()
+        """People with the key of a club that is not theirs, though the rules may have put them there."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF
         self.his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
         for at, candidate in enumerate(candidates.all):
@@ -87,6 +89,10 @@ class Odds:
         """The candidate whose club is his own, if any is likely to be."""
         clubs = [at for at, one in self.his[being].items() if one.club is not None and self.home[at] >= LIKELY]
         return max(clubs, key=self.home.__getitem__, default=None)
+
+    def ruled_home(self, being: Being) -> ClubName | None:
+        """The club that the rules have put him at, unless a wording has taken that back."""
+        return being.club if being.club and (being, being.club.key) not in self.disowned else None
 
     def steps(self, being: Being) -> list[int]:
         """His moves, exits and stays that would be told."""

@@ -24,7 +24,7 @@ def home_among(his: dict[int, Candidate], odds: Odds, may_be: Callable[[int], bo
     chances = {at: odds.home[at] + voice * being.is_at(one.club) for at, one in his.items() if one.club}
     plain = (at for at, chance in chances.items() if chance >= max(_AT_HOME, odds.claimed[at]) and may_be(at))
     home = max(plain, key=chances.__getitem__, default=None)
-    return home if home is not None or being.club else _implied(being, odds, filter(may_be, chances))
+    return home if home is not None or odds.ruled_home(being) else _implied(being, odds, filter(may_be, chances))
 
 
 def _implied(being: Being, odds: Odds, clubs: Iterable[int]) -> int | None:

@@ -1,7 +1,7 @@
 """Words that tell how a deal stands, whatever steps they are said of: "not yet", "unlikely", "no longer".
 
 The network hears the step in them and often misses the rest. They are `qualifiers` in a language's `wordings.yaml`
-and `denials.yaml`.
+and the tables beside it.
 """
 
 from __future__ import annotations
@@ -34,11 +34,12 @@ class Qualifiers:
         self._steps = [candidate for candidate in likely if candidate.kind in STEP_KINDS]
         self._said: dict[Candidate, tuple[Wording, Qualifier]] = {}
         self._raises: dict[Candidate, list[Mention]] = {}
+        self._limited = {wording.sentence for wording in wordings if wording.name == "limits"}
         for wording in sorted(wordings, key=lambda w: (w.end, -w.start)):
             qualifier = MEANINGS[wording.name].qualifier
             is_asked = candidates.trace.sentences[wording.sentence].row.is_question
-            if qualifier and not is_asked and (candidate := self._deal_of(wording)) is not None:
-                self._said[candidate] = wording, qualifier
+            if qualifier and not is_asked:
+                self._said |= dict.fromkeys(self._deals_of(wording), (wording, qualifier))
             elif wording.name == "raised" and (candidate := self._deal_of(wording)) is not None:
                 self._raises.setdefault(candidate, []).extend(wording.named)
 
@@ -65,6 +66,15 @@ class Qualifiers:
         if wording.name in _ALIVE and _admits_talks(wording, sentences[number]):
             right = tuple(one for one in right if one is not Stage.INTEREST)
         return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
+
+    def _deals_of(self, wording: Wording) -> list[Candidate]:
+        """Those that a qualifier is of. A "no" with a limit is none: "not above 20m", "not before the summer"."""
+        if not wording.has(Trait.EACH_CLUB):
+            return [deal] if (deal := self._deal_of(wording)) is not None else []
+        if wording.sentence in self._limited:
+            return []
+        being, clubs = wording.last(Being), {club.key for club in wording.every(ClubName)}
+        return [one for one in self._steps if one.being is being and one.club and one.club.key in clubs]
 
     def _deal_of(self, wording: Wording) -> Candidate | None:
         """The deal that words are of, where they can be of one only: of the one player spoken of, with one club."""
@@ -150,7 +160,9 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return False
         case "step_denied" | "gainsaid":  # behind another clause it leaves what that tells
             return opener is None and not others
-        case "given_up" | "denied" | "refused" | "signed" | "accepted":
+        case "abstains" if any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes):
+            return False
+        case "given_up" | "denied" | "abstains" | "refused" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
 

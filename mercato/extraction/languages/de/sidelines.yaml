@@ -1,0 +1,36 @@
+# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+lists:
+  wird: ["wird", "will", "werde", "werden", "wollen"]
+  spiel: ["niederlage", "pleite", "heimpleite", "heimniederlage", "debakel", "blamage", "klatsche", "remis", "unentschieden", "sieg", "heimsieg",
+    "spiel", "heimspiel", "auswärtsspiel", "partie", "derby", "tor", "doppelpack", "dreierpack", "debüt"]
+  kassiert: ["kassiert", "erhält", "bekommt", "streicht", "verdient", "profitiert"]
+qualifiers:
+  abstains:
+    - "<club> [wird] kein angebot für .. <person> abgeben|machen|unterbreiten|vorlegen"
+    - "<club> plant|macht kein angebot für .. <person>"
+    - "<club> [wird] nicht für|um .. <person> bieten|werben"
+    - "<club> [wird] für|um|bei .. <person> nicht bieten|aktiv|einsteigen"
+    - "<club> [wird] .. <person> nicht verpflichten|holen"
+    - "weder <club> noch <club> [wird] .. <person> bieten|verpflichten|holen|abgeben"
+sidelines:
+  limits:
+    - "wenn|falls|sofern|solange|bevor|bis|vor_dem|noch_nicht|noch_kein|ohne|es_sei_denn|vorerst|zunächst|derzeit|aktuell|sofort|nur|erst"
+    - "<money>|preis|fest|leihe|ablösefrei|im_winter|im_<date>"
+  fixtures:
+    - "[spiel] gegen <club>"
+    - "niederlage|pleite|debakel|klatsche|remis|auswärtsspiel bei|beim <club>"
+    - "vor dem duell mit|gegen <club>"
+  ousted:
+    - "<person> nach .. niederlage|pleite|debakel|remis .. entlassen|beurlaubt|gefeuert"
+  paid:
+    - "<club> [kassiert] .. mit|<money>|<percent>"
+    - "[kassiert] auch? <club>"
+    - "geldregen|geldsegen|nachschlag für <club>"
+    - "<club> darf sich über .. <money>"
+  old_rights:
+    - "solidaritätsbeitrag|solidaritätszahlung"
+    - "dank|wegen|durch|aufgrund einer|eine|der|die alten? weiterverkaufsbeteiligung"
+  deductions:
+    - "abzüglich|abgeben|abtreten|weiterreichen|muss|plus|zudem"
+  buy_backs:
+    - "rückkauf|rückkaufoption|rückkaufklausel|zurückholen|rückholaktion|rückkehr"

@@ -1,0 +1,52 @@
+# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+lists:
+  wont: ["will not", "won't", "will not be", "won't be", "are not going to", "is not going to", "do not intend to", "does not intend to",
+    "don't intend to", "do not plan to", "does not plan to", "don't plan to", "are not planning to", "is not planning to", "are not planning",
+    "have no plans to", "has no plans to", "have no intention of", "has no intention of", "are not looking to"]
+  will: ["will", "will be", "intend to", "intends to", "plan to", "plans to", "are planning to", "is planning to", "are going to", "is going to"]
+  go_for: ["bid for", "bidding for", "move for", "moving for", "go for", "pursue", "pursuing", "try to sign", "trying to sign", "sign", "signing",
+    "enter the race for", "join the race for", "a bid for", "a move for", "an offer for"]
+  make: ["make", "making", "submit", "submitting", "table", "tabling", "lodge", "launch"]
+  match: ["game", "match", "fixture", "tie", "derby", "draw", "stalemate", "defeat", "loss", "win", "victory", "thrashing", "humiliation"]
+  goals: ["goal", "goals", "brace", "hat-trick", "winner", "scored", "scoring", "debut", "play", "played", "feature", "start", "started"]
+  due: ["will", "could", "would", "to", "also", "will also", "stand to", "set to", "are set to", "are to", "have", "should", "look set to"]
+  get: ["receive", "received", "pocket", "pocketed", "bank", "net", "earn", "land", "collect", "get"]
+  in_line: ["set for", "are set for", "in line for", "are in line for", "could be in line for", "due", "are due", "are owed", "are entitled to", "eye"]
+  cash: ["windfall", "payday", "cash boost", "financial boost", "a cut", "a slice", "a share", "<percent>", "training compensation", "solidarity"]
+qualifiers:
+  abstains:
+    - "<club> [wont] [go_for] .. <person>"
+    - "<club> [wont] [make] a|an|any bid|offer|move|approach for .. <person>"
+    - "neither <club> nor <club> [will] [go_for] .. <person>"
+    - "neither <club> nor <club> [will] [make] a|an bid|offer|move|approach for .. <person>"
+sidelines:
+  limits:
+    - "unless|until|till|before|if|yet|without|while|as_long_as|for_now|at_the_moment|at_this_stage|at_present|currently|just|only|immediately"
+    - "<money>|price|permanently|permanent|loan|free|this_month|this_week|this_window|in_<date>"
+  fixtures:
+    - "[match] against|v|vs <club>"
+    - "draw|stalemate with <club>"
+    - "defeat|thrashing|humiliation|cup_exit by|to|at_the_hands_of <club>"
+    - "win|victory over <club>"
+    - "[goals] against <club>"
+    - "if they|we|<club>|his_side|his_team lose to <club>"
+    - "at home to <club>"
+    - "knocked|dumped out .. by <club>"
+    - "the visit of <club>"
+  ousted:
+    - "<person> is|has_been? sacked|resigns after|following|despite .. [match]"
+  paid:
+    - "<club> [due]? [get] a|an? .. [cash]|<money>"
+    - "<club> [due] make <money> from"
+    - "<club> [in_line] .. [cash]|<money>"
+    - "<club> hold|have|own a? <percent>? sell-on"
+    - "windfall|payday for <club>"
+  old_rights:
+    - "thanks_to|because_of|due_to|from|through|courtesy_of|under a|an|the|their <percent>? sell-on"
+    - "hold|own a? <percent>? sell-on"
+    - "have a? <percent>? sell-on clause for|on"
+    - "solidarity payment|payments|mechanism|contribution"
+  deductions:
+    - "minus|less|must|owe|owes|owed_to|pass_on|hand_over|go_to|goes_to|plus|as_well_as|on_top|future"
+  buy_backs:
+    - "re-sign|re-signing|buy-back|buy_back|bring_him_back|bringing_him_back|bring_back|matching_rights"

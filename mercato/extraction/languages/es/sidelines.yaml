@@ -1,0 +1,35 @@
+# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+lists:
+  paso: ["pujará por", "ofertará por", "hará una oferta por", "hará ninguna oferta por", "hará oferta por", "presentará oferta por",
+    "presentará una oferta por", "presentará ninguna oferta por", "se moverá por", "irá a por", "irá por", "va a ir a por", "va a pujar por", "fichará a", "va a fichar a",
+    "intentará fichar a", "intentará el fichaje de", "entrará en la puja por", "tiene previsto pujar por", "tiene previsto fichar a", "tiene intención de fichar a"]
+  pasos: ["pujarán por", "harán una oferta por", "presentarán oferta por", "se moverán por", "irán a por", "ficharán a", "tienen previsto pujar por",
+    "tienen previsto fichar a", "tienen intención de fichar a"]
+  partido: ["derrota", "empate", "victoria", "triunfo", "goleada", "partido", "encuentro", "choque", "derbi", "eliminación", "tropiezo", "caída",
+    "gol", "doblete", "triplete", "debut", "jugará", "jugar", "jugó", "caer", "perder", "empatar"]
+  cobra: ["cobra", "cobrará", "cobraría", "percibirá", "percibiría", "ingresa", "ingresará", "ingresaría", "se embolsará", "recibirá"]
+qualifiers:
+  abstains:
+    - "<club> no [paso] .. <person>"
+    - "ni <club> ni <club> [pasos] .. <person>"
+sidelines:
+  limits:
+    - "si|hasta|antes|aún|todavía|sin|salvo|mientras|a_menos|de_momento|por_ahora|por_el_momento|ahora|solo|sólo|más_de"
+    - "<money>|precio|propiedad|cedido|cesión|gratis|libre|esta_semana|este_invierno|en_<date>"
+  fixtures:
+    - "[partido] en_casa|del_sábado|del_domingo? ante|contra|frente_al|frente_a <club>"
+    - "empate|empatar con <club>"
+  ousted:
+    - "<person> ,? destituido|cesado|dimite tras .. [partido]"
+    - "destituido|cesado <person> tras .. [partido]"
+  paid:
+    - "<club> también? [cobra] .. <money>|<percent>|pellizco|porcentaje"
+    - "pellizco para <club>"
+    - "al|a <club> le corresponde|corresponden|corresponderá|corresponderán"
+  old_rights:
+    - "mecanismo de solidaridad"
+    - "gracias al|a_un porcentaje"
+  deductions:
+    - "menos|descontar|descontado|deberá|tendrá_que|además|futura|futuro"
+  buy_backs:
+    - "recompra|recomprar|repesca|repescar|repescarlo|recuperar|recuperarlo|tanteo"

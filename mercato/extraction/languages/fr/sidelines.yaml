@@ -1,0 +1,38 @@
+# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+lists:
+  de: ["de", "d'", "du"]
+  geste: ["fera pas d' offre pour", "fera aucune offre pour", "formulera pas d' offre pour", "va pas faire d' offre pour", "bougera pas pour",
+    "se positionnera pas sur", "ira pas sur", "recrutera pas", "va pas recruter", "tentera pas sa chance pour", "fera finalement pas d' offre pour",
+    "tentera pas de recruter",
+    "compte pas recruter", "compte pas faire d' offre pour", "compte pas se positionner sur", "a pas l' intention de recruter",
+    "a aucune intention de recruter", "envisage pas de recruter", "cherche pas à recruter"]
+  gestes: ["feront d' offre pour", "bougeront pour", "se positionneront sur", "recruteront", "comptent recruter", "comptent se positionner sur",
+    "comptent faire d' offre pour", "envisagent de recruter"]
+  match: ["défaite", "revers", "nul", "victoire", "succès", "match", "rencontre", "derby", "élimination", "déroute", "claque", "but", "doublé",
+    "triplé", "jouera", "joué", "titulaire", "buteur"]
+  touche: ["touche", "touchera", "toucherait", "va toucher", "pourrait toucher", "percevra", "va percevoir", "empoche", "empochera", "va empocher"]
+qualifiers:
+  abstains:
+    - "<club> ne|n' [geste] .. <person>"
+    - "ni <club> ni <club> ne|n' [gestes] .. <person>"
+sidelines:
+  limits:
+    - "si|s'_il|tant_que|avant|encore|sans|sauf|à_moins|pour_l'_instant|pour_le_moment|pour_l'_heure|dans_l'_immédiat|seulement|au-delà|plus_de"
+    - "<money>|prix|définitivement|prêt|libre|gratuitement|cet_hiver|en_<date>"
+  fixtures:
+    - "[match] à_domicile|samedi|dimanche? contre|face_à|face_au <club>"
+    - "la réception [de] <club>"
+    - "sur la pelouse [de] <club>"
+    - "éliminé|éliminés|tenu_en_échec par <club>"
+  ousted:
+    - "<person> a_été? limogé|démissionne après .. [match]"
+  paid:
+    - "<club> [touche] .. <money>|<percent>|pourcentage|chèque|pactole|jackpot"
+    - "jackpot|pactole pour <club>"
+  old_rights:
+    - "mécanisme|contribution de solidarité"
+    - "grâce à|au un|son? pourcentage|intéressement"
+  deductions:
+    - "moins|reverser|reversé|reversés|devra|ainsi|en_plus|assorti|future"
+  buy_backs:
+    - "rachat|racheter|rapatrier|faire_revenir"

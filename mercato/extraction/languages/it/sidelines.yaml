@@ -1,0 +1,38 @@
+# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+lists:
+  a: ["a", "al", "alla", "all'", "allo"]
+  mossa: ["farà offerte per", "farà un' offerta per", "farà nessuna offerta per", "farà alcuna offerta per", "presenterà offerte per",
+    "presenterà un' offerta per", "si muoverà per", "farà un tentativo per", "proverà a prendere", "andrà su", "punterà su", "prenderà", "acquisterà",
+    "intende fare offerte per", "intende prendere", "intende acquistare", "ha intenzione di prendere", "ha intenzione di acquistare"]
+  mosse: ["faranno offerte per", "faranno un' offerta per", "presenteranno offerte per", "si muoveranno per", "andranno su", "prenderanno"]
+  gara: ["ko", "sconfitta", "pareggio", "pari", "vittoria", "successo", "gara", "partita", "match", "derby", "posticipo", "anticipo",
+    "trasferta", "tonfo", "disfatta"]
+  gol: ["gol", "doppietta", "tripletta", "esordio", "debutto", "giocherà", "giocato", "campo", "panchina", "tutto", "sfida", "perso"]
+  incassa: ["incassa", "incasserà", "incassano", "incasseranno", "guadagna", "guadagnerà", "riceverà"]
+qualifiers:
+  abstains:
+    - "<club> non [mossa] .. <person>"
+    - "né <club> né <club> [mosse] .. <person>"
+sidelines:
+  limits:
+    - "se|finché|fino|prima|ancora|senza|a_meno|per_ora|al_momento|adesso|ora|subito|solo|soltanto|oltre"
+    - "<money>|cifre|prezzo|definitivo|prestito|gratis|zero|svincolato|a_<date>"
+  fixtures:
+    - "[gara] casalinga|interna|interno|esterna? contro <club>"
+    - "ko|sconfitta|pareggio|pari|tonfo|disfatta casalinga|interna|interno|esterna? con|col <club>"
+    - "[gol] contro <club>"
+  ousted:
+    - "<person> è_stato? esonerato dopo .. [gara]"
+    - "esonerato <person> dopo .. [gara]"
+    - "<person> si dimette dopo .. [gara]"
+  paid:
+    - "<club> ,_che? [incassa] .. <money>|<percent>|contributo|percentuale"
+    - "sorride|esulta|gode|incassa anche <club>"
+    - "[a] <club> va|andrà|spetta|spetterà il <percent>|contributo"
+  old_rights:
+    - "contributo|meccanismo di solidarietà"
+    - "grazie alla percentuale|clausola sulla|di futura? rivendita"
+  deductions:
+    - "meno|netto|girare|girato|girata|girarne|dovrà|più"
+  buy_backs:
+    - "recompra|riacquisto|ricomprare|ricomprarlo|riprendere|riprenderlo|riportare|riportarlo|controriscatto"

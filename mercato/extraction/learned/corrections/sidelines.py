@@ -1,0 +1,91 @@
+"""Clubs that look on: the opponent of a match, and a former club that has a share in the fee.
+
+The networks give a part in the deal to nearly every club of a short text. The words are in `sidelines.yaml`.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import takewhile
+
+from mercato.extraction.learned.corrections.odds import LIKELY, TOLD, Odds
+from mercato.extraction.learned.inputs.wordings import Wording
+from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.names import ClubName
+from mercato.model import ClaimKind, Stage
+
+
+def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
+    """Takes their parts from the clubs that are named for nothing else. In place."""
+    said: dict[str, list[Wording]] = defaultdict(list)
+    for wording in wordings:
+        said[wording.name].append(wording)
+    races = {wording.sentence for wording in said["contests"]}
+    for fixture in said["fixtures"]:
+        club = fixture.last(ClubName)
+        if club and fixture.sentence not in races and odds.is_only_in(club, said["fixtures"]):
+            _opponent(odds, fixture, club)
+    for ousted in said["ousted"]:
+        _ousted(odds, ousted)
+    passed_on = {wording.sentence for wording in said["deductions"]}
+    for paid in () if said["buy_backs"] else said["paid"]:
+        club = paid.first(ClubName)
+        if club and paid.sentence not in passed_on and odds.is_only_in(club, said["paid"]):
+            _shareholder(odds, paid, club, [one for one in said["old_rights"] if one.sentence == paid.sentence])
+
+
+def _opponent(odds: Odds, fixture: Wording, club: ClubName) -> None:
+    """Beside another club he may well be the opponent's player: "after a defeat by Hull, Leeds bid for the scorer"."""
+    # The register's clubs have mentions too, which stand for no words.
+    named = {m.value.key for m in odds.trace.mentions if isinstance(m.value, ClubName) and m.hides > m.start}
+    for being in () if _is_described(odds, fixture) else odds.candidates.people:
+        if (at := odds.find(being, ClaimKind.MOVE, club)) is None:
+            continue
+        if named == {club.key} or odds.claimed[at] > odds.home[at]:
+            _disown(odds, at, being, club)
+        odds.claimed[at] = -math.inf
+
+
+def _is_described(odds: Odds, fixture: Wording) -> bool:
+    """Whether the sentence goes on about the opponent: "against Leeds, who want him", "his next club"."""
+    behind = [node for node in odds.trace.sentences[fixture.sentence].nodes if node.start >= fixture.end]
+    if any(node.has("relatives") for node in takewhile(lambda node: not node.people, behind)):
+        return True
+    return odds.trace.text.startswith(",", fixture.end) and not any(node.clubs or node.people for node in behind)
+
+
+def _ousted(odds: Odds, ousted: Wording) -> None:
+    """ "X sacked after a draw with Leeds" is an exit; by its second half the networks take it for a match report."""
+    being = ousted.first(Being)
+    leaving = odds.find(being, ClaimKind.EXIT)
+    if being is None or leaving is None or odds.has_step(being) or odds.trace.sentences[0].row.is_question:
+        return
+    if odds.is_brief and not odds.trace.among(0, ousted.start):
+        odds.claimed[leaving], odds.ruled_out[leaving] = TOLD, set(Stage) - {Stage.DONE}
+
+
+def _shareholder(odds: Odds, paid: Wording, club: ClubName, rights: Sequence[Wording]) -> None:
+    """Who is paid by an old right neither buys nor sells. Money alone tells nothing: it is had for sales and spent."""
+    moving = [being for being in odds.candidates.people if odds.has_step(being)]
+    if len(moving) != 1 or (at := odds.find(being := moving[0], ClaimKind.MOVE, club)) is None:
+        return
+    has_buyer = any(move != at for move in odds.likely(being, ClaimKind.MOVE))
+    if has_buyer and any(_is_its_right(odds, paid, right, being) for right in rights):
+        odds.claimed[at] = -math.inf
+        _disown(odds, at, being, club)
+
+
+def _is_its_right(odds: Odds, paid: Wording, right: Wording, being: Being) -> bool:
+    """Whether no club but a buyer stands between the two wordings."""
+    between = odds.trace.among(min(paid.end, right.end), max(paid.start, right.start))
+    moves = (odds.find(being, ClaimKind.MOVE, one.value) for one in between if isinstance(one.value, ClubName))
+    return all(at is not None and odds.claimed[at] >= LIKELY for at in moves)
+
+
+def _disown(odds: Odds, at: int, being: Being, club: ClubName) -> None:
+    """It is not his club, whatever the rules have guessed; but the register knows better."""
+    if not odds.trace.resolver.was_at(being, club):
+        odds.home[at] = -math.inf
+        odds.disowned.add((being, club.key))
