@@ -256,7 +256,7 @@ class NameShapes:
         if before is not None and before.key in self.titles and items[at].start - before.end <= 1:
             return True
         first, last = (text[i.start : i.end] for i in (items[at], items[end - 1]))
-        if self.parts.is_surname(last) or (end - at > 1 and not opens(items, at)):
+        if self.parts.is_surname(last) or self.parts.is_double(last) or (end - at > 1 and not opens(items, at)):
             return True
         if end - at > 1:
             follow = items[end].key if end < len(items) else ""
@@ -367,7 +367,7 @@ class NameShapes:
         first = items[at - 1]
         word = text[first.start : first.end]
         known = self.parts.is_well_known(word) or self.parts.is_given_name(word) or self.parts.is_surname(word)
-        if known and first.key not in self.vocabulary:
+        if (known or (self.parts.applies and self.parts.is_double(word))) and first.key not in self.vocabulary:
             return True
         if not self.parts.is_borne(word):
             return follow == "'s" or follow in self.language.words["name_followers"]

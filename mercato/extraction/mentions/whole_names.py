@@ -30,7 +30,8 @@ _BEHIND_GIVEN: dict[type, tuple[str, ...]] = {Journalist: (" ",), PersonName: ("
 def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Item]:
     """The items of a sentence with the pieces of each name as one."""
     out: list[Item] = []
-    for item in with_prefixes(text, _around_nicknames(text, items, parts), parts):
+    items = with_prefixes(text, _around_nicknames(text, items, parts), parts)
+    for at, item in enumerate(items):
         pieces = 2 if len(out) > 1 and out[-1].key in ("-", "'", "’") else 1
         ends_in_place = out and (_is_opening_name(text, out, item, parts) or _is_toponym(text, out, item, parts))
         if ends_in_place or (out and _goes_on(text, out[-pieces], item, parts)):
@@ -38,7 +39,8 @@ def with_whole_names(text: str, items: list[Item], parts: WordParts) -> list[Ite
             people = name.people if isinstance(name, PersonName) and " " in name.name else ()
             item.become(ItemKind.PERSON, PersonName(" ".join(text[item.start : item.end].split()), people))
             del out[-pieces:]
-        out += _as_pair(text, item, parts) or [item]
+        pair = _as_pair(text, item, parts)
+        out += pair if pair and not _stands_as_one(text, items, at, parts) else [item]
     complete_names(text, out, parts)
     return out
 
@@ -86,6 +88,16 @@ def _as_pair(text: str, item: Item, parts: WordParts) -> list[Item]:
         Item(ItemKind.MARK, dash, dash + 1, "-"),
         Item(ItemKind.PERSON, dash + 1, item.end, key, value=PersonName(second, parts.by_surname(second))),
     ]
+
+
+def _stands_as_one(text: str, items: list[Item], at: int, parts: WordParts) -> bool:
+    """ "Palmer-Brown firma", "offerta per Palmer-Brown": an affair takes no step, and is the object of none."""
+    if at == 0:
+        is_beside = len(items) > 1 and text[items[0].end : items[1].start] == " "
+        return is_beside and parts.opens_step([item.key for item in items], 1)
+    before = items[at - 1]
+    is_beside = text[before.end : items[at].start] == " "
+    return is_beside and parts.language.preposition_roles.get(before.key) in ("for", "goal", "agent")
 
 
 def _goes_on(text: str, first: Item, second: Item, parts: WordParts) -> bool:

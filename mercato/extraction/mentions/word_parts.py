@@ -74,7 +74,10 @@ class WordParts:
                     out.append(Item(ItemKind.MARK, item.end, item.end + 1, "'s"))
                 continue
             first, _, tail = item.key.rpartition("-")
-            if first and self._is_double_name(first, tail, out[-2].key if len(out) > 1 else ""):
+            before = out[-2].key if len(out) > 1 else ""
+            if first and self._is_double_name(first, tail, before):
+                continue
+            if self.is_double(text[item.start : item.end]) and not self.is_surname_in(text, item.start, len(first)):
                 continue
             # "der Hollbeck-Wechsel"
             if first and (self._is_whose(first, tail) or self.is_surname_in(text, item.start, len(first))):
@@ -114,7 +117,7 @@ class WordParts:
 
         Before a step that may be a plain word too ("Stiller-Transfer"), or one that only looks like a name.
         """
-        if self.is_surname(first):
+        if self.is_surname(first) or self.is_double(first.title()):
             return True
         if not self.opens_step([tail], 0) or first in self.vocabulary:
             return False
@@ -128,6 +131,17 @@ class WordParts:
         if self.is_given_name(first) and self.is_given_name(tail):
             return tail not in self.vocabulary
         return self.is_given_name(before) and not self.is_common_noun(tail)
+
+    def is_double(self, written: str) -> bool:
+        """ "Lewis-Potter": two surnames. Where nouns have no capital, that of the second part tells as much.
+
+        Its looks tell nothing: "Domino" and "Countdown" have those of a name.
+        """
+        first, _, tail = written.partition("-")
+        if not (tail.isalpha() and tail[0].isupper() and tail[-1].islower() and self.is_surname(first)):
+            return False
+        is_listed = self.is_surname(tail) or self.is_borne(tail) or self.is_borne(written)
+        return (is_listed or not self.nouns) and not self.is_common_noun(tail)
 
     def _is_foreign_plural(self, item: Item, text: str) -> bool:
         """ "Marseilles", "Atléticos": names in other languages only, and in this one the genitive of a club's."""
