@@ -26,9 +26,11 @@ particles: [van, der, den, de, del, della, di, da, dos, das, do, du, le, la, lo,
 prefixes: ["al-", "el-", "St. ", "van 't ", "van ’t ", "van ", "in 't ", "in ’t ", "op de ", "op den ", "op 't ", "op ’t ", "'t ", "’t ",
   "de los ", "De los ", "De Los ", "Dalle ", "Degli ", "Delle ", "Delli "]
 # what opens one that stands alone, where it can be no preposition;
-lone_prefixes: [Da, De, Di, Del, Della, Degli, De la, De las, De los]
+lone_prefixes: [Da, De, Di, Del, Della, Degli, De la, De las, De los, De La, De Las, De Los, Ten, Ter, Van, Van de, Van den, Van der, Van De, Van Den, Van Der]
 # and what an apostrophe joins to one.
-elided_prefixes: [D, Dell]
+elided_prefixes: [D, Dell, M, N]
+# Countries whose towns are surnames behind a language's `before_town_surnames`.
+surname_countries: [ned, bel, ger]
 # A Korean name is a family name and a first name of two syllables; both in their usual Latin spellings.
 korean_families: [ahn, an, bae, baek, byun, cha, cho, choe, choi, chun, chung, eom, gang, go, goh, gwon, ha, han, heo, hong, hwang, im, jang, jeon, jeong, ji, jin, jo, joo, ju, jung,
   kang, ki, kim, ko, koo, kwak, kwon, lee, lim, moon, na, nam, noh, oh, paik, pak, park, ri, ryu, seo, seol, shim, shin, sim, son, song, suk, um, won, yang, yoo, yoon, yu, yun]

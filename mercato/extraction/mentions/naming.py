@@ -22,6 +22,7 @@ from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.no_names import mark_no_names
 from mercato.extraction.mentions.passing import Passing
+from mercato.extraction.mentions.prefixes import with_surnames_again
 from mercato.extraction.mentions.senses import mark_plain_words, name_plain_people
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.towns import Towns, as_people
@@ -90,6 +91,7 @@ class Namer(BorrowedNames):
         for row in rows:
             row.items = self.clubs.both(text, with_whole_names(text, self._join_unknown(text, row), self.parts))
             row.items = with_initials(text, row.items, self.parts)
+        with_surnames_again(text, rows, self.parts)
         self._given_names(text, rows, named)
         for row in rows:
             name_by_company(text, row.items, self.parts)

@@ -99,5 +99,7 @@ bare_clubs: true
 agency_words: ["vertegenwoordigd door"]
 # An article or a preposition that opens a surname behind a first name: "Jan de Wit", "Mike te Wierik".
 surname_openers: ["de", "te"]
+# Behind a first name this and a town nearby are a surname, and not his club: "Rik van Essen".
+before_town_surnames: ["van"]
 # Clubs that are called like a paper abroad, and are never taken for it.
 only_clubs: ["az", "standard"]
