@@ -24,6 +24,7 @@ def career(language: str, text: str) -> str:
         ("it", "Nato a Como nel 2001, Luca Ferri è arrivato al Torino.", ""),
         ("pt", "Nascido em 2001, Rui Teles chegou ao Braga.", ""),
         ("de", "Der 2001 geborene Lars Brenner wechselte zum VfL Wolfsburg.", ""),
+        ("nl", "De in 2001 geboren Daan Verhulst vertrok naar Vitesse.", ""),
         ("en", "Born in 2001, Tom Harkin joined Fulham in 2022.", "Fulham 2022-"),
         ("en", "Born in Perth, in 2022 Tom Harkin joined Fulham.", "Fulham 2022-"),
     ],
@@ -60,6 +61,8 @@ def test_a_move_that_was_nearly_made_is_no_spell(language: str, text: str, told:
         ("fr", "Le frère de Paul Morel a signé à Lens en 2015.", ""),
         ("pt", "O pai de Rui Teles chegou ao Braga em 1998.", ""),
         ("de", "Der Bruder von Lars Brenner wechselte 2015 zum VfL Wolfsburg.", ""),
+        ("nl", "De broer van Daan Verhulst vertrok in 2015 naar Vitesse.", ""),
+        ("nl", "Daan Verhulst vertrok in 2015 naar Vitesse.", "Vitesse 2015-"),
         ("en", "Tom Harkin, whose father was a goalkeeper, joined Fulham in 2022.", "Fulham 2022-"),
         ("en", "The son of a teacher, Tom Harkin joined Fulham in 2022.", "Fulham 2022-"),
         ("en", "Son Heung-min joined Fulham in 2022.", "Fulham 2022-"),
@@ -94,6 +97,21 @@ def test_what_came_after_has_a_date_of_its_own(language: str, text: str, told: s
 )
 def test_the_end_of_a_spell_is_not_its_start(language: str, text: str, told: str) -> None:
     assert career(language, text) == told
+
+
+@pytest.mark.parametrize(
+    ("text", "told"),
+    [
+        ("Daan Verhulst werd opgeleid bij Vitesse.", "Vitesse -"),
+        ("Daan Verhulst doorliep de jeugdopleiding van Vitesse.", "Vitesse -"),
+        ("Daan Verhulst begon zijn loopbaan bij Vitesse.", "Vitesse -"),
+        ("Daan Verhulst speelde 84 wedstrijden voor Vitesse.", "Vitesse -"),
+        ("Daan Verhulst speelde vorig seizoen op huurbasis bij Vitesse.", "Vitesse 2024-summer-2025"),
+        ("Daan Verhulst wordt verhuurd aan Vitesse.", ""),
+    ],
+)
+def test_a_dutch_career_is_what_lies_behind(text: str, told: str) -> None:
+    assert career("nl", text) == told
 
 
 @pytest.mark.parametrize(
