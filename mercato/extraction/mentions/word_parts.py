@@ -48,6 +48,8 @@ class WordParts:
         self.genitive = tuple(words.get("joined_genitive", ())) or ("\0",)
         self.dative = tuple(words.get("joined_dative", ())) or ("\0",)
         self._known: dict[str, str] = {}
+        # Entries are remembered by their identity, so each choice of them must live as long as the index.
+        self._owners: dict[tuple[NameEntry, ...], tuple[NameEntry, ...]] = {}
         # What many a team is called, and no person.
         teams = name_words()["commonplace"] - name_words()["club"]
         self.nicknames = frozenset(word for word in teams if not (self.is_surname(word) or self.is_well_known(word)))
@@ -201,6 +203,7 @@ class WordParts:
         called = called or any(e.kind is NameKind.COUNTRY for e in names)
         if not names or (common and not called and not self.register.is_club(stem)):  # Sunderland is no "-land"
             return False
+        names = self._owners.setdefault(names, names)
         item.kind, item.key, item.names, item.end = ItemKind.NAME, "<name>", names, item.end - len(end)
         return True
 
