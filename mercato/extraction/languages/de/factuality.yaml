@@ -13,3 +13,8 @@ unreal: ["hofft", "hoffte", "hoffen", "weigert sich", "statt", "anstatt", "anste
 third_parties: ["ein klub", "ein verein", "ein club", "einem klub", "einem verein", "eines klubs", "andere klubs", "ausland"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["rückennummer", "laufzeit", "vertragslaufzeit", "details", "trainerteam", "karriere", "verletzung"]
+# What makes a "no" one for now, or for a price.
+limits: ["wenn", "falls", "sofern", "solange", "bevor", "bis", "vor dem", "noch nicht", "noch kein", "ohne", "es sei denn",
+  "vorerst", "zunächst", "derzeit", "aktuell", "sofort", "nur", "erst", "preis", "fest", "leihe", "ablösefrei", "im winter"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["abzüglich", "abgeben", "abtreten", "weiterreichen", "muss", "plus", "zudem"]

@@ -13,9 +13,6 @@ qualifiers:
     - "<club> [wird] .. <person> nicht verpflichten|holen"
     - "weder <club> noch <club> [wird] .. <person> bieten|verpflichten|holen|abgeben"
 sidelines:
-  limits:
-    - "wenn|falls|sofern|solange|bevor|bis|vor_dem|noch_nicht|noch_kein|ohne|es_sei_denn|vorerst|zunächst|derzeit|aktuell|sofort|nur|erst"
-    - "<money>|preis|fest|leihe|ablösefrei|im_winter|im_<date>"
   fixtures:
     - "[spiel] gegen <club>"
     - "niederlage|pleite|debakel|klatsche|remis|auswärtsspiel bei|beim <club>"
@@ -30,7 +27,5 @@ sidelines:
   old_rights:
     - "solidaritätsbeitrag|solidaritätszahlung"
     - "dank|wegen|durch|aufgrund einer|eine|der|die alten? weiterverkaufsbeteiligung"
-  deductions:
-    - "abzüglich|abgeben|abtreten|weiterreichen|muss|plus|zudem"
   buy_backs:
     - "rückkauf|rückkaufoption|rückkaufklausel|zurückholen|rückholaktion|rückkehr"

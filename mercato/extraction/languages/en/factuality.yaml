@@ -12,3 +12,10 @@ unreal: ["hope", "hopes", "hoped", "hoping", "refuse to", "refuses to", "refused
 third_parties: ["a club from", "a club in", "another club", "other clubs", "clubs in", "clubs from", "unnamed", "abroad", "elsewhere"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["number", "length", "details", "staff", "assistant", "career", "window", "business", "takeover", "injury", "date"]
+# What makes a "no" one for now, or for a price.
+limits: ["unless", "until", "till", "before", "if", "yet", "without", "while", "as long as", "for now", "at the moment",
+  "at this stage", "at present", "currently", "just", "only", "immediately", "price", "permanently", "permanent", "loan", "free",
+  "this month", "this week", "this window"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["minus", "less", "must", "owe", "owes", "owed to", "pass on", "hand over", "go to", "goes to", "plus", "as well as",
+  "on top", "future"]

@@ -20,9 +20,6 @@ qualifiers:
     - "neither <club> nor <club> [will] [go_for] .. <person>"
     - "neither <club> nor <club> [will] [make] a|an bid|offer|move|approach for .. <person>"
 sidelines:
-  limits:
-    - "unless|until|till|before|if|yet|without|while|as_long_as|for_now|at_the_moment|at_this_stage|at_present|currently|just|only|immediately"
-    - "<money>|price|permanently|permanent|loan|free|this_month|this_week|this_window|in_<date>"
   fixtures:
     - "[match] against|v|vs <club>"
     - "draw|stalemate with <club>"
@@ -46,7 +43,5 @@ sidelines:
     - "hold|own a? <percent>? sell-on"
     - "have a? <percent>? sell-on clause for|on"
     - "solidarity payment|payments|mechanism|contribution"
-  deductions:
-    - "minus|less|must|owe|owes|owed_to|pass_on|hand_over|go_to|goes_to|plus|as_well_as|on_top|future"
   buy_backs:
     - "re-sign|re-signing|buy-back|buy_back|bring_him_back|bringing_him_back|bring_back|matching_rights"

@@ -13,3 +13,9 @@ unreal: ["esperaba", "confía en", "descarta", "descartó", "descartado", "se ni
 third_parties: ["un club", "otro club", "otros clubes", "un equipo", "otro equipo", "extranjero", "árabes"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["dorsal", "cifra", "cifras", "monto", "duración", "detalles", "cuerpo técnico", "lesión", "fecha"]
+# What makes a "no" one for now, or for a price.
+limits: ["si", "hasta", "antes", "aún", "todavía", "sin", "salvo", "mientras", "a menos", "de momento", "por ahora",
+  "por el momento", "ahora", "solo", "sólo", "más de", "precio", "propiedad", "cedido", "cesión", "gratis", "libre",
+  "esta semana", "este invierno"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["menos", "descontar", "descontado", "deberá", "tendrá que", "además", "futura", "futuro"]

@@ -13,9 +13,6 @@ qualifiers:
     - "<club> no [paso] .. <person>"
     - "ni <club> ni <club> [pasos] .. <person>"
 sidelines:
-  limits:
-    - "si|hasta|antes|aún|todavía|sin|salvo|mientras|a_menos|de_momento|por_ahora|por_el_momento|ahora|solo|sólo|más_de"
-    - "<money>|precio|propiedad|cedido|cesión|gratis|libre|esta_semana|este_invierno|en_<date>"
   fixtures:
     - "[partido] en_casa|del_sábado|del_domingo? ante|contra|frente_al|frente_a <club>"
     - "empate|empatar con <club>"
@@ -29,7 +26,5 @@ sidelines:
   old_rights:
     - "mecanismo de solidaridad"
     - "gracias al|a_un porcentaje"
-  deductions:
-    - "menos|descontar|descontado|deberá|tendrá_que|además|futura|futuro"
   buy_backs:
     - "recompra|recomprar|repesca|repescar|repescarlo|recuperar|recuperarlo|tanteo"

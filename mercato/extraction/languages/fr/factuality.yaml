@@ -12,3 +12,9 @@ unreal: ["espère", "espérait", "espèrent", "refuse de", "refusé de", "exclut
 third_parties: ["un club", "un autre club", "autres clubs", "une formation", "étranger"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["numéro", "montant", "durée", "détails", "staff", "carrière", "blessure", "date"]
+# What makes a "no" one for now, or for a price.
+limits: ["si", "s'il", "tant que", "avant", "encore", "sans", "sauf", "à moins", "pour l'instant", "pour le moment",
+  "pour l'heure", "dans l'immédiat", "seulement", "au-delà", "plus de", "prix", "définitivement", "prêt", "libre", "gratuitement",
+  "cet hiver"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["moins", "reverser", "reversé", "reversés", "devra", "ainsi", "en plus", "assorti", "future"]

@@ -16,9 +16,6 @@ qualifiers:
     - "<club> ne|n' [geste] .. <person>"
     - "ni <club> ni <club> ne|n' [gestes] .. <person>"
 sidelines:
-  limits:
-    - "si|s'_il|tant_que|avant|encore|sans|sauf|à_moins|pour_l'_instant|pour_le_moment|pour_l'_heure|dans_l'_immédiat|seulement|au-delà|plus_de"
-    - "<money>|prix|définitivement|prêt|libre|gratuitement|cet_hiver|en_<date>"
   fixtures:
     - "[match] à_domicile|samedi|dimanche? contre|face_à|face_au <club>"
     - "la réception [de] <club>"
@@ -32,7 +29,5 @@ sidelines:
   old_rights:
     - "mécanisme|contribution de solidarité"
     - "grâce à|au un|son? pourcentage|intéressement"
-  deductions:
-    - "moins|reverser|reversé|reversés|devra|ainsi|en_plus|assorti|future"
   buy_backs:
     - "rachat|racheter|rapatrier|faire_revenir"

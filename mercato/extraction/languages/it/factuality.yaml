@@ -12,3 +12,8 @@ unreal: ["spera", "sperava", "sperano", "esclude", "escluso", "scartat*", "rifiu
 third_parties: ["un club", "un altro club", "altri club", "una società", "una squadra", "estero", "arabi"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["numero di maglia", "cifra", "cifre", "durata", "dettagli", "staff", "carriera", "infortunio", "data"]
+# What makes a "no" one for now, or for a price.
+limits: ["se", "finché", "fino", "prima", "ancora", "senza", "a meno", "per ora", "al momento", "adesso", "ora", "subito", "solo",
+  "soltanto", "oltre", "cifre", "prezzo", "definitivo", "prestito", "gratis", "zero", "svincolato"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["meno", "netto", "girare", "girato", "girata", "girarne", "dovrà", "più"]

@@ -14,9 +14,6 @@ qualifiers:
     - "<club> non [mossa] .. <person>"
     - "né <club> né <club> [mosse] .. <person>"
 sidelines:
-  limits:
-    - "se|finché|fino|prima|ancora|senza|a_meno|per_ora|al_momento|adesso|ora|subito|solo|soltanto|oltre"
-    - "<money>|cifre|prezzo|definitivo|prestito|gratis|zero|svincolato|a_<date>"
   fixtures:
     - "[gara] casalinga|interna|interno|esterna? contro <club>"
     - "ko|sconfitta|pareggio|pari|tonfo|disfatta casalinga|interna|interno|esterna? con|col <club>"
@@ -32,7 +29,5 @@ sidelines:
   old_rights:
     - "contributo|meccanismo di solidarietà"
     - "grazie alla percentuale|clausola sulla|di futura? rivendita"
-  deductions:
-    - "meno|netto|girare|girato|girata|girarne|dovrà|più"
   buy_backs:
     - "recompra|riacquisto|ricomprare|ricomprarlo|riprendere|riprenderlo|riportare|riportarlo|controriscatto"

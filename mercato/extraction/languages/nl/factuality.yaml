@@ -10,3 +10,8 @@ unreal: ["hoopt", "hoopte", "hopen", "weigert", "weigerde", "in plaats van"]
 third_parties: ["een club", "een andere club", "andere clubs", "een ploeg", "buitenland*"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["rugnummer", "looptijd", "contractduur", "details", "technische staf", "carrière", "loopbaan", "blessure"]
+# What makes a "no" one for now, or for a price.
+limits: ["als", "tenzij", "zolang", "voordat", "tot", "nog", "zonder", "voorlopig", "vooralsnog", "momenteel", "nu", "pas",
+  "alleen", "meer dan", "prijs", "definitief", "huur", "deze winter"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["min", "minus", "afstaan", "afdragen", "moet", "plus"]

@@ -9,9 +9,6 @@ qualifiers:
     - "<club> [gaat] niet bieden op .. <person>"
     - "<club> [gaat] .. <person> niet halen|kopen|aantrekken"
 sidelines:
-  limits:
-    - "als|tenzij|zolang|voordat|tot|nog|zonder|voorlopig|vooralsnog|momenteel|nu|pas|alleen|meer_dan"
-    - "<money>|prijs|definitief|huur|deze_winter|in_<date>"
   fixtures:
     - "[duel] tegen <club>"
     - "nederlaag|afgang|gelijkspel bij <club>"
@@ -23,7 +20,5 @@ sidelines:
   old_rights:
     - "solidariteitsbijdrage"
     - "dankzij|door een|het doorverkooppercentage|doorverkoopclausule"
-  deductions:
-    - "min|minus|afstaan|afdragen|moet|plus"
   buy_backs:
     - "terugkoopoptie|terugkopen|terughalen|terugkeer"

@@ -13,3 +13,9 @@ unreal: ["espera", "esperava", "descarta", "descartou", "desiste de", "desistiu 
 third_parties: ["um clube", "outro clube", "outros clubes", "um time", "uma equipa", "exterior", "estrangeiro", "árabes"]
 # What may be open, over or untrue while the deal is not.
 side_matters: ["número", "duração", "detalhes", "comissão técnica", "carreira", "lesão", "data"]
+# What makes a "no" one for now, or for a price.
+limits: ["se", "caso", "até", "antes", "ainda", "sem", "enquanto", "a menos", "para já", "por agora", "por ora", "no momento",
+  "neste momento", "agora", "só", "apenas", "mais de", "acima", "preço", "valores", "definitivo", "empréstimo", "custo zero",
+  "de graça", "nesta janela"]
+# Money that a seller passes on, or will get besides the fee.
+deductions: ["menos", "repassar", "entregar", "descontado", "descontados", "terá de", "além", "futura", "mantém", "conservar"]

@@ -13,9 +13,6 @@ qualifiers:
     - "<club> já? não [passo] .. <person>"
     - "nem <club> nem <club> [passos] .. <person>"
 sidelines:
-  limits:
-    - "se|caso|até|antes|ainda|sem|enquanto|a_menos|para_já|por_agora|por_ora|no_momento|neste_momento|agora|só|apenas|mais_de|acima"
-    - "<money>|preço|valores|definitivo|empréstimo|custo_zero|de_graça|nesta_janela|em_<date>"
   fixtures:
     - "[jogo] em_casa|sofrida|caseira? [contra] <club>"
     - "derrota|empate|desaire|tropeço em_casa|caseira? com <club>"
@@ -31,7 +28,5 @@ sidelines:
     - "<club> vai|pode? lucra|lucrar|lucrará"
   old_rights:
     - "mecanismo de solidariedade"
-  deductions:
-    - "menos|repassar|entregar|descontado|descontados|terá_de|além|futura|mantém|conservar"
   buy_backs:
     - "recompra|recomprar|repatriar|resgatar|regresso|retorno"

@@ -29,10 +29,9 @@ def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
             _opponent(odds, fixture, club)
     for ousted in said["ousted"]:
         _ousted(odds, ousted)
-    passed_on = {wording.sentence for wording in said["deductions"]}
     for paid in () if said["buy_backs"] else said["paid"]:
         club = paid.first(ClubName)
-        if club and paid.sentence not in passed_on and odds.is_only_in(club, said["paid"]):
+        if club and odds.is_only_in(club, said["paid"]) and not paid.factuality(odds.trace).has_deduction():
             _shareholder(odds, paid, club, [one for one in said["old_rights"] if one.sentence == paid.sentence])
 
 

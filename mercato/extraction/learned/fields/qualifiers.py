@@ -34,7 +34,6 @@ class Qualifiers:
         self._steps = [candidate for candidate in likely if candidate.kind in STEP_KINDS]
         self._said: dict[Candidate, tuple[Wording, Qualifier]] = {}
         self._raises: dict[Candidate, list[Mention]] = {}
-        self._limited = {wording.sentence for wording in wordings if wording.name == "limits"}
         for wording in sorted(wordings, key=lambda w: (w.end, -w.start)):
             qualifier = MEANINGS[wording.name].qualifier
             is_asked = candidates.trace.sentences[wording.sentence].row.is_question
@@ -68,10 +67,10 @@ class Qualifiers:
         return right if _holds(wording, sentences[number], candidate, stage) else (stage,)
 
     def _deals_of(self, wording: Wording) -> list[Candidate]:
-        """Those that a qualifier is of. A "no" with a limit is none: "not above 20m", "not before the summer"."""
+        """Those that a qualifier is of. A "no" with a limit is none."""
         if not wording.has(Trait.EACH_CLUB):
             return [deal] if (deal := self._deal_of(wording)) is not None else []
-        if wording.sentence in self._limited:
+        if wording.factuality(self._candidates.trace).is_limited():
             return []
         being, clubs = wording.last(Being), {club.key for club in wording.every(ClubName)}
         return [one for one in self._steps if one.being is being and one.club and one.club.key in clubs]

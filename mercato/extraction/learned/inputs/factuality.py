@@ -33,6 +33,8 @@ class Cues(NamedTuple):
     unreal: re.Pattern[str]
     third_parties: re.Pattern[str]
     side_matters: re.Pattern[str]
+    limits: re.Pattern[str]
+    deductions: re.Pattern[str]
 
 
 @lru_cache(maxsize=16)
@@ -91,6 +93,15 @@ class Factuality:
         people = self._sentence.nodes.people  # "the England winger"
         abroad = (country for country in countries if not any(one.start <= country < one.end for one in people))
         return any(map(self._is_beside, (*abroad, *(cue.start() for cue in self._found(self._cues.third_parties)))))
+
+    def is_limited(self) -> bool:
+        """Whether their sentence sets a sum, a month or a proviso: "not above 20m", "not unless he asks"."""
+        has_figure = any(item.kind in (ItemKind.MONEY, ItemKind.DATE) for item in self._row.items)
+        return has_figure or any(self._found(self._cues.limits))
+
+    def has_deduction(self) -> bool:
+        """Whether their sentence tells a fee from a share of it: "20m, of which they must pass on a tenth"."""
+        return any(self._found(self._cues.deductions))
 
     def _found(self, cues: re.Pattern[str]) -> Iterator[re.Match[str]]:
         return cues.finditer(self._text, self._row.start, self._row.end)
