@@ -103,3 +103,8 @@ def test_a_sacking_after_a_match_is_no_match_report(language: str, text: str, to
 
 def test_the_club_that_the_register_knows_is_no_second_club_of_the_text() -> None:
     assert ("Barcelona", None) not in routes("es", "Xabi Alonso, destituido tras perder ante el Barça")
+
+
+def test_the_no_is_not_that_of_a_rival_among_the_words() -> None:
+    claims = steps("Neither Arsenal nor Fulham will bid for Chelsea target Tom Harkin.", DAY)
+    assert [claim.to.name for claim in claims if claim.to and claim.stage not in ENDS] == ["Chelsea"]

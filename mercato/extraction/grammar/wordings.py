@@ -35,7 +35,7 @@ class Trait(Flag):
     ANY_SUITOR = auto()
     """They may be said of a suitor without a name: "a bid from Turkey was turned down"."""
     EACH_CLUB = auto()
-    """They hold for every suitor that they name: "neither A nor B"."""
+    """They hold for the club that opens them, or for the first two: "neither A nor B"."""
 
 
 class Qualifier(NamedTuple):

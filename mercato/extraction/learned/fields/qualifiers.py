@@ -72,7 +72,9 @@ class Qualifiers:
             return [deal] if (deal := self._deal_of(wording)) is not None else []
         if wording.factuality(self._candidates.trace).is_limited():
             return []
-        being, clubs = wording.last(Being), {club.key for club in wording.every(ClubName)}
+        # Further names lie in a gap: "will not bid for Leeds target X and want Y".
+        subjects = 1 if wording.named and wording.named[0].start <= wording.start else 2
+        being, clubs = wording.first(Being), {club.key for club in wording.every(ClubName)[:subjects]}
         return [one for one in self._steps if one.being is being and one.club and one.club.key in clubs]
 
     def _deal_of(self, wording: Wording) -> Candidate | None:
