@@ -179,7 +179,7 @@ class Questions:
 
     def changes(self, since: str, limit: int = 20, as_of: str | None = None) -> dict[str, Any]:
         """News since a day or a moment, the latest first; also edited away (`retracted_at`), off (`called_off_by`)."""
-        from mercato.interfaces.api.answers import change_record
+        from mercato.interfaces.wording.news import change_record
 
         with self._desk.book(_moment(as_of)) as book:
             found = all_changes(book, as_beginning(since, book.moment), _least(limit) + 1)

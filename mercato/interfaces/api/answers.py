@@ -17,14 +17,14 @@ from mercato.interfaces.claims import as_meant, claims_asked, claims_of_source
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.interfaces.wording.claims import as_record
-from mercato.interfaces.wording.rumours import record, what
+from mercato.interfaces.wording.rumours import record
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, StoredDocument
 from mercato.ledger.moments import stamp, unstamp
 from mercato.model import ClaimKind, Stage
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register.seasons import check_name, is_name
-from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.book import RumourBook
 from mercato.rumours.corrections import Corrections
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.meant import sources_meant
@@ -64,20 +64,6 @@ def rumour_record(book: RumourBook, rumour: Rumour) -> dict[str, Any]:
 def rumour_place(rumour: Rumour) -> str:
     """What a cursor knows a rumour by. With news it moves to the top, and is no longer the row to go on from."""
     return f"{rumour.id}/{rumour.last_news.document_id}"
-
-
-def change_record(change: Change) -> dict[str, Any]:
-    """A report with news, and enough of its rumour to name it."""
-    rumour = change.rumour
-    return {
-        "rumour": rumour.id,
-        "person": rumour.person_name,
-        "what": what(rumour),
-        "window": rumour.window,
-        "report": msgspec.to_builtins(change.report),
-        "retracted_at": msgspec.to_builtins(change.retracted_at),
-        "called_off_by": change.called_off_by,
-    }
 
 
 def claim_record(stored: StoredClaim) -> dict[str, Any]:

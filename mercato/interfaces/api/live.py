@@ -17,11 +17,11 @@ from fastapi import APIRouter, Header, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from mercato.errors import MercatoError, Misused
-from mercato.interfaces.api.answers import change_record
 from mercato.interfaces.api.envelope import failure
 from mercato.interfaces.api.reading import AtDesk, Name
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
+from mercato.interfaces.wording.news import change_record
 from mercato.rumours.book import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import State, state_of

@@ -8,7 +8,6 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Depends, Path, Query, Request, Response
 
 from mercato.interfaces.api.answers import (
-    change_record,
     checked_window,
     claim_record,
     claims_page,
@@ -37,6 +36,7 @@ from mercato.interfaces.claims import as_meant, checked
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.finding import Found, SourceCount, search, source_counts
 from mercato.interfaces.moments import as_beginning, as_day, as_moment
+from mercato.interfaces.wording.news import change_record
 from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
 from mercato.model.rumours import RumourStatus

@@ -29,9 +29,8 @@ def changes(
     ledger_file: Path | str | None, as_json: bool, as_of: datetime | None, since: datetime, limit: int | None
 ) -> None:
     """List what was news, edited away or called off since a moment, latest first; no repetitions or echoes."""
-    import msgspec
-
     from mercato.interfaces.wording.claims import SHORT_ID
+    from mercato.interfaces.wording.news import change_record
     from mercato.interfaces.wording.rumours import what
     from mercato.rumours.retractions import all_changes
 
@@ -40,12 +39,7 @@ def changes(
         found = all_changes(book, since, limit)
     if as_json:
         for change in found:
-            rumour = change.rumour
-            print_json(
-                {"rumour": rumour.id, "person": rumour.person_name, "what": what(rumour), "window": rumour.window}
-                | msgspec.to_builtins({"report": change.report, "retracted_at": change.retracted_at})
-                | {"called_off_by": change.called_off_by}
-            )
+            print_json(change_record(change))
     elif found:
         print_table(
             _COLUMNS,

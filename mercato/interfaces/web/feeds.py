@@ -12,14 +12,14 @@ from xml.sax.saxutils import escape, quoteattr
 from fastapi import APIRouter, Query, Request
 from starlette.responses import Response
 
-from mercato.interfaces.api.answers import change_record, claim_record, source_claims
+from mercato.interfaces.api.answers import claim_record, source_claims
 from mercato.interfaces.api.envelope import answer
 from mercato.interfaces.api.reading import AsOf, AtDesk, Part
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.web.show import address, at_report
 from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
-from mercato.interfaces.wording.news import claim_words, news_line, report_words
+from mercato.interfaces.wording.news import change_record, claim_words, news_line, report_words
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
 from mercato.rumours.book import Change, RumourBook
 from mercato.rumours.filters import RumourFilter

@@ -1,9 +1,11 @@
-"""News in words: one line for what a report says of its rumour, and the sentence that it rests on."""
+"""News in words: one line for what a report says of its rumour, the sentence that it rests on, and its record."""
 
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
+
+import msgspec
 
 from mercato.interfaces.wording.claims import Mark
 from mercato.interfaces.wording.harmless import one_line
@@ -14,10 +16,25 @@ from mercato.model.rumours import Rumour
 
 if TYPE_CHECKING:
     from mercato.ledger import LedgerView, StoredClaim
+    from mercato.rumours.book import Change
 
 LONGEST_WORDS = 300
 """Characters of a sentence that are shown; some sample sentences list half a squad."""
 _SENTENCE_END = re.compile(r"[.!?…][\"”’»)]*\s+(?=[^\W\d_a-z]|[\"“„«])|\n")
+
+
+def change_record(change: Change) -> dict[str, Any]:
+    """A report with news, and enough of its rumour to name it."""
+    rumour = change.rumour
+    return {
+        "rumour": rumour.id,
+        "person": rumour.person_name,
+        "what": what(rumour),
+        "window": rumour.window,
+        "report": msgspec.to_builtins(change.report),
+        "retracted_at": msgspec.to_builtins(change.retracted_at),
+        "called_off_by": change.called_off_by,
+    }
 
 
 def news_line(rumour: Rumour, report: Report) -> str:
