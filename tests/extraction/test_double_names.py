@@ -37,8 +37,7 @@ def test_two_surnames_are_no_compound(language: str, text: str, person: str) -> 
     ],
 )
 def test_a_noun_behind_the_hyphen_is_no_part_of_the_name(language: str, text: str, person: str) -> None:
-    (name,) = people(language, text)
-    assert name.endswith(person)
+    assert people(language, text) == [person]
 
 
 @pytest.mark.parametrize(

@@ -26,9 +26,8 @@ from mercato.extraction.learned.inputs.wordings import Wording
 
 def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party need it put right first; terms need all steps."""
-    for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves):
+    for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves, settle_sidelines):
         settle(odds, wordings)
-    settle_sidelines(odds, wordings)
     settle_tags(odds)
     settle_doubles(odds)
     settle_setbacks(odds, wordings)

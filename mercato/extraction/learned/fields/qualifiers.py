@@ -150,7 +150,7 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key
         case "bid_again":  # "a second bid after the first was refused"
-            return not any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)
+            return not _is_contrasted(wording, sentence)
         case "refused_before":  # else the club may have turned to him after a refusal in another deal
             return not others and any(event.frame == "bid" for event in sentence.events)
         case "too_low":  # only as a verdict by itself, "Valor considerado baixo": else it may be on an earlier offer
@@ -161,11 +161,16 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return False
         case "step_denied" | "gainsaid":  # behind another clause it leaves what that tells
             return opener is None and not others
-        case "abstains" if any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes):
+        case "abstains" if _is_contrasted(wording, sentence):
             return False
         case "given_up" | "denied" | "abstains" | "refused" | "signed" | "accepted":
             return all(event.span[0] < wording.start for event in others)
     return all(event.stage is not stage for event in others)
+
+
+def _is_contrasted(wording: Wording, sentence: Reading) -> bool:
+    """Whether a "but" follows."""
+    return any(node.has("contrasts") and node.start > wording.start for node in sentence.nodes)
 
 
 def _foretells(wording: Wording, sentence: Reading, candidate: Candidate, stage: Stage) -> bool:
