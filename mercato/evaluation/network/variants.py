@@ -75,7 +75,7 @@ def text_of(document: Document, gold: Sequence[ClaimRow], found: Candidates) -> 
     """What variants are made of."""
 
     def named(mentions: Iterable[Mention]) -> list[Offsets]:
-        return sorted({(mention.start, mention.end) for mention in mentions if mention.hides > mention.start})
+        return sorted({(mention.start, mention.end) for mention in mentions if mention.is_name})
 
     people = {being.name: named(found.mentions[being]) for being in found.people}
     clubs = {club.name: named(found.mentions[key]) for key, club in found.clubs.items()}

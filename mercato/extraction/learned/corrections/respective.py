@@ -47,7 +47,7 @@ def _parallels(trace: Trace) -> Iterator[list[tuple[Being, Mention]]]:
         return
     people: list[Being] = []
     for number, mentions in groupby(trace.mentions, key=lambda mention: mention.sentence):
-        named, row = [m for m in mentions if m.hides > m.start], trace.sentences[number].row
+        named, row = [m for m in mentions if m.is_name], trace.sentences[number].row
         players = (m.value for m in named if isinstance(m.value, Being) and trace.resolver.is_player(m.value))
         people = list(dict.fromkeys(players)) or people  # "The pair are on loan from ..."
         if (word := respectively.search(trace.text, row.start, row.end)) is None:

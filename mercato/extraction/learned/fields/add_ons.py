@@ -82,7 +82,7 @@ def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Mo
     around = _clause(above, 0, trace) + clause
     is_another = words.offers.search(clause) or words.doubtful.search(clause) or words.other.search(around)
     named = trace.among(above.end, trace.sentences[below.sentence].row.end)
-    has_person = any(isinstance(one.value, Being) and one.hides > one.start for one in named)
+    has_person = any(isinstance(one.value, Being) and one.is_name for one in named)
     return not (is_another or has_person)
 
 
@@ -100,7 +100,7 @@ class _Second:
         self._after = _PARTING.split(trace.text[told.end : row.end], maxsplit=1)[0]
         self._is_beside = told.sentence == sum_.sentence
         self._is_smaller = more.high < fee.low
-        named = (one.value for one in trace.among(start, told.start) if one.hides > one.start)
+        named = (one.value for one in trace.among(start, told.start) if one.is_name)
         has_party = any(isinstance(value, Being | ClubName) for value in named)
         doubts = self._words.other, self._words.doubtful
         self._may_be_anothers = has_party or any(one.search(lead + self._after) for one in doubts)

@@ -93,7 +93,7 @@ def _is_affirmed(wording: Wording, loan: Candidate, trace: Trace) -> bool:
         return False
     if is_bygone(wording.start, row.items, sentence.marks, language, trace.resolver.day):
         return False
-    named = (one.value for one in trace.among(row.start, wording.start) if one.hides > one.start)
+    named = (one.value for one in trace.among(row.start, wording.start) if one.is_name)
     clubs = [club.key for club in named if isinstance(club, ClubName)]
     is_borrowers = not clubs or (loan.club is not None and loan.club.key in clubs)
     return is_borrowers or any(mark.entry.name == Deal.LOAN for mark in sentence.marks)

@@ -1,19 +1,23 @@
-"""What the network is told of a word: its spelling, its stems and its meanings, each as a number."""
+"""What the network is told of a word (its spelling, stems and meanings), a source or a sum, each as a number."""
 
 from __future__ import annotations
 
 import unicodedata
 import zlib
+from bisect import bisect
 from collections.abc import Callable
 from functools import lru_cache
 
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.thesaurus import load_thesaurus
+from mercato.extraction.grammar.word_lists import name_words
+from mercato.model import Link, LinkKind, Money
 
 Features = tuple[int, ...]
 _KEPT = 65_536  # bounds memory on hostile input
 _STEMS = (4, 6)  # letters; what begins alike mostly means alike, in Romance languages across their borders too
 _ENDING = 3  # letters; tense, mood and number
+_SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
 
 
 @lru_cache(maxsize=_KEPT)
@@ -26,6 +30,29 @@ def named(*names: str) -> Features:
 def of_senses(senses: frozenset[str]) -> Features:
     """What the language's tables say of a phrase."""
     return named(*sorted(senses))
+
+
+def of_source(link: Link) -> Features:
+    """A source is known, or more or less shaped like one."""
+    if link.id is not None:
+        return named("source", link.kind.value)
+    words = link.name.lower().split()
+    telling = not name_words()["outlet"].isdisjoint(words)
+    shape = f"source of {min(len(words), 3)} {link.name.partition('.')[0].istitle()}"
+    return named(
+        "source",
+        f"unknown source {telling}",
+        shape,
+        f"given name {link.kind is LinkKind.JOURNALIST}",
+    )
+
+
+def of_size(money: Money, earlier: list[float]) -> Features:
+    """A sum beside those before it: wages and add-ons are a fraction of a fee, a total is a little more."""
+    if not earlier:
+        return named("first sum")
+    last, most = (bisect(_SHARES, money.low / (other or 1)) for other in (earlier[-1], max(earlier)))
+    return named(f"of last sum {last}", f"of greatest sum {most}", f"sum again {money.low in earlier}")
 
 
 @lru_cache(maxsize=32)

@@ -20,23 +20,22 @@ from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.speech import Act, Cue, speech_of
 from mercato.extraction.grammar.sums import bare_number
 from mercato.extraction.grammar.tokens import LINK, Offsets
-from mercato.extraction.grammar.word_lists import bystanders, name_words
+from mercato.extraction.grammar.word_lists import bystanders
 from mercato.extraction.learned.inputs.allusions import Allusions
-from mercato.extraction.learned.inputs.features import Features, named, of_senses, of_words
+from mercato.extraction.learned.inputs.features import Features, named, of_senses, of_size, of_source, of_words
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.phrases.cells import conversions
 from mercato.extraction.phrases.nodes import ClubMention, Mark, Node, PersonMention, Row
 from mercato.extraction.steps.event import Event
-from mercato.model import Link, LinkKind, Money
+from mercato.model import Link, Money
 from mercato.register import Club, NameKind
 
 _WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
 _HUNDRED, _MILLION = 100, 1_000_000
 _SUMS_COMPARED = 12
 _MANY_CLUBS = 4  # in the top division; with fewer, as in Madrid, the best known is a fair guess
-_SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
 _PLACES = frozenset({ItemKind.CITY, ItemKind.COUNTRY, ItemKind.GROUND})
 _OBJECTS = frozenset({ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT, ItemKind.COMPETITION, ItemKind.DEMONYM})
 
@@ -54,6 +53,11 @@ class Mention(msgspec.Struct, eq=False, gc=False):
     features: Features
     place: int = 0
     sentence: int = 0
+
+    @property
+    def is_name(self) -> bool:
+        """Of a person or a club: whether the text names them here, and does not merely describe or imply them."""
+        return self.hides > self.start
 
 
 class Reading(msgspec.Struct, eq=False):
@@ -178,7 +182,7 @@ class Trace:
         if isinstance(mention.value, ClubName):
             self._allusions.meet(mention.value)
         elif isinstance(mention.value, Money):
-            self.tokens[-1] += _of_size(mention.value, self._sums[-_SUMS_COMPARED:])
+            self.tokens[-1] += of_size(mention.value, self._sums[-_SUMS_COMPARED:])
             self._sums.append(mention.value.low)
 
     def _add_words(self, start: int, end: int, notes: dict[int, Features]) -> None:
@@ -203,7 +207,7 @@ class Trace:
         return [
             Mention(m.start, m.end, m.start, club, self._of_club(club, f"employs {club.key in self._allusions.named}"))
             for m in mentions
-            if isinstance(m.value, Being) and m.hides > m.start and not self.resolver.is_player(m.value)
+            if isinstance(m.value, Being) and m.is_name and not self.resolver.is_player(m.value)
             if (club := self.resolver.employer(m.value)) is not None and club.key not in here
         ]
 
@@ -292,7 +296,7 @@ class Trace:
         """The sums, dates and sources of a sentence, and what else is told by its kind alone."""
         for link in reading.cited:
             if link.span is not None:
-                yield Mention(link.span.start, link.span.end, link.span.end, link, _of_source(link))
+                yield Mention(link.span.start, link.span.end, link.span.end, link, of_source(link))
         items = reading.row.items
         converted = conversions(items)
         for at, item in enumerate(items):
@@ -335,29 +339,6 @@ class Trace:
         months = (int(date[5:7]) - day.month) % 12 // 2 if day and date[5:7] else None
         written = self.text[end - 1].isdigit()
         return Mention(start, end, hides, date, named("date", f"years {years} {written}", f"months {months} {written}"))
-
-
-def _of_source(link: Link) -> Features:
-    """A source is known, or more or less shaped like one."""
-    if link.id is not None:
-        return named("source", link.kind.value)
-    words = link.name.lower().split()
-    telling = not name_words()["outlet"].isdisjoint(words)
-    shape = f"source of {min(len(words), 3)} {link.name.partition('.')[0].istitle()}"
-    return named(
-        "source",
-        f"unknown source {telling}",
-        shape,
-        f"given name {link.kind is LinkKind.JOURNALIST}",
-    )
-
-
-def _of_size(money: Money, earlier: list[float]) -> Features:
-    """A sum beside those before it: wages and add-ons are a fraction of a fee, a total is a little more."""
-    if not earlier:
-        return named("first sum")
-    last, most = (bisect(_SHARES, money.low / (other or 1)) for other in (earlier[-1], max(earlier)))
-    return named(f"of last sum {last}", f"of greatest sum {most}", f"sum again {money.low in earlier}")
 
 
 def _sum(item: Item) -> Money | None:

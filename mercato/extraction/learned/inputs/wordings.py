@@ -87,7 +87,7 @@ def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iter
         at, after, first = places.start, places.stop, words[places.start]
         # A mark that closes a pattern only shows that the phrase is whole.
         end = next((word.end for word in reversed(words[at:after]) if word.key not in _CLOSING), first.end)
-        named = tuple(m for m in mentions if m.hides > m.start and first.start < m.end and m.start < end)
+        named = tuple(m for m in mentions if m.is_name and first.start < m.end and m.start < end)
         before = takewhile(lambda key: key not in contrasts, reversed(keys[max(at - _NEGATED, 0) : at]))
         is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(before)
         for entry in entries:
