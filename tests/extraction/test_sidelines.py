@@ -108,3 +108,14 @@ def test_the_club_that_the_register_knows_is_no_second_club_of_the_text() -> Non
 def test_the_no_is_not_that_of_a_rival_among_the_words() -> None:
     claims = steps("Neither Arsenal nor Fulham will bid for Chelsea target Tom Harkin.", DAY)
     assert [claim.to.name for claim in claims if claim.to and claim.stage not in ENDS] == ["Chelsea"]
+
+
+def test_who_will_not_bid_for_a_rivals_target_is_not_his_club() -> None:
+    claims = steps("Arsenal will not bid for Chelsea target Tom Harkin.", DAY)
+    told = {claim.to.name: (claim.from_, claim.stage in ENDS) for claim in claims if claim.to}
+    assert told == {"Arsenal": (None, True), "Chelsea": (None, False)}
+
+
+def test_a_german_sell_on_clause_is_no_mere_clause() -> None:
+    text = "Tom Harkin wechselt zu Leipzig. Kiel kassiert dank einer Weiterverkaufsklausel mit."
+    assert routes("de", text) == {(None, "RB Leipzig")}

@@ -26,6 +26,6 @@ sidelines:
     - "<club> darf sich über .. <money>"
   old_rights:
     - "solidaritätsbeitrag|solidaritätszahlung"
-    - "dank|wegen|durch|aufgrund einer|eine|der|die alten? weiterverkaufsbeteiligung"
+    - "dank|wegen|durch|aufgrund einer|eine|der|die alten? weiterverkaufsbeteiligung|weiterverkaufsklausel"
   buy_backs:
     - "rückkauf|rückkaufoption|rückkaufklausel|zurückholen|rückholaktion|rückkehr"

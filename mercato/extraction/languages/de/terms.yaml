@@ -28,6 +28,6 @@ prices:
   paid: []
   clause: ["ausstiegsklausel", "ausstiegsklausel von|über|liegt|beträgt|in", "ausstiegsklausel in höhe von", "ausstiegsklausel .. von|über", "klausel", "klausel von|über|liegt", "freigabeklausel", "festgeschriebene ablöse|ablösesumme", "festgeschriebenen ablöse|ablösesumme", "festgeschrieben", "exit-klausel", "ausstiegsoption", "fixe ablöse|ablösesumme", "fixen ablöse|ablösesumme"]
   cost: ["{kosten}", "{kosten} rund|etwa|knapp|bis zu"]
-sell_on: ["weiterverkaufsbeteiligung", "weiterverkauf", "beteiligung"]
+sell_on: ["weiterverkaufsbeteiligung", "weiterverkaufsklausel", "weiterverkauf", "beteiligung"]
 costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "symbolische ablöse", "überschaubare ablöse", "schnäppchenpreis"]
 lengths: ["vertrag über <length>", "<length> vertrag"]

@@ -29,6 +29,9 @@ def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
             _opponent(odds, fixture, club)
     for ousted in said["ousted"]:
         _ousted(odds, ousted)
+    for abstention in said["abstains"]:
+        if any(abstention.start < rival.start < abstention.end for rival in said["rivals"]):
+            _abstainer(odds, abstention)
     for paid in () if said["buy_backs"] else said["paid"]:
         club = paid.first(ClubName)
         if club and odds.is_only_in(club, said["paid"]) and not paid.factuality(odds.trace).has_deduction():
@@ -38,7 +41,7 @@ def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
 def _opponent(odds: Odds, fixture: Wording, club: ClubName) -> None:
     """Beside another club he may well be the opponent's player: "after a defeat by Hull, Leeds bid for the scorer"."""
     # The register's clubs have mentions too, which stand for no words.
-    named = {m.value.key for m in odds.trace.mentions if isinstance(m.value, ClubName) and m.hides > m.start}
+    named = {m.value.key for m in odds.trace.mentions if isinstance(m.value, ClubName) and m.is_name}
     for being in () if _is_described(odds, fixture) else odds.candidates.people:
         if (at := odds.find(being, ClaimKind.MOVE, club)) is None:
             continue
@@ -63,6 +66,15 @@ def _ousted(odds: Odds, ousted: Wording) -> None:
         return
     if odds.is_brief and not odds.trace.among(0, ousted.start):
         odds.claimed[leaving], odds.ruled_out[leaving] = TOLD, set(Stage) - {Stage.DONE}
+
+
+def _abstainer(odds: Odds, abstention: Wording) -> None:
+    """ "Leeds will not bid for Hull target X": with Hull the plain suitor, the networks take Leeds for his club."""
+    being, club = abstention.first(Being), abstention.first(ClubName)
+    at = odds.find(being, ClaimKind.MOVE, club)
+    if being and club and at is not None and not odds.trace.resolver.was_at(being, club):
+        _disown(odds, at, being, club)
+        odds.claimed[at] = max(odds.claimed[at], TOLD)
 
 
 def _shareholder(odds: Odds, paid: Wording, club: ClubName, rights: Sequence[Wording]) -> None:
