@@ -314,8 +314,12 @@ class Decisions:
         return grounds.hedged(grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim)
 
     def _role(self, at: int, candidate: Candidate) -> Role:
-        proposed = candidate.proposed is not None and candidate.proposed.role is Role.COACH
-        is_coach = self.scores.coach[at] + VOICE * proposed > 0 and not self._parts.plays(candidate.being)
+        """One for all claims of a person that are told: what speaks for a coach in each of them is added up."""
+        his = self._odds.his[candidate.being]
+        told = [other for other in his if self._confidence(other) >= self.record.threshold] or [at]
+        ruled = (his[other].proposed for other in told)
+        votes = sum(claim is not None and claim.role is Role.COACH for claim in ruled)
+        is_coach = self.scores.coach[told].sum() + VOICE * votes > 0 and not self._parts.plays(candidate.being)
         return Role.COACH if is_coach else Role.PLAYER
 
     def _stage(self, at: int) -> Stage:
