@@ -34,6 +34,7 @@ from mercato.extraction.mentions.spelling import with_plain_quotes
 from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.chunker import Chunker
 from mercato.extraction.phrases.nodes import Node, NodeKind, Row
+from mercato.extraction.short_names import ShortNames
 from mercato.extraction.steps.events import EventReader
 from mercato.extraction.steps.pending import Pending
 from mercato.extraction.tabular.apart import Apart, taken_apart
@@ -72,6 +73,7 @@ class RuleReader:
         self.judge = chosen_judge() if judge is None else judge or None
         fitted = self.judge.record if self.judge is not None else self.confidence
         self.threshold = least(fitted.threshold if fitted is not None else 0.0) if threshold is None else threshold
+        self._short_names = ShortNames(register)
         self._tools: dict[str, tuple[Language, Namer, OutletNamer, Chunker, Pending]] = {}
 
     def reads(self, language: str | None) -> bool:
@@ -122,6 +124,7 @@ class RuleReader:
         claims = finished(claims, rules.document, rules.language, read, rules.terms.seasons)
         if ruled.trace and self.judge and self.judge.circumstances:
             claims = Circumstances(ruled.trace, claims).decided(self.judge.circumstances)
+        claims = self._short_names.lengthened(claims, (one.row for one in read))
         return claims if rules.document is document else [as_written(claim, document.text) for claim in claims]
 
     def traced(self, document: Document) -> list[tuple[Claim, dict[str, float]]]:
@@ -148,7 +151,8 @@ class RuleReader:
         document = plainly(document, rows, namer.parts)
         text = document.text
         fill_items(text, rows, self.register.index.find(text), language.figures.read(text), language)
-        namer.name(text, rows, self.register.club_behind(document.outlet))
+        home = self.register.country_of(document.outlet, document.address)
+        namer.name(text, rows, self.register.club_behind(document.outlet), home)
         outlets.name(text, rows)
         anaphors_of(language.code).settle(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:

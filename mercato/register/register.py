@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cache, cached_property
@@ -25,6 +26,8 @@ from mercato.register.seasons import Calendar
 from mercato.register.titles import unspaced
 
 _SHORTEST_RESPACED = 8  # letters; every country has its "TV 2" and its "Canal 9"
+_HOST = re.compile(r"(?:\w+://)?[\w.-]+?(?P<local>\.com)?\.(?P<ending>[a-z]{2})(?![\w.-])")
+_SOLD_TO_ANYBODY = frozenset({"ai", "co", "eu", "fm", "gg", "io", "ly", "me", "to", "tv"})  # "t.co" is not Colombian
 _KOREAS = frozenset({"KOR", "PRK"})
 
 
@@ -102,6 +105,18 @@ class Register:
         ids = [id_ for one in known for id_ in one.clubs] or called
         mens = [club for club in map(self.clubs.__getitem__, ids) if len(ids) == 1 or club.gender == "m"]
         return mens[0] if len(mens) == 1 and not mens[0].national else None
+
+    def country_of(self, outlet: str | None, address: str | None = None) -> str | None:
+        """The code of an outlet's country: by the ending of a page's address or of its domain, else by its name."""
+        for host in (_HOST.match(one.casefold()) for one in (address, outlet) if one):
+            if host and (host["local"] or host["ending"] not in _SOLD_TO_ANYBODY):
+                return self._country_by_iso.get(host["ending"])
+        countries = {one.country or None for one in self.outlets_called(outlet)} if outlet else set()
+        return countries.pop() if len(countries) == 1 else None
+
+    @cached_property
+    def _country_by_iso(self) -> dict[str, str]:
+        return {country.iso.casefold(): country.code for country in self.countries.values()}
 
     @cached_property
     def by_handle(self) -> dict[str, Club | Outlet | Journalist]:

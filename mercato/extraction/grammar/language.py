@@ -79,6 +79,8 @@ class Language:
 
     code: str
     name: str
+    # Where a text is taken to be written whose outlet is unknown; None for a language of several big countries.
+    country: str | None
     lexicon: Lexicon
     # First word -> second word, or ANY other -> the overlay's lexicons with such a phrase.
     overlay: Mapping[str, Mapping[str, tuple[Lexicon, ...]]]
@@ -376,6 +378,7 @@ def load_language(code: str) -> Language:
     return Language(
         code=code,
         name=language["name"],
+        country=language.get("country"),
         lexicon=compiler.lexicon,
         overlay=_by_first_words(compiler.overlays.values()),
         figures=FigureReader(data["figures"]),

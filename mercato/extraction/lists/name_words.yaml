@@ -8,6 +8,8 @@ surnames: [al, villa, pec, velez, real, forest, park, bridge, lane, street, marc
 shortened: [rovers, wanderers, albion, county, town, racing, dynamo, dinamo, union, fortuna, eintracht, borussia, united, city, villa, pirates]
 # Of these, the ones that all the world uses for one club: the first of their row in shared_names.
 renowned: [united, city]
+# Names of which the first club in shared_names is meant in any country's news on foreign clubs.
+known_abroad: [inter, atlético, atletico, sporting, santos]
 # What stands behind a club's name for its second team.
 second_teams: [ii, b, promesas]
 # Nicknames that are everyday words or names, translations, or borne by clubs all over the world: they stand for a club

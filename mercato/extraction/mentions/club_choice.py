@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence, Set
 from functools import cached_property
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
+from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.regions import regional_words
@@ -18,6 +19,13 @@ from mercato.register.matching import club_names
 
 # A country is named in passing where another's clubs are named more than this many times as often.
 _IN_PASSING = 3
+
+
+class Named(Counter[str]):
+    """How often a text names each club beyond doubt; the country where it is written, and those that it alludes to."""
+
+    home: str | None = None
+    alluded: Set[str] = frozenset()
 
 
 class ClubChoice:
@@ -51,18 +59,55 @@ class ClubChoice:
                 return id_  # the one meant by default
         return min(near, key=self._obscurity)
 
-    def settle_bare(
-        self, text: str, places: list[tuple[list[Item], int]], named: Counter[str], parts: WordParts
-    ) -> None:
-        """ "dejar Racing" is said in America, "dejar el Racing" in Spain; for a text with no club of either country."""
+    def locate(self, text: str, rows: Sequence[Sentence], named: Named, parts: WordParts) -> None:
+        """Completes where a text is written, by default in its language's country, and notes those it alludes to."""
+        named.home = named.home or parts.language.country
+        places = ((row.items, at) for row in rows for at, item in enumerate(row.items) if len(item.names) > 1)
+        shared = [(items, at) for items, at in places if sum(e.kind is NameKind.CLUB for e in items[at].names) > 1]
+        if named.home is None or not shared:
+            return
+        named.alluded = {code for row in rows for item in row.items for code in self._countries(text, item, parts)}
+        if any(at and items[at - 1].key in parts.language.words.get("foreign_articles", ()) for items, at in shared):
+            named.home = None
+
+    def _countries(self, text: str, item: Item, parts: WordParts) -> Iterator[str]:
+        """The one that a word names, or those in which a well-known person has played or coached."""
+        yield from (entry.id for entry in item.names if entry.kind in (NameKind.COUNTRY, NameKind.DEMONYM))
+        people = [self.register.people[entry.id] for entry in item.names if entry.kind is NameKind.PERSON]
+        if item.kind is ItemKind.WORD and text[item.start].isupper():
+            people += parts.by_surname(text[item.start : item.end])
+        clubs = (self.register.clubs.get(spell.club_id) for one in people if one.shipped for spell in one.spells)
+        yield from (club.country for club in clubs if club)
+
+    def at_home(self, ids: list[str], name: str, named: Named) -> list[str]:
+        """Of the clubs of one name those of the writer's country, unless the text points to that of another.
+
+        "O Inter" is Porto Alegre's in a Brazilian paper, but Milan's beside Chelsea: all the world knows that one.
+        """
+        clubs = self.register.clubs
+        own = [id_ for id_ in ids if clubs[id_].country == named.home and clubs[id_].shipped]
+        abroad = {clubs[id_].country for id_ in named} - {named.home}
+        if not own or any(clubs[id_].country in (abroad | named.alluded) - {named.home} for id_ in ids):
+            return ids
+        return ids if abroad and name.lower() in self.words["known_abroad"] else own
+
+    def settle_bare(self, text: str, places: list[tuple[list[Item], int]], named: Named, parts: WordParts) -> None:
+        """ "dejar Racing" is said in America, "dejar el Racing" in Spain.
+
+        In headlines and lists Spain leaves the article out too; they tell nothing in a text on one of its clubs.
+        """
+        clubs = self.register.clubs
         for word in parts.language.words.get("american_without_article", ()):
             found = [(items, at) for items, at in places if text[items[at].start : items[at].end].lower() == word]
             if not found or any(parts.is_definite(*place) for place in found):
                 continue
-            bearers = [self.register.clubs[id_] for id_ in self.shared[fold_name(word)]]
-            if {club.country for club in bearers} & {self.register.clubs[id_].country for id_ in named}:
+            bearers = self.shared[fold_name(word)]
+            american = [id_ for id_ in bearers if clubs[id_].country.lower() in self.words["spanish_america"]]
+            is_told = {clubs[id_].country for id_ in bearers} & {clubs[id_].country for id_ in named}
+            is_bare = any(_lacks_article(*place, parts.language) for place in found)
+            if any(named[id_] for id_ in bearers) or (is_told and not is_bare):
                 continue
-            club = next(club for club in bearers if club.country.lower() in self.words["spanish_america"])
+            club = clubs[self.among(self.at_home(american, word, named), word, named)]
             for item in (items[at] for items, at in found if items[at].kind is ItemKind.CLUB):
                 item.value = ClubName(club.name, club)
 
@@ -101,7 +146,7 @@ class ClubChoice:
         competition = self.register.competitions.get(name.club.league)
         return bool(named) and written.islower() and competition is not None and competition.tier > 1
 
-    def lengthen(self, text: str, rows: Sequence[Sentence]) -> None:
+    def lengthen(self, text: str, rows: Sequence[Sentence], language: Language) -> None:
         """ "Rovers" in a text about Sligo Rovers: a short name is the club that the text names with it."""
         short: dict[str, list[tuple[int, Item]]] = {}
         clubs: list[tuple[int, str, ClubName]] = []
@@ -114,7 +159,8 @@ class ClubChoice:
                     elif isinstance(item.value, ClubName) and not item.value.nickname:
                         clubs.append((number, written, item.value))
         for word, places in short.items():
-            if (name := self._in_full(word, places[0][0], clubs)) is not None:
+            first = places[0][0] if "any_united" in language.words["switches"] else 0
+            if (name := self._in_full(word, first, clubs)) is not None:
                 for _, item in places:
                     item.become(ItemKind.CLUB, ClubName(name.name, name.club, nickname=True))
 
@@ -122,7 +168,7 @@ class ClubChoice:
         """The most named of the `clubs` that a word is short for, which first stands in the sentence `first`.
 
         "United want Newcastle's captain": a word that all the world uses for one club is another's only where the text
-        writes that one with it, or has named it in an earlier sentence.
+        writes that one with it, or has named it in an earlier sentence; abroad only the former.
         """
         usual = self.register.clubs.get(self.shared[fold_name(word)][0]) if word in self.words["renowned"] else None
         bearers = [(number, written, name) for number, written, name in clubs if word in name.name.lower().split()]
@@ -149,3 +195,9 @@ class ClubChoice:
             )
             out += (one, Item(ItemKind.MARK, item.end, item.end, ","), other)
         return out
+
+
+def _lacks_article(items: list[Item], at: int, language: Language) -> bool:
+    """Whether a name stands right behind a preposition, and in no list of clubs."""
+    is_listed = any(item.kind is ItemKind.CLUB for item in items[at + 2 : at + 3])
+    return at > 0 and items[at - 1].key in language.preposition_roles and not is_listed

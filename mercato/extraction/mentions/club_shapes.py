@@ -82,7 +82,8 @@ class _Shapes:
         if not is_linked and self._text[core.start - 1] != " ":
             return False  # "FC-Trainer"
         if core.kind is ItemKind.CLUB:
-            return run.tell_form and not is_linked and designator_at(self._text, self._items, at, self._parts) is None
+            may_go_on = run.tell_form or self._is_lesser_town(run, at)
+            return may_go_on and not is_linked and designator_at(self._text, self._items, at, self._parts) is None
         if isinstance(last.value, ClubName) and _is_seat(self._text, core, last.value):
             return False
         if is_linked:
@@ -93,6 +94,16 @@ class _Shapes:
         # Where the verb comes last, the player may stand right behind his club: "weil Union Haberer holt".
         may_be_player = "verb_brackets" in self._parts.language.words["switches"] and self._parts.is_surname(core.key)
         return self._cores.is_town(at) or (self._cores.is_listed(at) and not may_be_player)
+
+    def _is_lesser_town(self, run: Run, at: int) -> bool:
+        """ "do Real Cartagena": whether a club that is called as its town is, and no big one, shares an article."""
+        core, parts = self._items[at], self._parts
+        club = core.value.club if isinstance(core.value, ClubName) else None
+        if club is None or parts.register.is_in_top_division(club) or parts.nouns:
+            return False
+        if any(entry.id == club.id for entry in self._items[run.first].names):  # "le Sporting Bastia"
+            return False
+        return parts.is_definite(self._items, run.first) and any(entry.kind is NameKind.CITY for entry in core.names)
 
     def _start(self, run: Run, floor: int) -> int:
         """The first item of a name that closes with the designators; their own where there is none."""
@@ -164,6 +175,7 @@ class _Shapes:
         sorts = [designator_at(text, self._items, at, self._parts) for at in range(first, last + 1)]
         cores = [item for item, sort in zip(pieces, sorts, strict=True) if sort is None and not is_link(text, item)]
         is_known = len(cores) == 1 and cores[0].kind is ItemKind.CLUB and Designator.ENDING not in sorts
+        is_known = is_known and sorts[:-1] != [Designator.OPENING]  # "Real Cartagena" are not Cartagena
         if is_known and not (sorts[0] is Designator.LETTERS and _is_namesake(text[start : pieces[0].end], cores[0])):
             return Item(ItemKind.CLUB, start, end, KEYS[ItemKind.CLUB], cores[0].names, cores[0].value)
         kept = (

@@ -231,10 +231,14 @@ class NameShapes:
         return self._is_name_word(text, items, at + 1) or items[at + 1].key in self.particles
 
     def _stands_before_name(self, text: str, items: list[Item], at: int, end: int) -> bool:
-        """ "Rimpiazzerà Lucas Martinez": a word that has its capital anyway, and a whole name behind it."""
-        if end - at <= 2 or not (self.parts.nouns or opens(items, at)):
+        """ "Rimpiazzerà Lucas Martinez": a word that has its capital anyway, and a whole name behind it.
+
+        So has what an article stands before: "le Madrilène Hugo Marchal".
+        """
+        key, takes_article = items[at].key, "articles_before_names" in self.language.words["switches"]
+        describes = not takes_article and key not in club_words()["town_prefixes"] and self.parts.is_definite(items, at)
+        if end - at <= 2 or not (self.parts.nouns or opens(items, at) or describes):
             return False
-        key = items[at].key
         asks = items[-1].key == "?" and key in self.language.words.get("question_openers", ())  # "Will Tom Harkin go?"
         return (asks or not self.parts.is_given_name(key)) and self._opens_full_name(text, items, at + 1)
 

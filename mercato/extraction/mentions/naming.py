@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from collections import Counter
-
 import msgspec
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.associations import with_associations
 from mercato.extraction.mentions.borrowed_names import BorrowedNames
-from mercato.extraction.mentions.club_choice import ClubChoice
+from mercato.extraction.mentions.club_choice import ClubChoice, Named
 from mercato.extraction.mentions.club_shapes import with_shaped_clubs
 from mercato.extraction.mentions.cut_names import settle_cut_name
 from mercato.extraction.mentions.date_lines import settle_date_line
@@ -26,7 +24,7 @@ from mercato.extraction.mentions.prefixes import with_surnames_again
 from mercato.extraction.mentions.senses import mark_plain_words, name_plain_people
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.towns import Towns, as_people
-from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_tags
+from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_seats, with_tags
 from mercato.extraction.mentions.whole_names import with_whole_names
 from mercato.extraction.mentions.womens_teams import with_womens_teams
 from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Register
@@ -58,8 +56,8 @@ class Namer(BorrowedNames):
         # By the identity of a name's entries, which live as long as the index, the words as written, and the article.
         self._known: dict[tuple[int, str, bool], Meanings] = {}
 
-    def name(self, text: str, rows: list[Sentence], publisher: Club | None = None) -> None:
-        """Gives every name item of the sentences its kind and its value; a `publisher` counts as named."""
+    def name(self, text: str, rows: list[Sentence], publisher: Club | None = None, home: str | None = None) -> None:
+        """Gives every name its kind and value. A `publisher` counts as named; `home` is the outlet's country."""
         if "#" in text:
             for row in rows:
                 row.items = without_hashes(text, row.items, self.clubs, self.parts)
@@ -69,6 +67,8 @@ class Namer(BorrowedNames):
         mark_plain_words(text, rows, self.parts)
         places = [(row.items, at) for row in rows for at, item in enumerate(row.items) if item.names]
         named = self._clubs_named([items[at] for items, at in places], publisher)
+        named.home = home
+        self.clubs.locate(text, rows, named, self.parts)
         for items, at in places:
             if items[at].kind is ItemKind.NAME:
                 self._settle(text, items, at, named)
@@ -80,13 +80,13 @@ class Namer(BorrowedNames):
         name_towns(rows, named, self.language)
         for row in rows:
             settle_by_countries(text, row.items, self.language, self.register)
-            row.items = with_tags(text, row.items, self.language, self.register)
-            row.items = with_associations(text, row.items, self.language, self.register)
+            for joined in (with_seats, with_tags, with_associations):
+                row.items = joined(text, row.items, self.language, self.register)
             row.items = with_womens_teams(text, with_shaped_clubs(text, row.items, self.parts), self.parts)
         mark_no_names(text, rows, self.parts)
         unsure = self._towns.name_clubs(text, rows)
         name_plain_people(text, rows, self.parts)
-        self.clubs.lengthen(text, rows)
+        self.clubs.lengthen(text, rows, self.language)
         self._as_numbered_clubs(text, rows, named)
         for row in rows:
             row.items = self.clubs.both(text, with_whole_names(text, self._join_unknown(text, row), self.parts))
@@ -101,7 +101,7 @@ class Namer(BorrowedNames):
         self._passing.settle(text, rows)
         settle_date_line(text, rows)
 
-    def _given_names(self, text: str, rows: list[Sentence], named: Counter[str]) -> None:
+    def _given_names(self, text: str, rows: list[Sentence], named: Named) -> None:
         """A club's or town's name that is the given name of somebody in the text, and no club that it names."""
         kind = ItemKind.PERSON
         values = [item.value for row in rows for item in row.items if item.kind is kind]
@@ -154,9 +154,9 @@ class Namer(BorrowedNames):
         item.end = end
         return True
 
-    def _clubs_named(self, items: list[Item], publisher: Club | None) -> Counter[str]:
+    def _clubs_named(self, items: list[Item], publisher: Club | None) -> Named:
         """Clubs that some hit names beyond doubt, with how often."""
-        named = Counter([publisher.id] if publisher else ())
+        named = Named([publisher.id] if publisher else ())
         for item in items:
             sure = self._sure.get(id(item.names))
             if sure is None:
@@ -179,7 +179,7 @@ class Namer(BorrowedNames):
     def _speaks(self, entry: NameEntry) -> bool:
         return entry.language is None or entry.language == self.language.code
 
-    def _settle(self, text: str, items: list[Item], at: int, named: Counter[str]) -> None:
+    def _settle(self, text: str, items: list[Item], at: int, named: Named) -> None:
         item = items[at]
         written = text[item.start : item.end]
         if text[item.start - 1 : item.start] == "#":  # a hashtag has no spaces, and is written in any case
@@ -203,7 +203,7 @@ class Namer(BorrowedNames):
         else:
             self._as_no_club(text, items, at, meanings, named)
 
-    def _as_no_club(self, text: str, items: list[Item], at: int, meanings: Meanings, named: Counter[str]) -> None:
+    def _as_no_club(self, text: str, items: list[Item], at: int, meanings: Meanings, named: Named) -> None:
         item, kinds = items[at], meanings.kinds
         if meanings.person:
             item.become(ItemKind.PERSON, meanings.person)
@@ -283,7 +283,7 @@ class Namer(BorrowedNames):
         found = tuple(e for e in names if e.kind in kinds and _fits(e.text, written))
         return found if len({e.id for e in found}) == 1 else ()
 
-    def _as_other(self, item: Item, entries: tuple[NameEntry, ...], named: Counter[str]) -> None:
+    def _as_other(self, item: Item, entries: tuple[NameEntry, ...], named: Named) -> None:
         for kind, item_kind in _OTHERS:
             found = next((e for e in entries if e.kind is kind and (not named or named[e.id])), None) or next(
                 (e for e in entries if e.kind is kind), None
@@ -326,7 +326,7 @@ class Namer(BorrowedNames):
             return False
         return not any(e.kind in _PERSON_KINDS and self.register.people[e.id].shipped for e in entries)
 
-    def _as_club(self, item: Item, meanings: Meanings, text: str, named: Counter[str]) -> None:
+    def _as_club(self, item: Item, meanings: Meanings, text: str, named: Named) -> None:
         written = text[item.start : item.end].lower()
         is_named = any(named[entry.id] for entry in meanings.entries)
         if not is_named and (club := self.clubs.of_region(written, named)) is not None:
@@ -348,7 +348,8 @@ class Namer(BorrowedNames):
                 item.kind, item.key = ItemKind.WORD, written
                 return
             ids = [id_ for id_ in named if written in self.register.clubs[id_].name.lower().split()] or ids
-        choice = ids[0] if len(ids) == 1 else self.clubs.among(ids, text[item.start : item.end], named)
+        near = self.clubs.at_home(ids, written, named) if clubs[0].kind is NameKind.CLUB else ids
+        choice = near[0] if len(near) == 1 else self.clubs.among(near, text[item.start : item.end], named)
         club = self.register.clubs[choice]
         name = ClubName(club.name, club, clubs[0].kind is NameKind.CLUB_NICKNAME)
         item.become(ItemKind.CLUB, name)

@@ -73,6 +73,32 @@ def settle_by_countries(text: str, items: list[Item], language: Language, regist
             item.become(ItemKind.CLUB, ClubName(club.name, club))
 
 
+def with_seats(text: str, items: list[Item], language: Language, register: Register) -> list[Item]:
+    """ "o Liverpool de Montevidéu": the items with a town in the name of the club that is called so there."""
+    out: list[Item] = []
+    for item in items:
+        is_linked = len(out) > 1 and item.names and language.preposition_roles.get(out[-1].key) == "of"
+        if is_linked and (club := _seated(text, out[-2], item, register)):
+            out[-2:] = [Item(ItemKind.CLUB, out[-2].start, item.end, out[-2].key, value=ClubName(club.name, club))]
+        else:
+            out.append(item)
+    return out
+
+
+def _seated(text: str, club: Item, town: Item, register: Register) -> Club | None:
+    """The one men's club of a town that has the words of another town's club in its name."""
+    if not isinstance(club.value, ClubName) or club.value.nickname or len(text[club.end : town.start].split()) > 1:
+        return None
+    there = [register.clubs[entry.id] for entry in town.names if entry.kind is NameKind.CITY]
+    if club.value.club in there:
+        return None
+    words = set(fold(text[club.start : club.end]).split())
+    called = {entry.id for entry in club.names if entry.kind is NameKind.CLUB}
+    found = {one for one in there if one.id in called or words <= set(fold(one.name).split())}
+    found = {one for one in found if one.shipped and one.gender == "m"}
+    return found.pop() if len(found) == 1 else None
+
+
 def _namesake(item: Item, country: str, register: Register) -> Club | None:
     """The one men's club of a country that is called so, else the one that has these words in its name."""
     words = set(fold(item.names[0].text).split()) if item.names else {""}

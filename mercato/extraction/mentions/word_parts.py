@@ -311,6 +311,8 @@ class WordParts:
             return True
         if hyphen and {fold_name(first), fold_name(second)} <= self._given:
             return not self.is_surname(word)  # "Jan-Niklas", but "Alexander-Arnold"
+        if not word.isascii() and word.lower() in self.language.words.get("be", ()):
+            return False  # "Sarà" is not Sara
         folded = fold_name(word)
         return folded in self._given or (folded in self._given_to_any and not self.is_word(word))
 

@@ -1,6 +1,7 @@
 # What sentences are made of.
 code: de
 name: German
+country: GER
 # Posts and wires may leave accents out.
 dropped_accents: true
 abbreviations: ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16", "17", "18", "19", "20", "21", "22", "23", "24", "25", "26", "27", "28", "29", "30", "31", "mio", "mrd", "nr", "z.b", "bzw", "ca", "dr", "prof", "st", "hr", "fr", "usw", "u.a", "d.h", "inkl", "exkl", "max", "min", "evtl", "ggf", "sog", "vgl", "abs", "jan", "feb", "apr", "aug", "sept", "okt", "nov", "dez", "jr", "sen", "vs", "tsd", "i.h.v", "v.l", "e.v", "std", "mill", "spvgg", "eintr"]

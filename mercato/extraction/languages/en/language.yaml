@@ -1,6 +1,8 @@
 # What sentences are made of.
 code: en
 name: English
+# "United" and "City" are said of any club that is called so, also where it was named without: "Leeds ... United".
+any_united: true
 # Headlines may give every word a capital.
 title_case: true
 # One with a capital is an abbreviation only so: "Man. City".

@@ -1,6 +1,7 @@
 # What sentences are made of.
 code: es
 name: Spanish
+country: ESP
 # Posts and wires may leave accents out.
 dropped_accents: true
 abbreviations: ["sr", "sra", "dr", "dra", "d", "ud", "uds", "etc", "ej", "núm", "n", "pág", "art", "aprox", "mill", "mlls", "c", "f", "vs", "st", "ee", "uu", "gral", "máx", "mín", "jr", "at", "atl"]

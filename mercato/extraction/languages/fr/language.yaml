@@ -1,6 +1,7 @@
 # What sentences are made of.
 code: fr
 name: French
+country: FRA
 # Posts and wires may leave accents out.
 dropped_accents: true
 abbreviations: ["m", "mm", "mme", "mlle", "st", "ste", "dr", "me", "pr", "etc", "cf", "ex", "env", "av", "vs", "art", "n", "p", "janv", "févr", "avr", "juil", "sept", "oct", "nov", "déc", "min", "jr", "fc", "a.s", "u.s", "atl"]

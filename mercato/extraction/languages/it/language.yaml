@@ -1,6 +1,7 @@
 # What sentences are made of.
 code: it
 name: Italian
+country: ITA
 # A headline may open with the club that it is about, and a comma: "Torino, il Napoli su X".
 comma_rubrics: true
 # Posts and wires may leave accents out.

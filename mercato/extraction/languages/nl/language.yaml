@@ -1,6 +1,7 @@
 # What sentences are made of.
 code: nl
 name: Dutch
+country: NED
 abbreviations: ["mln", "dhr", "mevr", "dr", "ir", "drs", "st", "nr", "o.a", "m.a.w", "bijv", "ca", "vs", "jl", "resp", "incl", "excl", "jan", "feb", "mrt", "apr", "aug", "sept", "okt", "nov", "dec", "jr", "sr", "max", "min"]
 possessive: ["s"]
 # Verbs part: the finite one stands second, the rest at the end; in a subordinate clause all stand at the end.
