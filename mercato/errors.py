@@ -31,6 +31,13 @@ _PASSWORD_OPTION = re.compile(r"(?<=[?&])[a-z]*password=[^&]*&?", re.IGNORECASE)
 _LOGIN = r"/?[^\s:/@?[]{0,64}:(?![0-9]+/)[^@]{0,256}@(?:[^/]{0,256}@)?"
 DATABASE_ADDRESS = re.compile(rf"postgres[\w+]{{0,20}}:/(?:{_LOGIN})?\S+", re.IGNORECASE)
 """Also with one slash, as it is once it was taken for a path."""
+# libpq's other form, `host=db password='a b'`. A quote that is never closed takes the rest, and one in a value that
+# a message has quoted again stands after a backslash.
+_PASSWORD_KEYWORD = re.compile(
+    r"""(password\s*=)(?!\s*…)\s*(?:\\?'(?:\\.|[^'\\])*|"[^"]*)?(?:\\.|\S)*""", re.IGNORECASE | re.DOTALL
+)
+DATABASE_KEYWORDS = re.compile(r"\w+\s*=")
+"""How that form begins."""
 
 
 class MercatoError(Exception):
@@ -40,7 +47,8 @@ class MercatoError(Exception):
 
     def __str__(self) -> str:
         """The message. It repeats what was given, which may be a ledger's address in the place of a file or a name."""
-        return DATABASE_ADDRESS.sub(lambda address: without_password(address[0]), super().__str__())
+        told = DATABASE_ADDRESS.sub(lambda address: without_password(address[0]), super().__str__())
+        return without_password_keyword(told)
 
 
 class DocumentSkipped(MercatoError):
@@ -143,3 +151,8 @@ def described(fault: BaseException) -> str:
 def without_password(address: str) -> str:
     """An address as it may be printed."""
     return _PASSWORD.sub(r"\1@", _PASSWORD_OPTION.sub("", address)).rstrip("?&")
+
+
+def without_password_keyword(text: str) -> str:
+    """A text as it may be printed. The keyword stays: it may be all that was given."""
+    return _PASSWORD_KEYWORD.sub(r"\1…", text)

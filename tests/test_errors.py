@@ -35,3 +35,9 @@ def test_a_message_loses_a_password_that_holds_a_space(start: str, password: str
 def test_a_message_on_an_address_without_password_stays_whole(rest: str) -> None:
     message = f"postgresql://{rest}: not there. Write postgresql://user@host/database."
     assert str(NotFound(message)) == message
+
+
+@pytest.mark.parametrize("password", ["hush", "'a b'", '"a b"', r"'it\'s a b'", r"a\ b", " hush", "''", "…"])
+def test_a_message_loses_a_password_that_is_given_by_keyword(password: str) -> None:
+    told = str(NotFound(f"No host=db password={password} user=me here."))
+    assert told == "No host=db password=… user=me here."

@@ -8,7 +8,7 @@ import click
 import pytest
 
 from mercato.interfaces.cli.main import main
-from mercato.interfaces.cli.options import ledger_option
+from mercato.interfaces.cli.options import ledger_option, without_passwords
 from mercato.ledger import Ledger
 from mercato.rumours.verdicts import verdicts
 from tests.cli.test_main import put_command
@@ -43,8 +43,9 @@ def test_an_address_for_a_name_is_told_without_password(
     assert "word" not in told.replace("words", "")
 
 
-def test_no_verdict_keeps_a_password_for_ever(place: Path) -> None:
-    assert main(["merge", "Gus Arden", ADDRESS]) == 0
+@pytest.mark.parametrize("given", [ADDRESS, "host=db password=hush"])
+def test_no_verdict_keeps_a_password_for_ever(place: Path, given: str) -> None:
+    assert main(["merge", "Gus Arden", given]) == 0
     with Ledger.open(place) as ledger:
         (verdict,) = verdicts(ledger.database)
     assert "hush" not in str(verdict).lower()
@@ -62,3 +63,25 @@ def test_who_asks_for_a_ledger_gets_the_password(arguments: list[str], monkeypat
     put_command(monkeypatch, probe)
     assert main(["probe", *arguments]) == 0
     assert given == [ADDRESS]
+
+
+@pytest.mark.usefixtures("place")
+@pytest.mark.parametrize(
+    "given",
+    ["host=db password=hush", "password='hush hush' host=db", "host=db|password=hush", "port=1 password = hush"],
+)
+@pytest.mark.parametrize(
+    "command", ["{}", "person|{}", "read|{}", "rumours|{}", "claims|--since={}", "rumours|--ledger|{}"]
+)
+def test_keywords_for_a_name_are_told_without_password(
+    command: str, given: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    main(command.format(given).split("|"))
+    told = "".join(capsys.readouterr())
+    assert told
+    assert "hush" not in told
+
+
+@pytest.mark.parametrize("argument", ["command:notify password=hush", "season=2024/moves.csv", "--club=a=b"])
+def test_what_only_looks_like_keywords_is_passed_on_as_it_is(argument: str) -> None:
+    assert list(without_passwords([argument])) == [argument]

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 
 import click
 
-from mercato.errors import DATABASE_ADDRESS, Misused, without_password
+from mercato.errors import DATABASE_ADDRESS, DATABASE_KEYWORDS, Misused, without_password, without_password_keyword
 from mercato.interfaces.moments import as_moment
 from mercato.settings import LEDGER
 
@@ -30,12 +30,14 @@ def without_passwords(arguments: Iterable[str]) -> Iterator[str]:
     """The arguments as commands get them: an address in the place of a name would be repeated, or even stored."""
     for argument in arguments:
         option, _, value = argument.partition("=") if argument.startswith("--") else ("", "", argument)
-        if not DATABASE_ADDRESS.match(value.strip()):
+        if DATABASE_ADDRESS.match(value.strip()):
+            address = _Address(without_password(value.strip()))
+            address.whole = value
+            yield from (option, address) if option else (address,)
+        elif DATABASE_KEYWORDS.match(value.strip()):  # no ledger is given so: nobody needs it whole
+            yield argument.removesuffix(value) + without_password_keyword(value)
+        else:
             yield argument
-            continue
-        address = _Address(without_password(value.strip()))
-        address.whole = value
-        yield from (option, address) if option else (address,)
 
 
 class LedgerPlace(click.ParamType[Path | str]):
