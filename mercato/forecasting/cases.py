@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from functools import cached_property, partial
@@ -15,6 +15,7 @@ from mercato.forecasting.moves import Move, MoveKind
 from mercato.forecasting.outcomes import Fate, Outcome, OutcomeBook, club_key, end_of, same_club, why_theirs
 from mercato.forecasting.reports import Report, ReportBook
 from mercato.forecasting.returns import is_told_by, returns_among
+from mercato.forecasting.swaps import failure_of, hangs_on_a_swap
 from mercato.forecasting.talk import Listener, Story, as_heard, with_loans
 from mercato.model import LOANS, ClaimKind, ClubRef, PersonRef, Stage
 from mercato.register import Person, Register
@@ -203,6 +204,36 @@ class CaseMaker:
         Its talk is what was said since the window before closed, or was said for it earlier. What rumours file under
         a window before it is history, however late it was told or read. A return from loan is neither.
         """
+        case = self._alone(key, window, day)
+        if case is None or not any(map(hangs_on_a_swap, case.destinations)):
+            return case
+        return replace(case, destinations=tuple(self._with_halves(case, one) for one in case.destinations))
+
+    def _with_halves(self, case: Case, destination: Destination) -> Destination:
+        if not hangs_on_a_swap(destination):
+            return destination
+        halves = list(self._other_halves(case, destination))
+        if any(his.settled and his.settled.to and same_club(his.settled.to, half.club) for his, half in halves):
+            return destination  # it has come true after all
+        return replace(destination, overtaken_by=failure_of([half for _, half in halves], destination))
+
+    def _other_halves(self, case: Case, destination: Destination) -> Iterator[tuple[Case, Destination]]:
+        """Who would go the opposite way by a text on both, as known on the case's day."""
+        home = current_club(destination.reports) or case.current
+        if home is None:
+            return
+        texts = {report.document_id for report in destination.reports}
+        beside = (one for one in self.world.reports.at_club(club_key(home), case.moment) if one.document_id in texts)
+        others = sorted({case.key_of(report) for report in beside} - {case.key})
+        for his in filter(None, (self._alone(key, case.window, case.day) for key in others)):
+            for half in his.destinations:
+                sellers = [report.from_ for report in half.reports] if current_club(half.reports) else [his.current]
+                is_opposite = same_club(half.club, home) and any(c and same_club(c, destination.club) for c in sellers)
+                if is_opposite and any(report.document_id in texts for report in half.reports):
+                    yield his, half
+
+    def _alone(self, key: str, window: str, day: date) -> Case | None:
+        """The case by the person's own reports: each half of a swap asks for the other's."""
         moment, key = end_of(day), self.world.reports.key_of(key, day)
         began = self._began(window)
         reports: list[Report] = []

@@ -34,8 +34,9 @@ def business_begins(window: SeasonWindow) -> date:
 class Destination:
     """A club that a person is linked with: the reports on the pair in this window's time, oldest first.
 
-    `stage` is that of their rumour in this window. `overtaken_by` is a signing with another club that has ended the
-    talk; `day` is that of the case. It `is_recalled` where all its reports only look back on an earlier window's sale.
+    `stage` is that of their rumour in this window. `overtaken_by` has ended the talk: a signing with another club, or
+    the failure of the other half of its swap. `day` is that of the case. It `is_recalled` where all its reports only
+    look back on an earlier window's sale.
     """
 
     club: ClubRef
@@ -56,6 +57,11 @@ class Destination:
     def last(self) -> Report:
         """The newest report of the pair."""
         return self.reports[-1]
+
+    @property
+    def called_off_by(self) -> Report | None:
+        """The report on the other half of its swap, where that is what has ended it."""
+        return self.overtaken_by if self.overtaken_by and self.overtaken_by.stage in ENDS else None
 
     @cached_property
     def backing(self) -> tuple[Report, ...]:

@@ -97,6 +97,9 @@ def settled_while_open(case: Case, destination: Destination, learned: Learned) -
 @pair
 def newest_is_ahead(case: Case, destination: Destination, learned: Learned) -> Signal:  # noqa: ARG001
     """The newest step that stands, in fifths of the way from interest to done; setbacks count below none."""
+    if other := destination.called_off_by:
+        told = f"{other.source.name or 'no source'}, {_days((case.day - other.published).days)}"
+        return Signal(_SETBACK / 5, f"the swap is off: {other.person.name}'s half stands at {other.stage} ({told})")
     if (signing := destination.overtaken_by) and (club := signing.to or signing.club):
         signed = "a move to" if signing.kind is ClaimKind.MOVE else "a new contract with"
         return Signal(_SETBACK / 5, f"{signed} {club.name} has since been reported as done")

@@ -15,7 +15,7 @@ from mercato.forecasting.cases import ELSEWHERE, Case, CaseMaker
 from mercato.forecasting.chances import ON_LOAN, Chance, Reason
 from mercato.forecasting.conditions import decided
 from mercato.forecasting.destinations import Destination
-from mercato.forecasting.features import pair_signals, person_signals
+from mercato.forecasting.features import newest_is_ahead, pair_signals, person_signals
 from mercato.forecasting.hazard import Rows, probabilities, reference_window
 from mercato.forecasting.model import Model, interval
 from mercato.forecasting.signals import Signal
@@ -144,7 +144,10 @@ def _reasons(model: Model, case: Case, rows: Rows) -> dict[str, tuple[Reason, ..
             *_season(then, window, float(rows.offsets[number])),
             *_time(model, float(rows.values[number, -1]), left, window),
         )
-        found[key] = _strongest(model, signals, prefix, usual, times)
+        reasons = _strongest(model, signals, prefix, usual, times)
+        if key != ELSEWHERE and destination.called_off_by:  # none of the pair's own reports tells why it has fallen
+            reasons.sort(key=lambda reason: reason.signal != newest_is_ahead.__name__)
+        found[key] = tuple(reasons[:_REASONS])
     return found
 
 
@@ -181,7 +184,7 @@ def _usual(model: Model) -> Mapping[str, float]:
 
 def _strongest(
     model: Model, signals: Mapping[str, Signal], prefix: str, usual: Mapping[str, float], times: tuple[Reason, ...]
-) -> tuple[Reason, ...]:
+) -> list[Reason]:
     weights = dict(zip(model.columns, model.weights.values, strict=True))
     effects: dict[str, tuple[str, float]] = {}  # signals that tell one fact (age, and its square) are one reason
     for name, signal in signals.items():
@@ -195,7 +198,7 @@ def _strongest(
         if abs(effect) >= _LEAST_REASON:
             moves.append((abs(effect), Reason(name, round(math.exp(effect), 3), sentence)))
     moves.sort(key=lambda each: -each[0])
-    return tuple(reason for _, reason in moves[:_REASONS])
+    return [reason for _, reason in moves]
 
 
 @dataclass(frozen=True, slots=True)

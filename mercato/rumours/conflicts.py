@@ -151,7 +151,9 @@ def fees_said(
             rounds[report.document_id],
             report.when.latest.date(),
         )
-        for paid, id_ in {sum_: one for one in report.claims if one in claims and (sum_ := _paid(claims[one]))}.items():
+        for paid, id_ in {
+            sum_: one for one in report.claims if one in claims and (sum_ := paid_by(claims[one]))
+        }.items():
             before = found.get((origin, paid))
             if before and report.rests_on and (before[0] == now or report.stage not in SETTLED):
                 continue  # passed on again, not said again
@@ -177,7 +179,7 @@ def _is_short(fee: SaidFee, claims: Mapping[str, Claim]) -> bool:
     """Whether a sum of the bargaining is below the last that the deal was agreed at: it is told late."""
     if not 0 <= rung(claims[fee.claim].stage) <= rung(Stage.BID):
         return False
-    agreed = next(filter(None, (_paid(one) for one in reversed([*claims.values()]) if one.stage in SETTLED)), None)
+    agreed = next(filter(None, (paid_by(one) for one in reversed([*claims.values()]) if one.stage in SETTLED)), None)
     return agreed is not None and (agreed.currency, agreed.kind) == (fee.currency, fee.kind) and fee.high < agreed.low
 
 
@@ -219,7 +221,7 @@ def _rounds(reports: Iterable[Report], timeline: Iterable[TimelinePoint]) -> dic
     return found
 
 
-def _paid(claim: Claim) -> Money | None:
+def paid_by(claim: Claim) -> Money | None:
     """A claim's own fee; its loan's, where that is an option's price. Other sums are mostly other bids.
 
     Once a deal is agreed, what it is "worth" or the clause that it meets is its fee.

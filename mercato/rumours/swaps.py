@@ -23,17 +23,24 @@ def other_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]
 
 
 def with_halves(rumour: Rumour, halves: Sequence[Rumour]) -> Rumour:
-    """A move that was only ever told as a swap is off once all who were to go the other way are.
-
-    Who is also wanted for himself, or has money offered on top, may still come for money, or for somebody else.
-    """
+    """A move that was only ever told as a swap is off once all who were to go the other way are."""
     have_failed = bool(halves) and all(one.stage in ENDS and not one.came_true for one in halves)
     if not have_failed or rumour.stage in (*ENDS, Stage.DONE) or rumour.fees:
         return rumour
     last = max(halves, key=lambda one: (one.turned_at, one.id))
-    is_swap = all(deal_fact(Deal.SWAP) in one.facts for one in rumour.reports)
-    is_over = rumour.last_news.when.latest < last.turned_at and Signing([last_turn(last)]).overtakes(rumour.reports)
-    return replace(rumour, called_off_by=last.id) if is_swap and is_over and rumour.deals[0] is Deal.SWAP else rumour
+    is_off = is_only_a_swap(rumour.reports, rumour.deals[0]) and is_all_before(rumour.reports, last_turn(last))
+    return replace(rumour, called_off_by=last.id) if is_off else rumour
+
+
+def is_only_a_swap(reports: Sequence[Report], deal: Deal | None) -> bool:
+    """Who is also wanted for himself may still come for money, or for somebody else. Forecasts ask it too."""
+    return deal is Deal.SWAP and all(deal_fact(Deal.SWAP) in one.facts for one in reports)
+
+
+def is_all_before(reports: Sequence[Report], failure: Report) -> bool:
+    """Whether a half is not told again since the report of the other's failure."""
+    last = next((one for one in reversed(reports) if one.is_news), reports[-1])
+    return last.when.latest < failure.when.latest and Signing([failure]).overtakes(reports)
 
 
 def last_turn(rumour: Rumour) -> Report:
