@@ -179,7 +179,7 @@ class Rumour:
 
     `kind` is `move` (to `club`), `exit` (from `club`, nobody named) or `stay` (with `club`). `saga` is the id of the
     first rumour of the same pair in a run of consecutive windows. `known_at` of its reports is what `as_of` goes by.
-    `elsewhere` is the id of a completed move to another club, or for a stay of a completed exit; `renewed` that of a
+    `elsewhere` is the id of the first completed move to another club, for a stay also exit; `renewed` that of a
     new contract signed after its last report. It `was_sooner` where it has happened in the rumour that it `continues`:
     it had been told ahead for this window, or is told again late. `contract` ends with `contract_club`,
     `new_contract` with the destination. `purchase` is the price of an option or an obligation to buy, as last said.

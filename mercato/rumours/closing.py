@@ -92,7 +92,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
-        elsewhere=closing[0].id if closing else None,
+        elsewhere=min(closing, key=lambda other: other.turned_at).id if closing else None,
         was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
         called_off_by=next((other.id for other in others if word_to_stay(other, rumour, others)), None),
