@@ -17,7 +17,8 @@ from mercato.interfaces.moments import as_moment
 from mercato.interfaces.opening import book_of
 from mercato.ledger import ClaimFilter
 from mercato.register.seasons import check_name
-from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.book import RumourBook
+from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.retractions import all_changes
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import UTC, datetime
 from functools import cache
 from heapq import nlargest
@@ -16,12 +16,12 @@ from mercato.ledger.names import NameRole
 from mercato.ledger.search import ids_begun
 from mercato.model import ClubRef
 from mercato.model.folding import fold
-from mercato.model.reports import Report
 from mercato.model.rumours import Rival, Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import around, order
 from mercato.rumours.chain_parts import Chain
 from mercato.rumours.chains import chains
+from mercato.rumours.change import Change
 from mercato.rumours.closing import is_candidate, with_appointments
 from mercato.rumours.dropped import why_gone
 from mercato.rumours.edits import Since
@@ -48,24 +48,6 @@ _SHOWN = 5
 _EVER = datetime.min.replace(tzinfo=UTC)
 _FURTHER = 8  # at most so many times as many rumours are looked at next, where those that changed last were not enough
 _PATIENCE = 0.03  # seconds that a book waits for another to join; an article takes a third of that
-
-
-@dataclass(frozen=True, slots=True)
-class Change:
-    """A report that brought something new, or was edited away at `retracted_at`, and its rumour.
-
-    With `called_off_by` the report is one of that other rumour, and has ended this one.
-    """
-
-    rumour: Rumour
-    report: Report
-    retracted_at: datetime | None = None
-    called_off_by: str | None = None
-
-    @property
-    def at(self) -> datetime:
-        """When it became known."""
-        return self.retracted_at or self.report.known_at
 
 
 class RumourBook:

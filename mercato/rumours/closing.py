@@ -184,6 +184,20 @@ def word_to_stay(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> Repo
     return next(word for word in words if Signing([word]).overtakes(told))
 
 
+def words_of_signing(done: Rumour) -> list[Report]:
+    """The reports that have it signed, as they came in."""
+    return sorted(_signing(done), key=lambda word: word.arrival)
+
+
+def had_ended(rumour: Rumour, done: Rumour, word: Report) -> bool:
+    """Whether a signing had ended a rumour by one of its words. Talk may have gone on until the club spoke."""
+    if rumour.stage is Stage.DONE:
+        return rumour.turned_at <= word.when.latest
+    then = replace(done, reports=tuple(one for one in done.reports if one.arrival <= word.arrival))
+    is_rival = rumour.elsewhere == done.id and order(done.window) >= order(rumour.window)
+    return not _goes_on(rumour, then) if is_rival else _is_overtaken(rumour, then)
+
+
 def _ends_by(stay: Report, deadline: date) -> bool:
     """Whether he only stays until then: "to the end of the season" is what is said of one who leaves in the summer."""
     return bool(stay.until_year) and f"{stay.until_year}-06" <= deadline.isoformat()

@@ -14,8 +14,9 @@ from mercato.ledger.queries import Where, chosen_reading, visible_documents
 from mercato.model.amendments import HAND
 from mercato.model.documents import ELLIPSIS_MARKS
 from mercato.model.folding import fold
-from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.book import RumourBook
 from mercato.rumours.called_off import called_off
+from mercato.rumours.change import Change
 from mercato.rumours.edits import Version
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.joining import join

@@ -13,13 +13,16 @@ from mercato.forecasting.chances import Chance
 from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
-from mercato.interfaces.wording.news import called_off_line, news_line, report_words
-from mercato.interfaces.wording.rumours import what
-from mercato.model import ENDS, ClaimKind, rung
+from mercato.interfaces.wording.news import called_off_line, ending_words, news_line, report_words
+from mercato.interfaces.wording.rumours import what, why_called_off
+from mercato.model import ENDS, ClaimKind, Stage, rung
 from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
 from mercato.model.rumours import Rumour
-from mercato.rumours.book import Change, RumourBook
+from mercato.rumours.book import RumourBook
+from mercato.rumours.called_off import first_in
+from mercato.rumours.change import Change
+from mercato.rumours.closing import words_of_signing
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter, has_words
 from mercato.rumours.meant import other_names
@@ -75,20 +78,47 @@ def from_called_off(book: RumourBook, ended: Sequence[Change], rule: Rule, since
     """The alerts of a rule on those of some rumours that were called off since a moment, the oldest first.
 
     As any end it is a denial, and news where no least stage is asked for. It has no stage that a rule could name.
+    Who is told of a signing itself needs no word on the talk that it ends.
     """
     events = [one for one in rule.events if one is Event.DENIAL or (one is Event.NEWS and rule.stage is None)]
     if not events or rule.stage in ENDS:
         return
     asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
+    together: dict[str, list[Change]] = {}
     for change in sorted(ended, key=lambda change: change.at):
-        rumour, report = change.rumour, change.report
+        rumour, report, cause = change.rumour, change.report, change.cause
         is_new = report.seen_at >= since and since - report.when.latest <= OLD_NEWS
-        if is_new and book.fits(rumour, asked) and _is_from(book, rule.outlet, report):
+        if not (cause and is_new and book.fits(rumour, asked) and _is_from(book, rule.outlet, report)):
+            continue
+        if cause.stage is not Stage.DONE:
             article = book.view.document(report.document_id).document.key
-            key = _key(rule.name, "called off", article, *_about(book, rumour, rumour.reports[0]))
-            alert = _alert(key, rule, events[0], rumour, report, report_words(book.view, report))
-            body = alert.body | {"called_off_by": change.called_off_by}
-            yield replace(alert, title=called_off_line(rumour, report), body=body)
+            about = (article, *_about(book, rumour, rumour.reports[0]))
+        elif book.fits(cause, asked) and _hears_of_signing(book, rule, cause):
+            continue
+        else:
+            about = _about(book, cause, first_in(cause))  # one alert for a signing, however much talk it ends
+        together.setdefault(_key(rule.name, "called off", *about), []).append(change)
+    for key, changes in together.items():
+        yield _ending(book, key, rule, events[0], changes)
+
+
+def _hears_of_signing(book: RumourBook, rule: Rule, signing: Rumour) -> bool:
+    words = words_of_signing(signing)
+    return any(_event_of(rule, signing, word) and _is_from(book, rule.outlet, word) for word in words)
+
+
+def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Sequence[Change]) -> Alert:
+    """One alert for the rumours that one cause has ended; it names the one that had come furthest."""
+    first, *more = sorted(changes, key=lambda change: (-rung(change.rumour.stage), change.rumour.id))
+    rumour, report, cause = first.rumour, first.report, first.cause or first.rumour
+    alert = _alert(key, rule, event, rumour, report, ending_words(book.view, report, cause))
+    body = alert.body | {
+        "called_off_by": cause.id,
+        "called_off_why": why_called_off(rumour, cause),
+        "also_called_off": [change.rumour.id for change in more],
+    }
+    known_as = tuple(ids for change in changes for ids in _known_as(change.rumour, change.report))
+    return replace(alert, title=called_off_line(rumour, report, cause, len(more)), body=body, known_as=known_as)
 
 
 def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:
@@ -174,8 +204,11 @@ def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, w
         "address": report.address,
         "published": str(report.published) if report.published else None,
     }
-    known_as = tuple(product((rumour.id, *rumour.aliases), filter(None, (report.document_id, report.first_text))))
-    return Alert(key, rule.name, event, news_line(rumour, report), body, known_as=known_as)
+    return Alert(key, rule.name, event, news_line(rumour, report), body, known_as=_known_as(rumour, report))
+
+
+def _known_as(rumour: Rumour, report: Report) -> tuple[tuple[str, str], ...]:
+    return tuple(product((rumour.id, *rumour.aliases), filter(None, (report.document_id, report.first_text))))
 
 
 def _happened(event: Event, rumour: Rumour, report: Report) -> bool:

@@ -22,7 +22,9 @@ from mercato.interfaces.api.reading import AtDesk, Name
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.wording.news import change_record
-from mercato.rumours.book import Change
+from mercato.rumours.book import RumourBook
+from mercato.rumours.called_off import called_off, ending_id, unheard
+from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import State, state_of
 
@@ -53,6 +55,7 @@ async def events(
 ) -> Response:
     """Reports with news as they come, as server-sent events: `event: change`, `id`, and `data` as of `/changes`.
 
+    With `club` or `person` also a rumour that is called off by a report on others (`called_off_by`).
     With `Last-Event-ID` it goes on from there. Events of the five minutes before that one may come again: their ids
     are the same. A stream opens with an `id` without data, to go on from before any event has come.
     Comments keep the connection alive.
@@ -97,8 +100,10 @@ class Listener:
             if state == self._state:
                 return []
             begun, self._state = datetime.now(UTC), state
-            came = (one for one in book.changes(self._since, self._asked) if one.report.seen_at >= self._since)
-            changes = [(f"{one.report.seen_at.isoformat()} {book.change_id(one)}", one) for one in came]
+            told = book.changes(self._since, self._asked)
+            if self._asked.club or self._asked.person:
+                told += unheard(book, called_off(book, self._since), self._asked)
+            changes = [(_id(book, one), one) for one in told if one.report.seen_at >= self._since]
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
@@ -110,6 +115,10 @@ class Listener:
             self._had.popitem(last=False)
         self._since = max(self._since, begun - _OVERLAP)
         return found
+
+
+def _id(book: RumourBook, change: Change) -> str:
+    return f"{change.report.seen_at.isoformat()} {ending_id(book, change) if change.cause else book.change_id(change)}"
 
 
 async def _stream(request: Request, listener: Listener, start: datetime, held: dict[str, int]) -> AsyncIterator[bytes]:

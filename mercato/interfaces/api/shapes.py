@@ -51,7 +51,7 @@ class PersonRecord(BaseModel):
 class ChangeRecord:
     """A report that brought news or was edited away, with its rumour's id, person, destination in words and window.
 
-    With `called_off_by` the report is one of that other rumour, and has ended this one.
+    With `called_off_by` the report is one of that other rumour, and has ended this one; `called_off_why` says how.
     """
 
     rumour: str
@@ -61,6 +61,7 @@ class ChangeRecord:
     report: Report
     retracted_at: datetime | None
     called_off_by: str | None
+    called_off_why: str | None
 
 
 class BlockRecord(BaseModel):

@@ -13,7 +13,7 @@ from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_opti
 from mercato.interfaces.cli.output import print_json, print_table, say
 
 if TYPE_CHECKING:
-    from mercato.rumours.book import Change
+    from mercato.rumours.change import Change
 
 _LATE = timedelta(days=2)
 _COLUMNS = ("known since", "rumour", "person", "what", "stage", "outlet", "rests on", "new")
@@ -69,6 +69,8 @@ def _new(change: Change) -> str:
     report = change.report
     if change.retracted_at:
         return f"edited away (claim {report.claims[0][:SHORT_ID]})"
-    new = why_called_off(change.rumour) if change.called_off_by else ", ".join(item.value for item in report.new)
+    new = ", ".join(item.value for item in report.new)
+    if change.cause:
+        new = f"called off: {why_called_off(change.rumour, change.cause)}"
     is_late = report.known_at - report.when.latest > _LATE
     return f"{new} (published {report.when.latest:%Y-%m-%d})" if is_late else new

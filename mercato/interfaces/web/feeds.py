@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from heapq import nlargest
 from typing import Annotated, Literal
 from urllib.parse import quote
 from xml.sax.saxutils import escape, quoteattr
@@ -19,9 +20,19 @@ from mercato.interfaces.desk import Desk
 from mercato.interfaces.web.show import address, at_report
 from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
-from mercato.interfaces.wording.news import change_record, claim_words, news_line, report_words
+from mercato.interfaces.wording.news import (
+    called_off_line,
+    change_record,
+    claim_words,
+    ending_words,
+    news_line,
+    report_words,
+)
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
-from mercato.rumours.book import Change, RumourBook
+from mercato.register.seasons import around, order
+from mercato.rumours.book import RumourBook
+from mercato.rumours.called_off import called_off_among, ending_id, unheard
+from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 
 _ENTRIES = 50
@@ -65,9 +76,21 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
         name = asked.club or asked.person
         title = f"mercato: {book.called(name)}" if name else "mercato"
         newest = book.arrivals(asked, _ENTRIES)
+        if name:
+            newest = _with_endings(book, asked, newest)
         if form == "json":
             return answer([change_record(change) for change in newest])
         return _atom(request, title, [_of_change(book, change) for change in newest])
+
+
+def _with_endings(book: RumourBook, asked: RumourFilter, newest: list[Change]) -> list[Change]:
+    """Some news with the rumours that were called off among them, by reports that the feed would not have."""
+    if not newest:
+        return newest
+    # A big club has thousands of rumours, and those of earlier windows have long been over.
+    earliest = around(min((change.rumour.window for change in newest), key=order))[0]
+    ended = unheard(book, called_off_among(book, replace(asked, not_before=earliest)), asked)
+    return nlargest(_ENTRIES, (*newest, *ended), key=lambda change: change.report.arrival)
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +106,9 @@ class Entry:
 
 def _of_change(book: RumourBook, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
+    if cause := change.cause:
+        title, said = called_off_line(rumour, report, cause), ending_words(book.view, report, cause)
+        return Entry(ending_id(book, change), title, report.seen_at, at_report(cause, report.document_id, {}), said)
     title, said = news_line(rumour, report), report_words(book.view, report)
     path = at_report(rumour, report.document_id, {})
     return Entry(book.change_id(change), title, report.seen_at, path, said)

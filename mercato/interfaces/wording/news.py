@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 import msgspec
@@ -11,12 +12,13 @@ from mercato.interfaces.wording.claims import Mark
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.rumours import what, why_called_off
 from mercato.model import Certainty, Document
+from mercato.model.counting import counted
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Rumour
 
 if TYPE_CHECKING:
     from mercato.ledger import LedgerView, StoredClaim
-    from mercato.rumours.book import Change
+    from mercato.rumours.change import Change
 
 LONGEST_WORDS = 300
 """Characters of a sentence that are shown; some sample sentences list half a squad."""
@@ -34,6 +36,7 @@ def change_record(change: Change) -> dict[str, Any]:
         "report": msgspec.to_builtins(change.report),
         "retracted_at": msgspec.to_builtins(change.retracted_at),
         "called_off_by": change.called_off_by,
+        "called_off_why": why_called_off(rumour, change.cause) if change.cause else None,
     }
 
 
@@ -49,9 +52,10 @@ def news_line(rumour: Rumour, report: Report) -> str:
     return _line(rumour, report, ", ".join(filter(None, notes)))
 
 
-def called_off_line(rumour: Rumour, report: Report) -> str:
-    """The same for a rumour that the report of another has ended."""
-    return _line(rumour, report, why_called_off(rumour))
+def called_off_line(rumour: Rumour, report: Report, cause: Rumour, more: int = 0) -> str:
+    """The same for a rumour that the report of another has ended, and with it so many `more`."""
+    others = f"; ends {counted(more, 'more rumour')}" if more else ""
+    return _line(rumour, report, f"called off: {why_called_off(rumour, cause)}{others}")
 
 
 def _line(rumour: Rumour, report: Report, how: str) -> str:
@@ -64,6 +68,11 @@ def report_words(view: LedgerView, report: Report) -> str:
     claims = [stored for stored in view.claims_of(report.document_id) if stored.claim.id in report.claims]
     staged = [stored for stored in claims if stored.claim.stage is report.stage] or claims
     return claim_words(view, staged[0]) if staged else ""
+
+
+def ending_words(view: LedgerView, report: Report, cause: Rumour) -> str:
+    """The same of a report that has called a rumour off: its stage is that of the `cause`."""
+    return report_words(view, replace(report, stage=cause.stage))
 
 
 def claim_words(view: LedgerView, stored: StoredClaim) -> str:

@@ -32,9 +32,15 @@ def what(rumour: Rumour) -> str:
             return f"stays with {rumour.club_name}{_noted('has moved since' if has_moved else rumour.post)}"
 
 
-def why_called_off(rumour: Rumour) -> str:
+def why_called_off(rumour: Rumour, cause: Rumour) -> str:
     """Of one that is off by the word on another, what that was."""
-    return f"called off: {'he is to stay' if rumour.kind is ClaimKind.EXIT else 'the swap is off'}"
+    if cause.stage is not Stage.DONE:
+        return "he is to stay" if rumour.kind is ClaimKind.EXIT else "the swap is off"
+    if cause.person != rumour.person:
+        return f"{cause.person_name} was appointed"
+    joined = "lent to" if cause.is_loan else "signed for"
+    did = {ClaimKind.STAY: "renewed with", ClaimKind.EXIT: "has left"}.get(cause.kind, joined)
+    return f"{did} {cause.club_name}"
 
 
 def _noted(note: str) -> str:

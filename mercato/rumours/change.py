@@ -1,0 +1,32 @@
+"""What has happened to a rumour, as `changes`, feeds and alerts tell it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from mercato.model.reports import Report
+from mercato.model.rumours import Rumour
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A report that brought something new, or was edited away at `retracted_at`, and its rumour.
+
+    With a `cause` the report is one of that other rumour, and has ended this one.
+    """
+
+    rumour: Rumour
+    report: Report
+    retracted_at: datetime | None = None
+    cause: Rumour | None = None
+
+    @property
+    def at(self) -> datetime:
+        """When it became known."""
+        return self.retracted_at or self.report.known_at
+
+    @property
+    def called_off_by(self) -> str | None:
+        """The id of the rumour that has ended this one."""
+        return self.cause.id if self.cause else None
