@@ -140,7 +140,7 @@ class RumourBook:
             if is_candidate(rumour):
                 made = (one for window in around(rumour.window) for one in appointments(rumour.club, window))
                 rumour = with_appointments(rumour, made)
-            yield with_outcome(with_halves(rumour, other_halves(rumour, self._as_joined)), moves, self.names)
+            yield with_outcome(with_halves(rumour, self._as_joined), moves, self.names)
 
     def _in_memory(self) -> list[Rumour] | None:
         """All rumours, where those at hand have not come from the tables."""

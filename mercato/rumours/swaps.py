@@ -22,14 +22,16 @@ def other_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]
     return [one for one in back if one.person != rumour.person and any(r.document_id in documents for r in one.reports)]
 
 
-def with_halves(rumour: Rumour, halves: Sequence[Rumour]) -> Rumour:
-    """A move that was only ever told as a swap is off once all who were to go the other way are."""
-    have_failed = bool(halves) and all(one.stage in ENDS and not one.came_true for one in halves)
-    if not have_failed or rumour.stage in (*ENDS, Stage.DONE) or rumour.fees:
+def with_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]]) -> Rumour:
+    """A move that was only ever told as a swap, with no money on top, is off once all who were to go back are."""
+    deal = next(iter(rumour.deals), None)
+    if rumour.stage in (*ENDS, Stage.DONE) or rumour.fees or not is_only_a_swap(rumour.reports, deal):
+        return rumour
+    halves = other_halves(rumour, find)  # only now: it goes over all the rumours of a club
+    if not halves or not all(one.stage in ENDS and not one.came_true for one in halves):
         return rumour
     last = max(halves, key=lambda one: (one.turned_at, one.id))
-    is_off = is_only_a_swap(rumour.reports, rumour.deals[0]) and is_all_before(rumour.reports, last_turn(last))
-    return replace(rumour, called_off_by=last.id) if is_off else rumour
+    return replace(rumour, called_off_by=last.id) if is_all_before(rumour.reports, last_turn(last)) else rumour
 
 
 def is_only_a_swap(reports: Sequence[Report], deal: Deal | None) -> bool:
