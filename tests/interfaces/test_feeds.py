@@ -22,8 +22,8 @@ def test_a_feed_is_well_formed_and_says_the_same_as_json(client: TestClient, pat
     records = client.get(f"{path}?format=json").json()["data"]
     assert len(entries) == len(records) > 0
     for entry, record in zip(entries, records, strict=True):
-        assert entry.id.endswith(record["report"]["document_id"])
-        assert record["rumour"] in entry.link
+        assert record["called_off_by"] or entry.id.endswith(record["report"]["document_id"])
+        assert (record["called_off_by"] or record["rumour"]) in entry.link  # where its words stand
     assert len({entry.id for entry in entries}) == len(entries)
 
 
