@@ -92,7 +92,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     return replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
-        elsewhere=closing[0].id if closing else None,
+        elsewhere=min(closing, key=lambda other: other.turned_at).id if closing else None,
         was_sooner=rumour.was_sooner or any(_forestalls(other, rumour) for other in sooner),
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
         called_off_by=next((other.id for other in others if word_to_stay(other, rumour, others)), None),
@@ -182,6 +182,20 @@ def word_to_stay(stay: Rumour, rumour: Rumour, others: Sequence[Rumour]) -> Repo
     if not Signing(words[-1:]).overtakes(told):
         return None
     return next(word for word in words if Signing([word]).overtakes(told))
+
+
+def words_of_signing(done: Rumour) -> list[Report]:
+    """The reports that have it signed, as they came in."""
+    return sorted(_signing(done), key=lambda word: word.arrival)
+
+
+def had_ended(rumour: Rumour, done: Rumour, word: Report) -> bool:
+    """Whether a signing had ended a rumour by one of its words. Talk may have gone on until the club spoke."""
+    if rumour.stage is Stage.DONE:
+        return rumour.turned_at <= word.when.latest
+    then = replace(done, reports=tuple(one for one in done.reports if one.arrival <= word.arrival))
+    is_rival = rumour.elsewhere == done.id and order(done.window) >= order(rumour.window)
+    return not _goes_on(rumour, then) if is_rival else _is_overtaken(rumour, then)
 
 
 def _ends_by(stay: Report, deadline: date) -> bool:

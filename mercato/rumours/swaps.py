@@ -22,18 +22,27 @@ def other_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]
     return [one for one in back if one.person != rumour.person and any(r.document_id in documents for r in one.reports)]
 
 
-def with_halves(rumour: Rumour, halves: Sequence[Rumour]) -> Rumour:
-    """A move that was only ever told as a swap is off once all who were to go the other way are.
-
-    Who is also wanted for himself, or has money offered on top, may still come for money, or for somebody else.
-    """
-    have_failed = bool(halves) and all(one.stage in ENDS and not one.came_true for one in halves)
-    if not have_failed or rumour.stage in (*ENDS, Stage.DONE) or rumour.fees:
+def with_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]]) -> Rumour:
+    """A move that was only ever told as a swap, with no money on top, is off once all who were to go back are."""
+    deal = next(iter(rumour.deals), None)
+    if rumour.stage in (*ENDS, Stage.DONE) or rumour.fees or not is_only_a_swap(rumour.reports, deal):
+        return rumour
+    halves = other_halves(rumour, find)  # only now: it goes over all the rumours of a club
+    if not halves or not all(one.stage in ENDS and not one.came_true for one in halves):
         return rumour
     last = max(halves, key=lambda one: (one.turned_at, one.id))
-    is_swap = all(deal_fact(Deal.SWAP) in one.facts for one in rumour.reports)
-    is_over = rumour.last_news.when.latest < last.turned_at and Signing([last_turn(last)]).overtakes(rumour.reports)
-    return replace(rumour, called_off_by=last.id) if is_swap and is_over and rumour.deals[0] is Deal.SWAP else rumour
+    return replace(rumour, called_off_by=last.id) if is_all_before(rumour.reports, last_turn(last)) else rumour
+
+
+def is_only_a_swap(reports: Sequence[Report], deal: Deal | None) -> bool:
+    """Who is also wanted for himself may still come for money, or for somebody else. Forecasts ask it too."""
+    return deal is Deal.SWAP and all(deal_fact(Deal.SWAP) in one.facts for one in reports)
+
+
+def is_all_before(reports: Sequence[Report], failure: Report) -> bool:
+    """Whether a half is not told again since the report of the other's failure."""
+    last = next((one for one in reversed(reports) if one.is_news), reports[-1])
+    return last.when.latest < failure.when.latest and Signing([failure]).overtakes(reports)
 
 
 def last_turn(rumour: Rumour) -> Report:
