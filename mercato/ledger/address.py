@@ -9,7 +9,9 @@ from mercato.errors import Misused, without_password
 
 SCHEMES = ("postgresql://", "postgres://")
 # How other programs name a database. Taken for a path, it would become folders with a password in their names.
-_OTHER_ADDRESS = re.compile(r"[a-z][a-z0-9+:]+://|postgres(?:ql)?:|(?:host|dbname|user|service)=", re.IGNORECASE)
+_OTHER_ADDRESS = re.compile(
+    r"^(?:[a-z][a-z0-9+:]+://|postgres(?:ql)?:|(?:host|dbname|user|service)=)|(?<!\S)password\s*=", re.IGNORECASE
+)
 
 
 def is_address(place: Path | str) -> bool:
@@ -24,7 +26,7 @@ def as_place(text: str) -> Path | str:
     """
     if is_address(text.strip()):
         return text.strip()
-    if other := _OTHER_ADDRESS.match(text.strip()):
+    if other := _OTHER_ADDRESS.search(text.strip()):
         raise Misused(f"A ledger is no {other[0]}... Give the path of a file, or postgresql://user@host/database.")
     return Path(text).expanduser()
 
