@@ -19,6 +19,7 @@ from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.names import names_of, note_names
 from mercato.ledger.queries import Where
 from mercato.ledger.rows import VERDICT_COLUMNS, insert
+from mercato.ledger.sightings import first_sight
 from mercato.ledger.view import LedgerView
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.amendments import HAND, Amendment, is_one_story
@@ -137,7 +138,7 @@ def _read(database: Database, document: Document) -> _Read:
     for number, since in database.execute(f"{READERS_CHOICES} LIMIT 1", (document.id,)):
         rows = database.execute("SELECT body FROM claim WHERE reading = ? ORDER BY place", (number,))
         return _Read(int(str(number)), str(since), [msgspec.json.decode(str(body), type=Claim) for (body,) in rows])
-    return _Read(None, str(database.value("SELECT seen_at FROM document WHERE id = ?", (document.id,))), [])
+    return _Read(None, first_sight(database, document.id), [])
 
 
 def _amended(

@@ -9,6 +9,7 @@ import msgspec
 from mercato.errors import DocumentSkipped
 from mercato.ledger.choices import UNCHOSEN
 from mercato.ledger.dialect import Database
+from mercato.ledger.firsts import first_seen
 from mercato.model import Claim, Document
 from mercato.model.storable import LONGEST_NAME
 
@@ -122,7 +123,9 @@ def problems_with_rows(database: Database) -> list[str]:
         *_listed(
             database,
             "SELECT h.number FROM choice h JOIN reading r ON r.number = h.reading "
-            "WHERE r.document_id <> h.document_id OR r.seen_at > h.seen_at",
+            "JOIN document d ON d.id = r.document_id WHERE r.document_id <> h.document_id "
+            # Only an earlier sighting of its text takes a reading back, and only the one that the text began with.
+            f"OR (r.seen_at > h.seen_at AND (r.seen_at > d.seen_at OR {first_seen()} > h.seen_at))",
             "choice {} is of a reading that its text did not have then",
         ),
     ]

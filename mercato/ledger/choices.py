@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import NamedTuple
 
 from mercato.ledger.dialect import Database
+from mercato.ledger.firsts import first_counted
 from mercato.ledger.moments import stamp
 from mercato.ledger.rows import CLAIM_COLUMNS, claim_row, evidence_rows, insert, link_rows, reader_of
 from mercato.model import Claim, ReaderVersion
@@ -31,9 +32,17 @@ class Reading(NamedTuple):
     seen_at: str
 
 
+class _Choice(NamedTuple):
+    number: int
+    reading: int
+    seen_at: str
+    by_hand: bool
+
+
 def readings_of(database: Database, document_id: str) -> dict[ReaderVersion, Reading]:
     """The readings of a text by their readers, the first one first."""
-    sql = "SELECT reader_name, reader_version, number, seen_at FROM reading WHERE document_id = ? ORDER BY number"
+    columns = f"r.reader_name, r.reader_version, r.number, {first_counted('r', 'number')}"
+    sql = f"SELECT {columns} FROM reading r WHERE r.document_id = ? ORDER BY r.number"
     return {reader_of(row): Reading(int(str(row[2])), str(row[3])) for row in database.execute(sql, (document_id,))}
 
 
@@ -67,6 +76,34 @@ def choose_again(database: Database, document_id: str, readings: Sequence[Readin
         return False
     choose(database, document_id, readings[-1].number, since, now)
     return True
+
+
+def count_earlier(database: Database, document_id: str, first: str, seen: str, now: str) -> None:
+    """Let the reading that a text had at its `first` sight count from an earlier one, and later ones as they did.
+
+    No other is taken, as a newer reader's findings would slip into the past; nor an amended one, for the same reason.
+    """
+    sql = (
+        "SELECT h.number, h.reading, h.seen_at, r.reader_name FROM choice h JOIN reading r ON r.number = h.reading "
+        "WHERE h.document_id = ? ORDER BY h.number DESC"
+    )
+    rows = database.execute(sql, (document_id,))
+    made = [_Choice(int(str(number)), int(str(reading)), str(at), by == HAND) for number, reading, at, by in rows]
+    readers = _standing([one for one in made if not one.by_hand])
+    if not readers or not seen < readers[-1].seen_at <= first:
+        return
+    # The choice written last counts, so those that are to outlast this one are written again behind it.
+    for one in sorted({*readers, *_standing(made)}):
+        choose(database, document_id, one.reading, seen if one == readers[-1] else one.seen_at, now)
+
+
+def _standing(choices: Sequence[_Choice]) -> list[_Choice]:
+    """Of some choices, the last written first, those that count at any moment."""
+    found: list[_Choice] = []
+    for one in choices:
+        if not found or one.seen_at < found[-1].seen_at:
+            found.append(one)
+    return found
 
 
 def _counts_since(database: Database, document_id: str, readings: set[int], since: str) -> bool:

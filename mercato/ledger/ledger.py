@@ -12,7 +12,7 @@ from pathlib import Path
 from mercato.errors import DocumentSkipped, LedgerError
 from mercato.ledger.amending import Amending
 from mercato.ledger.checks import check_reading, problems_with_rows
-from mercato.ledger.choices import UNCHOSEN, append_reading, choose, choose_again, readings_of
+from mercato.ledger.choices import UNCHOSEN, append_reading, choose, choose_again, count_earlier, readings_of
 from mercato.ledger.dialect import Database
 from mercato.ledger.lock import DEFAULT_WAIT
 from mercato.ledger.moments import stamp
@@ -20,6 +20,7 @@ from mercato.ledger.names import names_of, note_names
 from mercato.ledger.opening import open_database
 from mercato.ledger.records import Appended
 from mercato.ledger.rows import DOCUMENT_COLUMNS, document_row, insert
+from mercato.ledger.sightings import first_sight, had_another_text, note_sighting, redate
 from mercato.ledger.view import LedgerView
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.amendments import Amendment
@@ -106,8 +107,8 @@ class Ledger(LedgerView):
         """Store a document with what one reading (or several) found in it; when this returns it is safe on disk.
 
         What is there already is not added again: the same text, or the same reader version on it. `seen_at` is when
-        it became known to us (now, unless an archive is being read in). `reader` says who read it where that found
-        nothing at all.
+        it became known to us (now, unless an archive is being read in); a text that was first seen later counts from
+        then on. `reader` says who read it where that found nothing at all.
 
         The ledger then goes by this reader's reading, also by one that it had made before another's. What runs
         unattended turns that off with `go_back=False`, so that two readers don't take a text from each other for ever.
@@ -132,7 +133,7 @@ class Ledger(LedgerView):
             check_reading(document, claims)
         now = datetime.now(UTC)
         with self._transaction():
-            return [self._append_one(*one, reader, (seen_at or now, now), go_back) for one in batch]
+            return [self._append_one(*one, reader, (seen_at, now), go_back) for one in batch]
 
     def amend(self, document: Document, before: Claim | None, after: Claim | None, author: str) -> Amendment:
         """From now on let `after` stand for the claim `before` of a stored text; None strikes a claim, or adds one.
@@ -209,22 +210,29 @@ class Ledger(LedgerView):
         document: Document,
         claims: Sequence[Claim],
         reader: ReaderVersion | None,
-        moments: tuple[datetime, datetime],
+        moments: tuple[datetime | None, datetime],
         go_back: bool,
     ) -> Appended:
         """Store a document with its claims in the open transaction; `moments` are when it was seen, and now."""
-        seen, now = moments
-        known = self._known(document)
+        told, now = moments
+        seen, known = told or now, self._known(document)
         number, version = known or self._append_document(document, seen, now)
-        moved = known is None or self._went_back(document, stamp(seen))
-        if moved:
-            row = (document.key, document.id, stamp(seen), stamp(now))
-            insert(self._database, "sighting", ("key", "document_id", "seen_at", "recorded_at"), row)
+        first = first_sight(self._database, document.id) if known else stamp(seen)
+        differs = known is not None and had_another_text(self._database, document, stamp(seen))
+        # Now may lie before a sighting too, by the wait for another writer: that alone tells nothing new.
+        earlier = stamp(seen) < first and (told is not None or differs)
+        if known is None or differs or earlier:
+            note_sighting(self._database, document, stamp(seen), stamp(now))
+        if earlier:
+            redate(self._database, document.id, stamp(seen))
         before = readings_of(self._database, document.id) if known else {}
         given = {by: list(found) for by, found in _by_reader(claims, reader)}
         new = {by: found for by, found in given.items() if by not in before}
         for by, found in new.items():
             append_reading(self._database, document.id, by, found, seen, now)
+        if earlier and not new:
+            count_earlier(self._database, document.id, first, stamp(seen), stamp(now))
+            before = readings_of(self._database, document.id)
         added = sum(map(len, new.values()))
         if known is None or added:
             note_names(self._database, number, names_of(document, claims))
@@ -233,7 +241,7 @@ class Ledger(LedgerView):
             changed = choose_again(self._database, document.id, [before[by] for by in given], stamp(seen), stamp(now))
         is_new_article = known is None and version == 1
         amended = not is_new_article and Amending(self._database, now).keep(document)
-        return Appended(known is None, added, version, moved and known is not None, changed, amended)
+        return Appended(known is None, added, version, differs and not earlier, changed, amended, earlier)
 
     def _known(self, document: Document) -> tuple[int, int] | None:
         """Number and version of a document that is there."""
@@ -245,14 +253,6 @@ class Ledger(LedgerView):
         sql = "SELECT COALESCE(max(version), 0) + 1 FROM document WHERE key = ?"
         version = int(str(self._database.value(sql, (document.key,))))
         return insert(self._database, "document", DOCUMENT_COLUMNS, document_row(document, version, seen, now)), version
-
-    def _went_back(self, document: Document, seen: str) -> bool:
-        """Whether the article, as it stood at the moment of seeing, had another text than this one that is known."""
-        sql = (
-            "SELECT document_id FROM sighting WHERE key = ? AND seen_at <= ? ORDER BY seen_at DESC, number DESC LIMIT 1"
-        )
-        last = self._database.value(sql, (document.key, seen))
-        return last is not None and last != document.id
 
 
 def _by_reader(

@@ -10,6 +10,7 @@ from mercato.errors import LedgerError
 from mercato.ledger.dialect import Database, Dialect
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import note_all_names
+from mercato.ledger.sightings import follow_earlier_sightings
 from mercato.version import __version__
 
 
@@ -174,12 +175,26 @@ def _choices(dialect: Dialect) -> Iterable[str]:
     yield from dialect.forbid_changes("choice")
 
 
+def _earlier_sightings(dialect: Dialect) -> Iterable[str]:
+    # A text can turn out to have been seen earlier: since when it is there is told by its sightings, not its row.
+    yield "CREATE INDEX sighting_document ON sighting (document_id, seen_at, number)"
+    yield "CREATE INDEX document_published ON document (published_latest)"
+    # An index that the database can't make by itself: the earlier places in lists of such texts without a date.
+    yield (
+        "CREATE TABLE redating (document INTEGER NOT NULL REFERENCES document (number), dated_at TEXT NOT NULL, "
+        f"PRIMARY KEY (document, dated_at)){dialect.pairs_only}"
+    )
+    yield "CREATE INDEX redating_dated ON redating (dated_at, document)"
+    yield from dialect.forbid_changes("redating")
+
+
 MIGRATIONS: tuple[Migration, ...] = (
     Migration("documents, readings and claims", _documents_and_claims),
     Migration("skips and verdicts", _skips_and_verdicts),
     Migration("sightings of texts", _sightings),
     Migration("an index of names", _names, note_all_names),
     Migration("choices of readings", _choices, lambda database: database.after_copy("choice")),
+    Migration("earlier sightings", _earlier_sightings, follow_earlier_sightings),
 )
 
 

@@ -12,6 +12,7 @@ from datetime import timedelta
 from enum import StrEnum
 
 from mercato.ledger.dialect import Database
+from mercato.ledger.firsts import DATED, still_dated
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.rows import fold_outlet
 from mercato.model import Claim, Document, LinkKind
@@ -71,7 +72,7 @@ def note_names(database: Database, document: int, names: set[Name]) -> None:
     words = [(word, number) for number, text in added for word in sorted(set(str(text).split(" ")))]
     database.execute_many("INSERT INTO name_word (word, name) VALUES (?, ?)", words)
     database.execute(
-        "INSERT INTO name_document (name, dated_at, document) SELECT n.number, d.dated_at, d.number FROM name n, "
+        f"INSERT INTO name_document (name, dated_at, document) SELECT n.number, {DATED}, d.number FROM name n, "
         f"document d WHERE d.number = ? AND (n.role, n.text) IN (VALUES {marks}) ON CONFLICT DO NOTHING",
         [document, *given],
     )
@@ -123,11 +124,10 @@ def documents_named(database: Database, named: Named, newest_first: bool) -> Ite
 
 def _stretches(database: Database, named: Named) -> Iterator[Named]:
     """The time that is asked about, from its end: a week, four weeks before it, sixteen before those, and so on."""
-    sql = "SELECT max(d.dated_at) FROM document d" + (" WHERE d.dated_at <= ?" if named.until else "")
-    newest = database.value(sql, [named.until] if named.until else [])
+    newest = database.value("SELECT max(dated_at) FROM document")
     if newest is None:
         return
-    end, days = unstamp(str(newest)), _FIRST_STRETCH
+    end, days = unstamp(min(str(newest), named.until or str(newest))), _FIRST_STRETCH
     while days < _LAST_STRETCH:
         start = end - timedelta(days=days)
         if named.since is not None and stamp(start) <= named.since:
@@ -145,7 +145,8 @@ def _is_much(database: Database, names: tuple[int, ...], named: Named) -> bool:
 
 def _dated(database: Database, names: tuple[int, ...], named: Named) -> set[tuple[str, int]]:
     where, given = _condition(names, named)
-    rows = database.execute(f"SELECT nd.dated_at, nd.document FROM name_document nd WHERE {where}", given)
+    valid = still_dated("nd.document", "nd.dated_at")
+    rows = database.execute(f"SELECT nd.dated_at, nd.document FROM name_document nd WHERE {where} AND {valid}", given)
     return {(str(dated), int(str(number))) for dated, number in rows}
 
 
@@ -181,14 +182,20 @@ _KNOWN = " UNION ".join(
 )
 
 
+def names_stored(database: Database, after: int, last: int) -> dict[int, set[Name]]:
+    """What `names_of` gives for all readings of the documents behind one number and up to another, by their numbers."""
+    names: dict[int, set[Name]] = {}
+    for number, role, *texts in database.execute(_KNOWN, [after, last] * 6):
+        names.setdefault(int(str(number)), set()).update((str(role), str(text)) for text in texts if text)
+    return names
+
+
 def note_all_names(database: Database) -> None:
     """Make the index from the claims that are there, in the open transaction, while its tables are empty."""
     last = int(str(database.value("SELECT COALESCE(max(number), 0) FROM document")))
     numbers: dict[Name, int] = {}
     for after in range(0, last, _PAGE):
-        names: dict[int, set[Name]] = {}
-        for number, role, *texts in database.execute(_KNOWN, [after, after + _PAGE] * 6):
-            names.setdefault(int(str(number)), set()).update((str(role), str(text)) for text in texts if text)
+        names = names_stored(database, after, after + _PAGE)
         _number_names(database, numbers, set().union(*names.values()) - numbers.keys())
         dated = "SELECT number, dated_at FROM document WHERE number > ? AND number <= ?"
         dates = {int(str(number)): at for number, at in database.execute(dated, (after, after + _PAGE))}

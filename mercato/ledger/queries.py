@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 
+from mercato.ledger.firsts import DATED, first_counted, first_seen, still_dated
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import as_words
 from mercato.ledger.records import ClaimFilter
@@ -54,7 +55,7 @@ def claims_query(
     if asked.versions == "latest":
         latest_version(where, moment)
     # Ties in time (one article's claims) are settled by number, so that a limit always cuts at the same place.
-    order = "ORDER BY d.dated_at DESC, d.number DESC, c.reading DESC, c.place"
+    order = f"ORDER BY {DATED} DESC, d.number DESC, c.reading DESC, c.place"
     if documents is not None:
         where.add(f"d.number IN ({', '.join('?' * len(documents))})", *documents)
     # SQLite keeps the order of a CROSS JOIN: from a document to its claims, where few documents are looked at.
@@ -63,18 +64,29 @@ def claims_query(
     return f"{_SELECT} FROM {tables}{where.sql} {order}", where.parameters
 
 
-def documents_by_date_query(
+def documents_by_date_queries(
     asked: ClaimFilter, moment: datetime | None, before: tuple[str, int] | None, size: int
-) -> tuple[str, list[object]]:
-    """The next documents (dated_at, number) in the order that lists go by, after the one that `before` names."""
-    where = Where()
-    visible_documents(where, moment)
-    _add_days(where, asked)
-    _add_language(where, asked)
-    if before is not None:
-        where.add("(d.dated_at, d.number) < (?, ?)", *before)
-    sql = f"SELECT d.dated_at, d.number FROM document d{where.sql} ORDER BY d.dated_at DESC, d.number DESC LIMIT ?"
-    return sql, [*where.parameters, size]
+) -> Iterator[tuple[str, list[object]]]:
+    """The next documents (dated_at, number) in the order that lists go by, after the one that `before` names.
+
+    Those that have the date they came with and those that were dated anew each have an index, and so a query.
+    """
+    for tables, dated, number in (
+        ("document d", "d.dated_at", "d.number"),
+        ("redating r CROSS JOIN document d", "r.dated_at", "r.document"),
+    ):
+        where = Where([f"d.number = {number}"] if number != "d.number" else [])
+        where.add(still_dated(number, dated))
+        for sign, bound in zip((">=", "<="), date_bounds(asked, moment), strict=True):
+            if bound is not None:
+                where.add(f"{dated} {sign} ?", bound)
+        visible_documents(where, moment)
+        _add_since(where, asked)
+        _add_language(where, asked)
+        if before is not None:
+            where.add(f"({dated}, {number}) < (?, ?)", *before)
+        sql = f"SELECT {dated}, {number} FROM {tables}{where.sql} ORDER BY {dated} DESC, {number} DESC LIMIT ?"
+        yield sql, [*where.parameters, size]
 
 
 def claim_by_prefix_query(prefix: str, moment: datetime | None) -> tuple[str, list[object]]:
@@ -93,10 +105,9 @@ def claim_by_prefix_query(prefix: str, moment: datetime | None) -> tuple[str, li
 def visible_documents(where: Where, moment: datetime | None, alias: str = "d") -> None:
     """Only documents seen by `moment` and surely published by then (a day counts when it is over)."""
     if moment is not None:
-        # The first says nothing that the others don't, but there is an index for it.
-        where.add(f"{alias}.dated_at <= ?", stamp(moment))
-        where.add(f"{alias}.seen_at <= ?", stamp(moment))
         where.add(f"({alias}.published_latest IS NULL OR {alias}.published_latest <= ?)", stamp(moment))
+        # The row's own moment is never too early, and mostly spares the look at its sightings.
+        where.add(f"({alias}.seen_at <= ? OR {first_seen(alias)} <= ?)", stamp(moment), stamp(moment))
 
 
 def latest_version(where: Where, moment: datetime | None) -> None:
@@ -132,20 +143,21 @@ def date_bounds(asked: ClaimFilter, moment: datetime | None) -> tuple[str | None
     return first, stamp(min(ends)) if ends else None
 
 
-_SELECT = f"SELECT c.body, c.seen_at, c.recorded_at, {HEAD}"
+_COUNTED = first_counted("c", "reading")
+_SELECT = f"SELECT c.body, {_COUNTED}, c.recorded_at, {HEAD}"
 
 
 def _add_visible_claims(where: Where, moment: datetime | None) -> None:
     visible_documents(where, moment)
     if moment is not None:
-        where.add("c.seen_at <= ?", stamp(moment))
+        where.add(f"(c.seen_at <= ? OR {_COUNTED} <= ?)", stamp(moment), stamp(moment))
 
 
 def _add_reader(where: Where, reader: str | ReaderVersion, moment: datetime | None) -> None:
     if reader != "latest":  # an amended reading repeats the claims that it leaves as they are
         where.add(
             "NOT EXISTS (SELECT 1 FROM claim o WHERE o.id = c.id AND o.number < c.number AND o.body = c.body "
-            "AND o.seen_at <= c.seen_at)"
+            f"AND {first_counted('o', 'reading')} <= {_COUNTED})"
         )
     if isinstance(reader, ReaderVersion):
         where.add("c.reader_name = ? AND c.reader_version = ?", reader.name, reader.version)
@@ -195,9 +207,16 @@ def _add_language(where: Where, asked: ClaimFilter) -> None:
 
 
 def _add_days(where: Where, asked: ClaimFilter) -> None:
+    _add_since(where, asked)
+    first, last = date_bounds(asked, None)
+    if last is not None:
+        # The first says nothing that the second doesn't, but there are indexes for it.
+        where.add("(d.dated_at >= ? AND d.dated_at <= ? OR d.published_latest IS NULL)", first or "", last)
+        where.add(f"{DATED} <= ?", last)
+    elif first is not None:
+        where.add("d.dated_at >= ?", first)  # a text is only ever dated back
+
+
+def _add_since(where: Where, asked: ClaimFilter) -> None:
     if asked.since is not None:
-        first = stamp(datetime.combine(asked.since, time.min, UTC))
-        where.add("COALESCE(d.published_latest, d.seen_at) >= ?", first)
-        where.add("d.dated_at >= ?", date_bounds(asked, None)[0])
-    if asked.until is not None or asked.dated_by is not None:
-        where.add("d.dated_at <= ?", date_bounds(asked, None)[1])
+        where.add(f"COALESCE(d.published_latest, {DATED}) >= ?", stamp(datetime.combine(asked.since, time.min, UTC)))

@@ -15,6 +15,7 @@ class Appended:
     `went_back` is set where the article had another text meanwhile, and has this one, which is not new, again.
     `reading_changed` is set where the text went by another reader's reading, and now goes by this one's.
     `amended` is set where the article has amendments, so that other claims may count than those given.
+    `seen_earlier` is set where the text had been first seen later, and now counts from this sighting.
     """
 
     document_new: bool
@@ -23,11 +24,12 @@ class Appended:
     went_back: bool = False
     reading_changed: bool = False
     amended: bool = False
+    seen_earlier: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class StoredDocument:
-    """A document with its version among the texts of its key, and when it was seen and written down."""
+    """A document with its version among the texts of its key, and when it was first seen and written down."""
 
     document: Document
     version: int

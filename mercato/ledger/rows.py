@@ -9,6 +9,7 @@ from typing import Any, cast
 import msgspec
 
 from mercato.ledger.dialect import Database, Row
+from mercato.ledger.firsts import first_seen
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.records import DocumentHead, Skip, StoredClaim, StoredDocument
 from mercato.model import Block, Claim, ClubRef, Document, Moment, Precision, ReaderVersion
@@ -32,8 +33,16 @@ _HEAD_COLUMNS = (
 )  # fmt: skip
 # By the sightings, as only they have an index in the order of seeing: an article's first is that of its first text.
 _IS_EDIT = "d.id <> (SELECT s.document_id FROM sighting s WHERE s.key = d.key ORDER BY s.seen_at, s.number LIMIT 1)"
-HEAD = ", ".join([*(f"d.{column}" for column in _HEAD_COLUMNS), _IS_EDIT])
+
+
+def _selected(columns: Sequence[str]) -> str:
+    return ", ".join(first_seen() if column == "seen_at" else f"d.{column}" for column in columns)
+
+
+HEAD = f"{_selected(_HEAD_COLUMNS)}, {_IS_EDIT}"
 """What to select of a document `d` for `document_head`."""
+WHOLE = _selected(DOCUMENT_COLUMNS)
+"""The same for `stored_document`."""
 
 
 def insert(database: Database, table: str, columns: Sequence[str], row: Sequence[object]) -> int:
@@ -74,7 +83,7 @@ def document_row(document: Document, version: int, seen_at: datetime, recorded_a
 
 
 def stored_document(row: Row) -> StoredDocument:
-    """The document of a row of DOCUMENT_COLUMNS."""
+    """The document of a row of WHOLE."""
     got: dict[str, Any] = dict(zip(DOCUMENT_COLUMNS, row, strict=True))
     document = Document(
         id=got["id"],

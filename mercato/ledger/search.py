@@ -6,6 +6,8 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from mercato.ledger.dialect import Database, Row
+from mercato.ledger.firsts import DATED, still_dated
+from mercato.ledger.moments import unstamp
 from mercato.ledger.names import NameRole, as_words
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 
@@ -60,6 +62,7 @@ def _saying(database: Database, role: NameRole, name: int, moment: datetime | No
     said, chosen = f"CASE {_SAID_IN[role]} END", Where(["c.document_id = d.id"])
     chosen_reading(chosen, moment)
     where = Where(["n.number = ?", "nd.name = n.number", "d.number = nd.document", f"{said} IS NOT NULL"], [name])
+    where.add(still_dated("nd.document", "nd.dated_at"))
     visible_documents(where, moment)
     latest_version(where, moment)
     # SQLite keeps the order of a CROSS JOIN: from the name's newest document on, no further than is needed.
@@ -87,9 +90,19 @@ def publications(
     """Number, outlet, address and `dated_at` of the documents of a moment that have a higher number than `after`."""
     where = Where(["d.number > ?"], [after])
     visible_documents(where, moment)
-    sql = f"SELECT d.number, d.outlet, d.address, d.dated_at FROM document d{where.sql}"
+    sql = f"SELECT d.number, d.outlet, d.address, {DATED} FROM document d{where.sql}"
     for number, outlet, address, dated_at in database.execute(sql, where.parameters):
         yield int(str(number)), _text(outlet), _text(address), str(dated_at)
+
+
+def moved_back(database: Database) -> tuple[object, ...]:
+    """How many times a text without a date was dated back, and the number of the last sighting of any text."""
+    return database.execute("SELECT (SELECT count(*) FROM redating), (SELECT max(number) FROM sighting)")[0]
+
+
+def came_with(database: Database, document_id: str) -> datetime:
+    """The moment of seeing with which a text was first stored; no earlier sighting changes it."""
+    return unstamp(str(database.value("SELECT seen_at FROM document WHERE id = ?", (document_id,))))
 
 
 def _text(value: object) -> str | None:

@@ -23,6 +23,7 @@ from mercato.ledger.lock import WriterLock
 from mercato.ledger.migrations import MIGRATIONS, applied
 from mercato.ledger.names import note_all_names
 from mercato.ledger.records import Counts
+from mercato.ledger.sightings import redate_all
 from mercato.ledger.sqlite import Sqlite, explained, sync_folder
 
 TABLES: dict[str, str] = {
@@ -247,7 +248,8 @@ def _copy_rows(source: Ledger, target: Ledger, step: Step) -> None:
             _same_count(source.database, to, table)
             to.after_copy(table)
         note_all_names(to)
-        for table in ("name", "name_word", "name_document"):
+        redate_all(to)
+        for table in ("name", "name_word", "name_document", "redating"):
             to.after_copy(table)
         _check(target)
 

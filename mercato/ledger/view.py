@@ -9,6 +9,7 @@ from typing import Any
 
 from mercato.errors import Misused, NotFound
 from mercato.ledger.dialect import Database
+from mercato.ledger.firsts import first_counted
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import Named, NameRole, documents_named, names_meant
 from mercato.ledger.queries import (
@@ -16,12 +17,12 @@ from mercato.ledger.queries import (
     claim_by_prefix_query,
     claims_query,
     date_bounds,
-    documents_by_date_query,
+    documents_by_date_queries,
     latest_version,
     visible_documents,
 )
 from mercato.ledger.records import ClaimFilter, Counts, Skip, StoredClaim, StoredDocument
-from mercato.ledger.rows import DOCUMENT_COLUMNS, skip, stored_claim, stored_document
+from mercato.ledger.rows import WHOLE, skip, stored_claim, stored_document
 
 _SHOWN_CANDIDATES = 5
 _PAGE = 500
@@ -55,11 +56,10 @@ class LedgerView:
 
     def _pages_of_documents(self, where: Where) -> Iterator[StoredDocument]:
         """In pages by number, so that neither the memory nor a long transaction grows with the ledger."""
-        columns = ", ".join(f"d.{column}" for column in DOCUMENT_COLUMNS)
         after = 0
         while True:
             page = Where([*where.conditions, "d.number > ?"], [*where.parameters, after])
-            sql = f"SELECT d.number, {columns} FROM document d{page.sql} ORDER BY d.number LIMIT ?"
+            sql = f"SELECT d.number, {WHOLE} FROM document d{page.sql} ORDER BY d.number LIMIT ?"
             rows = self._database.execute(sql, [*page.parameters, _PAGE])
             yield from (stored_document(row[1:]) for row in rows)
             if len(rows) < _PAGE:
@@ -119,8 +119,9 @@ class LedgerView:
         """The numbers of all documents that may be meant, newest first, in runs."""
         before, size = None, _FEW
         while True:
-            sql, parameters = documents_by_date_query(wanted, self.moment, before, size)
-            rows = [(str(dated), int(str(number))) for dated, number in self._database.execute(sql, parameters)]
+            queries = documents_by_date_queries(wanted, self.moment, before, size)
+            found = (row for query in queries for row in self._database.execute(*query))
+            rows = sorted(((str(dated), int(str(number))) for dated, number in found), reverse=True)[:size]
             yield [number for _, number in rows]
             if len(rows) < size:
                 return
@@ -171,7 +172,7 @@ class LedgerView:
         visible_documents(documents, self.moment)
         readings, skips = Where(list(documents.conditions), list(documents.parameters)), Where()
         if self.moment is not None:
-            readings.add("r.seen_at <= ?", stamp(self.moment))
+            readings.add(f"{first_counted('r', 'number')} <= ?", stamp(self.moment))
             skips.add("recorded_at <= ?", stamp(self.moment))
         read = f"FROM reading r JOIN document d ON d.id = r.document_id{readings.sql}"
         return Counts(

@@ -46,9 +46,9 @@ class Text(NamedTuple):
 
 
 class _Dates(msgspec.Struct):
-    """What was found for a text's claims, by their ids. It rests on `texts`: it and those before, each as chosen."""
+    """What was found for a text's claims, by their ids. It rests on it and earlier `texts`, as chosen and seen."""
 
-    texts: list[tuple[str, int]]
+    texts: list[tuple[str, int, datetime]]
     since: dict[str, Since]
 
 
@@ -142,7 +142,7 @@ def _followed_on(database: Database, texts: Texts, claims: Sequence[Claim]) -> d
     heads, article = [head for head, _ in texts], texts[0][0].key
     sql = "SELECT d.id, max(h.number) FROM document d JOIN choice h ON h.document_id = d.id WHERE d.key = ?"
     choices = {id_: int(str(number)) for id_, number in database.execute(f"{sql} GROUP BY d.id", (article,))}
-    dates = _Dates([(head.id, choices.get(head.id, 0)) for head in heads], {})
+    dates = _Dates([(head.id, choices.get(head.id, 0), head.seen_at) for head in heads], {})
     for (body,) in database.execute("DELETE FROM rumour_dates WHERE article = ? RETURNING body", (article,)):
         kept = msgspec.json.decode(str(body), type=_Dates)
         new = len(texts) - len(kept.texts)
@@ -168,9 +168,12 @@ def _by_person(
 
 def history(database: Database, article: str) -> list[tuple[DocumentHead, str]]:
     """The texts that an article has had, the newest first."""
-    sql = f"SELECT d.text, {HEAD} FROM document d WHERE d.key = ?"
-    found = [(document_head(tuple(rest)), str(text)) for text, *rest in database.execute(sql, (article,))]
-    return sorted(found, key=lambda one: (one[0].seen_at, one[0].version), reverse=True)
+    # Of two that were first seen at one moment, the one whose sighting was written down last, as for `is_edit`.
+    first = "SELECT s.number FROM sighting s WHERE s.document_id = d.id ORDER BY s.seen_at, s.number LIMIT 1"
+    sql = f"SELECT COALESCE(({first}), 0), d.text, {HEAD} FROM document d WHERE d.key = ?"
+    rows = database.execute(sql, (article,))
+    found = [(document_head(tuple(rest)), int(str(number)), str(text)) for number, text, *rest in rows]
+    return [(head, text) for head, _, text in sorted(found, key=lambda one: (one[0].seen_at, one[1]), reverse=True)]
 
 
 def _claims_on(

@@ -18,12 +18,14 @@ def _statements(name: str) -> list[str]:
     return [statement.strip() for statement in re.split(r";\n(?=CREATE|INSERT|\Z)", text) if statement.strip()]
 
 
-def make_old(place: Path | str, step: int) -> None:
+def make_old(place: Path | str, step: int, *more: str) -> None:
     """A ledger as a mercato of that step made it: kept as its SQL, as today's code can't make it any more.
 
-    PostgreSQL never had these forms; there the first steps of today take the old rows.
+    PostgreSQL never had these forms; there the first steps of today take the old rows. `more` are further ones.
     """
-    rows = sorted(_statements(f"step_{step}_rows.sql"), key=lambda line: _PARENTS_FIRST.index(line.split('"')[1]))
+    rows = sorted(
+        [*_statements(f"step_{step}_rows.sql"), *more], key=lambda line: _PARENTS_FIRST.index(line.split('"')[1])
+    )
     if isinstance(place, Path):
         old = apsw.Connection(str(place))
         old.execute("PRAGMA application_id=0x6D657263")
@@ -43,6 +45,6 @@ def make_old(place: Path | str, step: int) -> None:
 
 
 _PARENTS_FIRST = [
-    "migration", "document", "reading", "claim", "evidence", "attribution_link", "skip", "sighting",
+    "migration", "document", "reading", "claim", "evidence", "attribution_link", "skip", "sighting", "choice",
     "name", "name_word", "name_document",
 ]  # fmt: skip

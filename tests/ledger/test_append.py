@@ -162,14 +162,15 @@ def test_skips_are_kept_with_their_reasons(ledger: Ledger) -> None:
 
 TABLES = [
     "document", "reading", "claim", "evidence", "attribution_link", "skip", "verdict", "migration", "sighting",
-    "choice", "name", "name_word", "name_document",
+    "choice", "name", "name_word", "name_document", "redating",
 ]  # fmt: skip
 
 
 @pytest.mark.parametrize("table", TABLES)
 def test_rows_are_never_changed_or_deleted(ledger: Ledger, table: str) -> None:
-    stored = document()
-    ledger.append(stored, [full_claim(stored)])
+    stored = document(published=None)
+    for seen in (None, at("2025-06-10")):
+        ledger.append(stored, [full_claim(stored)], seen)
     ledger.record_skip(DocumentSkipped("a", "b", "c"))
     database = ledger.database
     database.execute(

@@ -183,7 +183,7 @@ def test_an_empty_file_becomes_a_ledger(tmp_path: Path) -> None:
         ledger.append(document(), [])
 
 
-@pytest.mark.parametrize("step", [1, 2, 4])
+@pytest.mark.parametrize("step", [1, 2, 4, 5])
 def test_an_older_ledger_is_upgraded_and_keeps_its_rows(place: Path | str, step: int) -> None:
     make_old(place, step)
     with Ledger.open(place) as ledger:
