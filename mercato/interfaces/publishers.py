@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from mercato.ledger.search import document_at, publications
+from mercato.ledger.search import document_at, moved_back, publications
 from mercato.rumours.entries import named_outlet
 from mercato.rumours.names import Names
 from mercato.rumours.spellings import Spellings
@@ -69,7 +69,8 @@ class Publishers:
         self._now: dict[str, Publisher] = {}
         self._counted = 0
         self._last: str | None = None  # the id of the document that was counted last
-        self._days: OrderedDict[tuple[datetime, int], Found] = OrderedDict()
+        self._redated: object = 0
+        self._days: OrderedDict[tuple[datetime, object], Found] = OrderedDict()
 
     def key(self, name: str) -> str:
         """The key of an outlet or journalist by its id, its domain or one of its names."""
@@ -84,14 +85,16 @@ class Publishers:
     def of(self, database: Database, moment: datetime | None = None) -> Found:
         """All of them, as things are or as they stood at a moment. What is given out is not to be changed."""
         with self._lock:
-            if document_at(database, self._counted) != self._last:  # a backup has taken the ledger's place
-                self._now, self._counted, self._last = {}, 0, None
+            redated, sighting = moved_back(database)
+            # A backup has taken the ledger's place, or a text that was counted has another date now.
+            if document_at(database, self._counted) != self._last or redated != self._redated:
+                self._now, self._counted, self._last, self._redated = {}, 0, None, redated
                 self._days.clear()
             if (last := self._count(database, self._now, None, self._counted)) != self._counted:
                 self._counted, self._last = last, document_at(database, last)
             if moment is None:
                 return dict(self._now)
-            day = (moment, self._counted)
+            day = (moment, sighting)
             if day not in self._days:
                 then: dict[str, Publisher] = {}
                 self._count(database, then, moment, 0)

@@ -15,6 +15,7 @@ from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
 from mercato.interfaces.wording.news import called_off_line, news_line, report_words
 from mercato.interfaces.wording.rumours import what
+from mercato.ledger.search import came_with
 from mercato.model import ENDS, ClaimKind, rung
 from mercato.model.folding import fold
 from mercato.model.reports import Newness, Report, ReportRole
@@ -131,11 +132,12 @@ def _about(book: RumourBook, rumour: Rumour, report: Report) -> tuple[str, ...]:
     """Which rumour an article tells of, the same after an edit.
 
     The person is as the text has him: a rumour gets another id when two names turn out to be one person. So is the
-    window, which a later report may change.
+    window, which a later report may change, or an earlier sighting of a text without a date.
     """
     stored = book.view.claim_alone(report.claims[0])
     who = stored.claim.person.id or fold(stored.claim.person.name)
-    window = EntryMaker(book.names).entry(0, stored.claim, stored.source).window
+    source = replace(stored.source, seen_at=came_with(book.ledger.database, stored.source.id))
+    window = EntryMaker(book.names).entry(0, stored.claim, source).window
     return who, str(rumour.kind), rumour.club, window
 
 

@@ -88,7 +88,7 @@ class Listener:
     def __init__(self, desk: Desk, asked: RumourFilter, since: datetime) -> None:
         self._desk, self._asked, self._since = desk, asked, since
         self._state: State | None = None
-        self._had: OrderedDict[str, None] = OrderedDict()
+        self._had: OrderedDict[str, datetime] = OrderedDict()
 
     def news(self) -> list[tuple[str, Change]]:
         """What is new since it was last asked, the oldest first, each with its id."""
@@ -98,14 +98,15 @@ class Listener:
                 return []
             begun, self._state = datetime.now(UTC), state
             came = (one for one in book.changes(self._since, self._asked) if one.report.seen_at >= self._since)
-            changes = [(f"{one.report.seen_at.isoformat()} {book.change_id(one)}", one) for one in came]
+            changes = [(book.change_id(one), one) for one in came]
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
         for id_, change in sorted(changes, key=lambda one: one[1].report.arrival):
-            if id_ not in self._had:
-                self._had[id_] = None
-                found.append((id_, change))
+            seen = change.report.seen_at
+            if id_ not in self._had or seen > self._had[id_]:  # that it was seen earlier still is no news
+                self._had[id_] = seen
+                found.append((f"{seen.isoformat()} {id_}", change))
         while len(self._had) > _REMEMBERED:
             self._had.popitem(last=False)
         self._since = max(self._since, begun - _OVERLAP)
