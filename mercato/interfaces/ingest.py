@@ -24,7 +24,7 @@ class Ingested:
     """A document that is now safe in the ledger, what was found in it, and what of that was new.
 
     `not_kept` is what it came with this time, by field, where the ledger has it with something else from before.
-    `seen_later`: it was to count as seen on its date, but the ledger saw the article later, and that stands.
+    `seen_later`: it was to count as seen on its date, but the article had another text since, and that stands.
     `read_otherwise`: the same reader has found other claims this time; `claims` are those that the ledger keeps.
     """
 
@@ -59,6 +59,7 @@ class Report:
     readings_changed: int = 0
     undated: int = 0
     not_corrected: int = 0
+    seen_earlier: int = 0
     seen_later: int = 0
     read_otherwise: int = 0
     other_languages: Counter[str] = field(default_factory=Counter)
@@ -82,6 +83,7 @@ class Report:
                 self.readings_changed += event.appended.reading_changed
                 self.undated += event.document.published is None
                 self.not_corrected += bool(event.not_kept)
+                self.seen_earlier += event.appended.seen_earlier
                 self.seen_later += event.seen_later
                 self.read_otherwise += event.read_otherwise
                 if event.is_left:
@@ -114,11 +116,22 @@ class Shelf:
         return self.ledger.append(document, claims, self._seen(document), reader, go_back=self.go_back)
 
     def seen_later(self, document: Document) -> bool:
-        """Whether the article's last text, this or another, was seen after the date on which this is to count."""
-        seen = self._seen(document)
-        return seen is not None and any(last.seen_at > seen for last in self.ledger.documents(document.key, "latest"))
+        """Whether a text that was just stored is not its article's last from its date on, as it was to be."""
+        date = self._date(document)
+        lasts = self.ledger.documents(document.key, "latest")
+        return date is not None and any(last.document.id != document.id or last.seen_at > date for last in lasts)
 
     def _seen(self, document: Document) -> datetime | None:
+        """Its date; but an edit often keeps the date of its page, and must not pass the text that it has replaced."""
+        date = self._date(document)
+        if date is not None:
+            with suppress(NotFound):
+                first = self.ledger.document(document.id).seen_at
+                if first > date and any(date <= one.seen_at < first for one in self.ledger.documents(document.key)):
+                    return first
+        return date
+
+    def _date(self, document: Document) -> datetime | None:
         if self.as_published and document.published is not None:
             return min(document.published.latest, datetime.now(UTC))
         return None

@@ -199,14 +199,16 @@ def test_another_date_and_outlet_are_said_not_to_be_stored(article: str, capsys:
 
 @pytest.mark.parametrize("first", [[], ["--as-published"]])
 @pytest.mark.parametrize("edit", ["", " Nothing is signed."])
-def test_a_text_that_cannot_count_from_its_date_is_told_of(
+def test_a_text_that_was_read_after_its_date_is_told_of(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], first: list[str], edit: str
 ) -> None:
     rows = tmp_path / "rows.jsonl"
     for text, options in ((ARTICLE, first), (ARTICLE + edit, ["--as-published"])):
         rows.write_text(json.dumps({"id": 1, "text": text, "date": "2025-06-09"}))
         assert main(["read", str(rows), *options]) == 0
-    assert ("1 seen after their date already" in capsys.readouterr().err) is not bool(first)
+    said = capsys.readouterr().err
+    assert ("1 first seen after their date: they now count" in said) is (not first and not edit)
+    assert ("1 whose article had another text after their date" in said) is bool(edit and not first)
 
 
 def test_a_language_that_is_not_read_is_counted(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -1,4 +1,4 @@
-"""One page, crawled several times: the ledger has its story in the order of time, or the import says that not."""
+"""One page, crawled several times: the ledger has its story in the order of time."""
 
 from __future__ import annotations
 
@@ -32,18 +32,22 @@ def results(folder: Path, *files: list[int]) -> str:
 def test_each_day_has_the_text_that_was_crawled_on_it(tmp_path: Path, files: list[list[int]]) -> None:
     with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
         for _ in range(2):
-            assert import_results(results(tmp_path, *files), ledger).seen_later == 0
+            assert import_results(results(tmp_path, *files), ledger).seen_earlier == 0
             for day, text in TEXT_OF_DAY.items():
                 then = ledger.as_of(datetime(2025, 6, day, 12, tzinfo=UTC))
                 assert [one.document.text for one in then.documents(versions="latest")] == [text]
         assert ledger.database.value("SELECT count(*) FROM sighting") == 3
 
 
-def test_an_import_tells_of_claims_that_do_not_count_as_crawled(tmp_path: Path) -> None:
+def test_an_import_tells_of_texts_that_the_ledger_had_seen_later(tmp_path: Path) -> None:
     mercato("archive", "import", results(tmp_path / "newer", [3]), home=tmp_path)
     said = str(mercato("archive", "import", results(tmp_path / "older", [1, 2]), home=tmp_path).stderr)
     assert "1 with the id or address of another text" in said
-    assert "1 seen after their crawl" in said
+    assert "1 first seen after their crawl: they now count from the crawl" in said
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        for day, text in TEXT_OF_DAY.items():
+            (then,) = ledger.as_of(datetime(2025, 6, day, 12, tzinfo=UTC)).claims()
+            assert ledger.document(then.source.id).document.text == text
 
 
 def test_sorting_shows_its_progress_and_tells_how_much_is_to_import(tmp_path: Path) -> None:

@@ -39,7 +39,7 @@ class Imported:
     claims: int = 0
     claims_new: int = 0
     further_versions: int = 0
-    seen_later: int = 0
+    seen_earlier: int = 0
     undated: int = 0
     skipped: Counter[str] = field(default_factory=Counter)
 
@@ -64,7 +64,7 @@ def import_results(address: str, ledger: Ledger, progress: Progress = lambda *_:
 def _in_order(names: list[str], progress: Progress) -> Iterator[tuple[Iterator[tuple[str, Row]], int]]:
     """The rows of all files, each with its file, sorted on disk by their crawl (those without last), and how many.
 
-    The ledger keeps the moment at which it is first given a text, and doesn't note an unchanged one again.
+    The ledger doesn't note a later sighting of an unchanged text, which a crawl from in between would make count.
     """
     rows = ((_crawled(row), pickle.dumps((name, row))) for name in names for row in _rows(name))
     try:
@@ -127,5 +127,4 @@ def _take(row: Row, ledger: Ledger, report: Imported, name: str) -> None:
         report.claims_new += appended.claims_new
         report.further_versions += appended.document_new and appended.version > 1
         report.undated += not (document.published or document.fetched)
-        if document.fetched and not appended.document_new:
-            report.seen_later += ledger.document(document.id).seen_at > document.fetched
+        report.seen_earlier += appended.seen_earlier

@@ -172,11 +172,8 @@ def import_(results: str, ledger_file: Path | None, as_json: bool) -> None:
         )
     if report.undated:
         say(f"  {report.undated:,} without a date or a time of crawling, taken as today's news: rows need a `date`")
-    if report.seen_later:
-        say(
-            f"  {report.seen_later:,} seen after their crawl already, and an import does not undo that: "
-            "import a folder that holds all results into a new ledger (--ledger)"
-        )
+    if report.seen_earlier:
+        say(f"  {report.seen_earlier:,} first seen after their crawl: they now count from the crawl")
     for reason, number in report.skipped.most_common():
         say(f"  skipped {number:,}: {reason}")
 

@@ -139,10 +139,12 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
             f"  {report.read_otherwise:,} read otherwise than before by the same reader (another threshold, "
             "register or answer): the ledger keeps the first reading. Amend it, or read into a new ledger (--ledger)"
         )
+    if report.seen_earlier:
+        yield f"  {report.seen_earlier:,} first seen after their date: they now count from that date"
     if report.seen_later:
         yield (
-            f"  {report.seen_later:,} seen after their date already, and --as-published does not undo that: "
-            "read an archive into a new ledger (--ledger), and an edited article without --as-published"
+            f"  {report.seen_later:,} whose article had another text after their date, and --as-published does not "
+            "undo that: read an edited article without --as-published"
         )
     if report.other_languages:
         which = ", ".join(f"{count:,} {code}" for code, count in report.other_languages.most_common())
@@ -197,4 +199,4 @@ def _news(event: Ingested) -> str:
         return f" (version {event.appended.version} of this article)" if event.appended.version > 1 else ""
     if event.appended.reading_changed:
         return " (read again by another reader; the ledger now goes by this)"
-    return " (read before)"
+    return " (read before; now counts from its date)" if event.appended.seen_earlier else " (read before)"
