@@ -91,7 +91,7 @@ class Listener:
     def __init__(self, desk: Desk, asked: RumourFilter, since: datetime) -> None:
         self._desk, self._asked, self._since = desk, asked, since
         self._state: State | None = None
-        self._had: OrderedDict[str, None] = OrderedDict()
+        self._had: OrderedDict[str, datetime] = OrderedDict()
 
     def news(self) -> list[tuple[str, Change]]:
         """What is new since it was last asked, the oldest first, each with its id."""
@@ -108,9 +108,10 @@ class Listener:
                 begun, self._state = self._since, None
         found = []
         for id_, change in sorted(changes, key=lambda one: one[1].report.arrival):
-            if id_ not in self._had:
-                self._had[id_] = None
-                found.append((id_, change))
+            seen = change.report.seen_at
+            if id_ not in self._had or seen > self._had[id_]:  # that it was seen earlier still is no news
+                self._had[id_] = seen
+                found.append((f"{seen.isoformat()} {id_}", change))
         while len(self._had) > _REMEMBERED:
             self._had.popitem(last=False)
         self._since = max(self._since, begun - _OVERLAP)
@@ -118,7 +119,7 @@ class Listener:
 
 
 def _id(book: RumourBook, change: Change) -> str:
-    return f"{change.report.seen_at.isoformat()} {ending_id(book, change) if change.cause else book.change_id(change)}"
+    return ending_id(book, change) if change.cause else book.change_id(change)
 
 
 async def _stream(request: Request, listener: Listener, start: datetime, held: dict[str, int]) -> AsyncIterator[bytes]:
