@@ -52,7 +52,7 @@ def test_no_part_of_a_password_is_told_whatever_signs_it_has(sign: str) -> None:
 @pytest.mark.parametrize(
     "given",
     ["postgresql+psycopg://me:secret@db/news", "postgresql:/me:secret@db/news", "host=db password=secret",
-     "jdbc:postgresql://db/news?password=secret", "sqlite:///news.sqlite"],
+     "jdbc:postgresql://db/news?password=secret", "sqlite:///news.sqlite", "port=5433 password=secret"],
 )  # fmt: skip
 def test_an_address_of_another_form_is_not_taken_for_a_path(given: str) -> None:
     with pytest.raises(Misused, match="postgresql://user@host/database") as refused:
