@@ -137,3 +137,8 @@ def test_a_word_before_a_whole_name_is_no_part_of_it(language: str, text: str, n
 def test_somebody_is_a_coach_in_all_his_claims_or_in_none() -> None:
     text = "Luca Ferrante è il favorito per la panchina del Torino. È legato al Venezia fino al 2026."
     assert [claim.role for claim in steps(text, DAY, "it")] == [Role.COACH] * 2
+
+
+def test_a_nations_coach_keeps_his_team_though_his_stay_does_not_say_what_he_is() -> None:
+    (claim,) = steps("Malgré l'échec, Hugo Marchal a été reconduit pour deux ans à la tête du Gabon.", DAY, "fr")
+    assert claim.club and claim.club.name == "Gabon"

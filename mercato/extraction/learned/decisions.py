@@ -215,7 +215,7 @@ class Decisions:
         being, club = candidate.being, candidate.club
         if club is None or not self._is_possible(candidate):
             return False
-        if club.is_national and self._role(at, candidate) is Role.PLAYER:
+        if club.is_national and self._role([at]) is Role.PLAYER:
             return False
         return being.is_at(club) or not self._vetoes.is_anothers(being, club)
 
@@ -251,7 +251,7 @@ class Decisions:
         grounds = self._grounds(at, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
-        role = self._role(at, candidate)
+        role = self._role(self._telling(at))
         if role is Role.PLAYER and self._vetoes.is_call_up(candidate):
             return None
         base = known or self._new(candidate, grounds)
@@ -313,13 +313,16 @@ class Decisions:
             return claim
         return grounds.hedged(grounds.held_like_its_neighbour(claim) if candidate.kind is ClaimKind.MOVE else claim)
 
-    def _role(self, at: int, candidate: Candidate) -> Role:
-        """One for all claims of a person that are told: what speaks for a coach in each of them is added up."""
-        his = self._odds.his[candidate.being]
+    def _telling(self, at: int) -> list[int]:
+        """The candidates that tell a person's role, one for all his claims: a contract or a price says little of it."""
+        his = self._odds.his[self.candidates.all[at].being]
         told = [other for other in his if self._confidence(other) >= self.record.threshold] or [at]
-        ruled = (his[other].proposed for other in told)
-        votes = sum(claim is not None and claim.role is Role.COACH for claim in ruled)
-        is_coach = self.scores.coach[told].sum() + VOICE * votes > 0 and not self._parts.plays(candidate.being)
+        return [other for other in told if his[other].kind not in _FACTS] or told
+
+    def _role(self, numbers: list[int]) -> Role:
+        his = [self.candidates.all[at] for at in numbers]
+        votes = sum(one.proposed is not None and one.proposed.role is Role.COACH for one in his)
+        is_coach = self.scores.coach[numbers].sum() + VOICE * votes > 0 and not self._parts.plays(his[0].being)
         return Role.COACH if is_coach else Role.PLAYER
 
     def _stage(self, at: int) -> Stage:

@@ -236,7 +236,8 @@ class NameShapes:
         So has what an article stands before: "le Madrilène Hugo Marchal".
         """
         key, takes_article = items[at].key, "articles_before_names" in self.language.words["switches"]
-        describes = not takes_article and key not in club_words()["town_prefixes"] and self.parts.is_definite(items, at)
+        is_of_club = key in club_words()["town_prefixes"] or key.upper() in club_words()["letters"]
+        describes = not (takes_article or is_of_club) and self.parts.is_definite(items, at)
         if end - at <= 2 or not (self.parts.nouns or opens(items, at) or describes):
             return False
         asks = items[-1].key == "?" and key in self.language.words.get("question_openers", ())  # "Will Tom Harkin go?"
