@@ -141,4 +141,4 @@ def test_somebody_is_a_coach_in_all_his_claims_or_in_none() -> None:
 
 def test_a_nations_coach_keeps_his_team_though_his_stay_does_not_say_what_he_is() -> None:
     (claim,) = steps("Malgré l'échec, Hugo Marchal a été reconduit pour deux ans à la tête du Gabon.", DAY, "fr")
-    assert claim.club and claim.club.name == "Gabon"
+    assert (claim.club and claim.club.name) == "Gabon"
