@@ -36,7 +36,7 @@ DATABASE_ADDRESS = re.compile(rf"postgres[\w+]{{0,20}}:/(?:{_LOGIN})?\S+", re.IG
 _PASSWORD_KEYWORD = re.compile(
     r"""(password\s*=)(?!\s*…)\s*(?:\\?'(?:\\.|[^'\\])*|"[^"]*)?(?:\\.|\S)*""", re.IGNORECASE | re.DOTALL
 )
-DATABASE_KEYWORDS = re.compile(r"\w+\s*=")
+DATABASE_KEYWORDS = re.compile(r"^\w{1,40}\s*=")
 """How that form begins."""
 
 
