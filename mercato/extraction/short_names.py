@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from functools import cached_property
 
 from mercato.extraction.grammar.word_lists import club_words
 from mercato.extraction.mentions.names import ClubName
@@ -26,11 +27,17 @@ class ShortNames:
 
     def __init__(self, register: Register) -> None:
         self._designators = {fold(word) for sort in _DESIGNATORS for word in club_words()[sort]}
-        self._by_core: dict[str, list[Club]] = defaultdict(list)
-        for club in register.clubs.values():
+        self._register = register
+
+    @cached_property
+    def _by_core(self) -> dict[str, list[Club]]:
+        """The men's clubs by their names without designators. Few texts need it, so no start pays for it."""
+        found: dict[str, list[Club]] = defaultdict(list)
+        for club in self._register.clubs.values():
             if club.shipped and club.gender == "m" and not club.national:
                 core = (word for word in fold(club.name).split() if word not in self._designators)
-                self._by_core[" ".join(core)].append(club)
+                found[" ".join(core)].append(club)
+        return found
 
     def lengthened(self, claims: Sequence[Claim], rows: Iterable[Sentence]) -> list[Claim]:
         """Of two claims that become one, the later stays; one that would lead from a club to itself is left alone."""

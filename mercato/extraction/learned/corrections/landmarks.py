@@ -70,7 +70,7 @@ def _people(odds: Odds, wordings: Sequence[Wording]) -> None:
             continue
         others = [one for one in odds.candidates.mentions[being] if not meets(one.start, one.end, wordings)]
         if wording.name == "associates":  # a later "he" is the cousin
-            is_idle = _takes_a_step(odds.trace, wording) and all(not one.is_name for one in others)
+            is_idle = _takes_a_step(odds.trace, wording) and not any(one.is_name for one in others)
         else:  # a club seeks a stand-in because the player goes, and renews with one who is "a new man"
             goes_on = any(step.span[0] >= wording.end for step in _steps(odds.trace, wording))
             is_idle = not (others or goes_on or odds.likely(being, ClaimKind.STAY))
