@@ -9,7 +9,6 @@ import msgspec
 from mercato.errors import DocumentSkipped
 from mercato.ledger.choices import UNCHOSEN
 from mercato.ledger.dialect import Database
-from mercato.ledger.firsts import first_seen
 from mercato.model import Claim, Document
 from mercato.model.storable import LONGEST_NAME
 
@@ -125,7 +124,8 @@ def problems_with_rows(database: Database) -> list[str]:
             "SELECT h.number FROM choice h JOIN reading r ON r.number = h.reading "
             "JOIN document d ON d.id = r.document_id WHERE r.document_id <> h.document_id "
             # Only an earlier sighting of its text takes a reading back, and only the one that the text began with.
-            f"OR (r.seen_at > h.seen_at AND (r.seen_at > d.seen_at OR {first_seen()} > h.seen_at))",
+            "OR (r.seen_at > h.seen_at AND (r.seen_at > d.seen_at OR NOT EXISTS "
+            "(SELECT 1 FROM sighting s WHERE s.document_id = d.id AND s.seen_at <= h.seen_at)))",
             "choice {} is of a reading that its text did not have then",
         ),
     ]

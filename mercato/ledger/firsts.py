@@ -6,10 +6,19 @@ before. Rows don't change, so sightings and choices are asked.
 
 from __future__ import annotations
 
+NOT_SEEN = "not seen"
+"""The kind of the verdict that takes a sighting back; its subject is the article, its object the sighting's number."""
+
+
+def stands(sighting: str = "s") -> str:
+    """The condition that a sighting was not taken back."""
+    named = f"n.subject = {sighting}.key AND n.object = CAST({sighting}.number AS TEXT)"
+    return f"NOT EXISTS (SELECT 1 FROM verdict n WHERE n.kind = '{NOT_SEEN}' AND {named})"
+
 
 def first_seen(document: str = "d") -> str:
     """The moment of a document's earliest sighting."""
-    earliest = f"SELECT min(f.seen_at) FROM sighting f WHERE f.document_id = {document}.id"
+    earliest = f"SELECT min(f.seen_at) FROM sighting f WHERE f.document_id = {document}.id AND {stands('f')}"
     return f"COALESCE(({earliest}), {document}.seen_at)"
 
 
@@ -19,10 +28,11 @@ def first_counted(row: str, reading: str) -> str:
     return f"COALESCE((SELECT min(f.seen_at) FROM choice f WHERE {its}), {row}.seen_at)"
 
 
-DATED = "COALESCE(d.published_at, (SELECT min(f.dated_at) FROM redating f WHERE f.document = d.number), d.dated_at)"
+DATED = f"COALESCE(d.published_at, {first_seen()})"
 """The moment that lists go by, of a document `d`."""
 
 
 def still_dated(document: str, dated_at: str) -> str:
     """The condition that an entry of an index by date is its document's valid one: none is ever taken out."""
-    return f"NOT EXISTS (SELECT 1 FROM redating f WHERE f.document = {document} AND f.dated_at < {dated_at})"
+    valid = f"SELECT {first_seen('e')} FROM document e WHERE e.number = g.document"
+    return f"NOT EXISTS (SELECT 1 FROM redating g WHERE g.document = {document} AND {dated_at} <> ({valid}))"

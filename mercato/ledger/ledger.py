@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from itertools import groupby
 from pathlib import Path
 
@@ -20,7 +20,7 @@ from mercato.ledger.names import names_of, note_names
 from mercato.ledger.opening import open_database
 from mercato.ledger.records import Appended
 from mercato.ledger.rows import DOCUMENT_COLUMNS, document_row, insert
-from mercato.ledger.sightings import first_sight, had_another_text, note_sighting, redate
+from mercato.ledger.sightings import first_sight, had_another_text, note_sighting, redate, take_back
 from mercato.ledger.view import LedgerView
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.amendments import Amendment
@@ -149,6 +149,14 @@ class Ledger(LedgerView):
         """Take one back from now on. Raises NotFound, and Misused where a later one is on the same story."""
         with self._transaction():
             Amending(self._database, datetime.now(UTC)).withdraw(number, author)
+
+    def withdraw_sightings(self, day: date, author: str, document_id: str | None = None) -> list[str]:
+        """Take back the sightings of a day (UTC) that moved one text, or any, to before its first; the ids of those.
+
+        Each then counts from its next sighting, as of every moment. The one that a text came with always stays.
+        """
+        with self._transaction():
+            return take_back(self._database, day, document_id, author)
 
     def adopt_readings(self) -> int:
         """Let the readings count that an older mercato has written since the upgrade; how many there were."""

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 
-from mercato.ledger.firsts import DATED, first_counted, first_seen, still_dated
+from mercato.ledger.firsts import DATED, first_counted, first_seen, stands, still_dated
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import as_words
 from mercato.ledger.records import ClaimFilter
@@ -112,7 +112,7 @@ def visible_documents(where: Where, moment: datetime | None, alias: str = "d") -
 
 def latest_version(where: Where, moment: datetime | None) -> None:
     """Only the text of each article that was seen last (of two at one moment, the one written down last)."""
-    inner, join = Where(["s.key = d.key"]), ""
+    inner, join = Where(["s.key = d.key", stands()]), ""
     if moment is not None:
         join = " JOIN document v ON v.id = s.document_id"
         inner.add("s.seen_at <= ?", stamp(moment))

@@ -9,7 +9,7 @@ from typing import Any, cast
 import msgspec
 
 from mercato.ledger.dialect import Database, Row
-from mercato.ledger.firsts import first_seen
+from mercato.ledger.firsts import first_seen, stands
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.records import DocumentHead, Skip, StoredClaim, StoredDocument
 from mercato.model import Block, Claim, ClubRef, Document, Moment, Precision, ReaderVersion
@@ -32,7 +32,10 @@ _HEAD_COLUMNS = (
     "language", "seen_at",
 )  # fmt: skip
 # By the sightings, as only they have an index in the order of seeing: an article's first is that of its first text.
-_IS_EDIT = "d.id <> (SELECT s.document_id FROM sighting s WHERE s.key = d.key ORDER BY s.seen_at, s.number LIMIT 1)"
+_IS_EDIT = (
+    f"d.id <> (SELECT s.document_id FROM sighting s WHERE s.key = d.key AND {stands()} "
+    "ORDER BY s.seen_at, s.number LIMIT 1)"
+)
 
 
 def _selected(columns: Sequence[str]) -> str:
@@ -153,7 +156,9 @@ def stored_claim(row: Row) -> StoredClaim:
     """The claim of a row: body, seen_at, recorded_at, then HEAD of its document."""
     body, seen_at, recorded_at, *head = row
     claim = msgspec.json.decode(cast(str, body), type=Claim)
-    return StoredClaim(claim, document_head(tuple(head)), unstamp(cast(str, seen_at)), unstamp(cast(str, recorded_at)))
+    source = document_head(tuple(head))
+    # The choices that came with a sighting stay when that is taken back.
+    return StoredClaim(claim, source, max(unstamp(cast(str, seen_at)), source.seen_at), unstamp(cast(str, recorded_at)))
 
 
 def document_head(row: Row) -> DocumentHead:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from mercato.ledger.dialect import Database, Row
-from mercato.ledger.firsts import DATED, still_dated
+from mercato.ledger.firsts import DATED, NOT_SEEN, still_dated
 from mercato.ledger.moments import unstamp
 from mercato.ledger.names import NameRole, as_words
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
@@ -96,8 +96,11 @@ def publications(
 
 
 def moved_back(database: Database) -> tuple[object, ...]:
-    """How many times a text without a date was dated back, and the number of the last sighting of any text."""
-    return database.execute("SELECT (SELECT count(*) FROM redating), (SELECT max(number) FROM sighting)")[0]
+    """A number that grows when a text without a date gets another place, and that of the last sighting of any text."""
+    # With all sightings of their articles: one that was taken back may be noted again, and has its place already.
+    undone = f"SELECT count(*) FROM verdict n JOIN sighting s ON s.key = n.subject WHERE n.kind = '{NOT_SEEN}'"
+    sql = f"SELECT (SELECT count(*) FROM redating) + ({undone}), (SELECT max(number) FROM sighting)"
+    return database.execute(sql)[0]
 
 
 def came_with(database: Database, document_id: str) -> datetime:

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, time
 
+from mercato.errors import Misused
 from mercato.ledger.choices import count_earlier
 from mercato.ledger.dialect import Database
-from mercato.ledger.firsts import first_seen
+from mercato.ledger.firsts import NOT_SEEN, first_seen, stands
 from mercato.ledger.moments import stamp
 from mercato.ledger.names import names_stored, note_names
-from mercato.ledger.rows import insert
+from mercato.ledger.rows import VERDICT_COLUMNS, insert
 from mercato.model import Document
+from mercato.model.storable import why_unstorable
 
+_EARLIER = f"FROM document d JOIN sighting s ON s.document_id = d.id WHERE s.seen_at < d.seen_at AND {stands()}"
 _SEEN_EARLIER = (
-    "SELECT d.id, d.seen_at, min(s.seen_at) FROM document d JOIN sighting s ON s.document_id = d.id "
-    "WHERE s.seen_at < d.seen_at GROUP BY d.number, d.id, d.seen_at ORDER BY d.number"
+    f"SELECT d.id, d.seen_at, min(s.seen_at) {_EARLIER} GROUP BY d.number, d.id, d.seen_at ORDER BY d.number"
 )
 
 
@@ -31,16 +33,42 @@ def first_sight(database: Database, document_id: str) -> str:
 
 def had_another_text(database: Database, document: Document, seen: str) -> bool:
     """Whether the article, as it stood at the moment of seeing, had another text than this one."""
-    sql = "SELECT document_id FROM sighting WHERE key = ? AND seen_at <= ? ORDER BY seen_at DESC, number DESC LIMIT 1"
-    last = database.value(sql, (document.key, seen))
+    sql = f"SELECT s.document_id FROM sighting s WHERE s.key = ? AND s.seen_at <= ? AND {stands()}"
+    last = database.value(f"{sql} ORDER BY s.seen_at DESC, s.number DESC LIMIT 1", (document.key, seen))
     return last is not None and last != document.id
 
 
+def take_back(database: Database, day: date, document_id: str | None, author: str) -> list[str]:
+    """See `Ledger.withdraw_sightings`; in the open transaction."""
+    if flaw := why_unstorable(author):
+        raise Misused(f"The amendment can't be kept: {flaw}. Give a plain name.")
+    sql = f"SELECT s.number, s.key, d.id {_EARLIER} AND s.seen_at >= ? AND s.seen_at <= ?"
+    given = [stamp(datetime.combine(day, end, UTC)) for end in (time.min, time.max)]
+    if document_id is not None:
+        sql, given = f"{sql} AND d.id = ?", [*given, document_id]
+    rows, now = database.execute(f"{sql} ORDER BY s.number", given), stamp(datetime.now(UTC))
+    for number, article, _ in rows:
+        insert(database, "verdict", VERDICT_COLUMNS, (author, now, NOT_SEEN, article, str(number), None, now))
+    texts = list(dict.fromkeys(str(text) for *_, text in rows))
+    for text in texts:
+        redate(database, text, first_sight(database, text))
+    return texts
+
+
+def days_seen_earlier(database: Database, document_id: str) -> list[str]:
+    """The days of those sightings of a text that can be taken back."""
+    rows = database.execute(f"SELECT s.seen_at {_EARLIER} AND d.id = ?", (document_id,))
+    return sorted({str(seen)[:10] for (seen,) in rows})
+
+
 def redate(database: Database, document_id: str, seen: str) -> None:
-    """Give a text without a date its place in lists by an earlier sighting, in the open transaction."""
+    """Give a text without a date its place in lists by what is now its first sighting, in the open transaction."""
     number = database.value("SELECT number FROM document WHERE id = ? AND published_at IS NULL", (document_id,))
     if isinstance(number, int):
-        database.execute("INSERT INTO redating (document, dated_at) VALUES (?, ?)", (number, seen))
+        sql = (
+            "INSERT INTO redating (document, dated_at) SELECT number, ? FROM document WHERE number = ? AND dated_at > ?"
+        )
+        database.execute(f"{sql} ON CONFLICT DO NOTHING", (seen, number, seen))
         note_names(database, number, names_stored(database, number - 1, number).get(number, set()))
 
 

@@ -13,6 +13,7 @@ import msgspec
 
 from mercato.ledger import DocumentHead
 from mercato.ledger.dialect import Database
+from mercato.ledger.firsts import NOT_SEEN, stands
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 from mercato.ledger.rows import HEAD, document_head
 from mercato.model import Block, Claim
@@ -169,8 +170,8 @@ def _by_person(
 def history(database: Database, article: str) -> list[tuple[DocumentHead, str]]:
     """The texts that an article has had, the newest first."""
     # Of two that were first seen at one moment, the one whose sighting was written down last, as for `is_edit`.
-    first = "SELECT s.number FROM sighting s WHERE s.document_id = d.id ORDER BY s.seen_at, s.number LIMIT 1"
-    sql = f"SELECT COALESCE(({first}), 0), d.text, {HEAD} FROM document d WHERE d.key = ?"
+    first = f"SELECT s.number FROM sighting s WHERE s.document_id = d.id AND {stands()} ORDER BY s.seen_at, s.number"
+    sql = f"SELECT COALESCE(({first} LIMIT 1), 0), d.text, {HEAD} FROM document d WHERE d.key = ?"
     rows = database.execute(sql, (article,))
     found = [(document_head(tuple(rest)), int(str(number)), str(text)) for number, text, *rest in rows]
     return [(head, text) for head, _, text in sorted(found, key=lambda one: (one[0].seen_at, one[1]), reverse=True)]
@@ -199,13 +200,14 @@ def texts(database: Database, ids: Sequence[str]) -> Iterator[Text]:
             yield Text(str(id_), cast("str | None", language), str(text), _BLOCKS.decode(str(blocks)))
 
 
-def articles_since(database: Database, choice: int, sighting: int) -> list[str]:
-    """Keys of the articles with a choice of a reading or a sighting after these numbers, in the ledger's order."""
+def articles_since(database: Database, choice: int, sighting: int, verdict: int) -> list[str]:
+    """Keys of the articles with a choice, a sighting or one taken back after these numbers, in the ledger's order."""
     sql = (
         "SELECT d.key, min(d.number) FROM document d WHERE d.id IN (SELECT document_id FROM choice WHERE number > ?) "
-        "OR d.key IN (SELECT key FROM sighting WHERE number > ?) GROUP BY d.key ORDER BY min(d.number)"
+        "OR d.key IN (SELECT key FROM sighting WHERE number > ? "
+        "UNION ALL SELECT subject FROM verdict WHERE number > ? AND kind = ?) GROUP BY d.key ORDER BY min(d.number)"
     )
-    return [str(row[0]) for row in database.execute(sql, (choice, sighting))]
+    return [str(row[0]) for row in database.execute(sql, (choice, sighting, verdict, NOT_SEEN))]
 
 
 def state_of(database: Database) -> State:

@@ -9,6 +9,7 @@ from datetime import datetime
 from itertools import pairwise
 
 from mercato.ledger.amending import amendments
+from mercato.ledger.firsts import stands
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.queries import Where, chosen_reading, visible_documents
 from mercato.model.amendments import HAND
@@ -70,7 +71,7 @@ def _sightings(book: RumourBook, article: str) -> list[tuple[datetime, str, _Sto
     execute, where = book.ledger.database.execute, Where(["d.key = ?"], [article])
     visible_documents(where, book.moment)
     sql = f"SELECT s.seen_at, d.id FROM document d JOIN sighting s ON s.key = d.key AND s.document_id = d.id{where.sql}"
-    rows = execute(f"{sql} ORDER BY s.seen_at DESC, s.number DESC", where.parameters)
+    rows = execute(f"{sql} AND {stands()} ORDER BY s.seen_at DESC, s.number DESC", where.parameters)
     seen = [(unstamp(str(at)), str(text)) for at, text in rows]
     stories: dict[object, _Stories] = {text: {} for _, text in seen}
     chosen_reading(where, book.moment)

@@ -256,9 +256,9 @@ class RumourStore:
             database.execute(statement)
 
 
-def _numbers(held: Mapping[str, str]) -> tuple[int, int]:
-    """The last choice of a reading and the last sighting that a state took in."""
-    return int(held.get("reading", "0")), int(held.get("sighting", "0"))
+def _numbers(held: Mapping[str, str]) -> tuple[int, int, int]:
+    """The last choice of a reading, sighting and verdict that a state took in."""
+    return int(held.get("reading", "0")), int(held.get("sighting", "0")), int(held.get("verdicts", "0"))
 
 
 def _why_anew(held: Mapping[str, str], wanted: Mapping[str, str]) -> str:

@@ -19,6 +19,7 @@ from mercato.ledger import Ledger
 from mercato.register import load_register
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.rates import load_rates
+from tests.interfaces.home import Home
 from tests.ledger.made import RULES_1, at, claim, document
 from tests.rumours.pages import WANTED, sees
 
@@ -77,3 +78,47 @@ def test_as_published_takes_no_edit_back_to_the_date_of_its_page(tmp_path: Path,
         assert [(one.source.id, one.source.seen_at) for one in ledger.claims()] == [(edit.id, at("2025-06-20"))]
         assert shelf.seen_later(edit)
         assert ledger.database.value("SELECT count(*) FROM sighting") == 3
+
+
+def test_publishers_follow_a_sighting_that_is_taken_back_and_noted_again(desk: Desk) -> None:
+    with desk.book() as book:
+        publishers, ledger = Publishers(book.names), book.ledger
+
+        def firsts() -> list[list[str]]:
+            return [
+                [one.first for one in publishers.of(ledger.database, on).values()] for on in (None, at("2025-06-15"))
+            ]
+
+        ledger.append(UNDATED, [], at("2025-06-20"))
+        for _ in range(2):
+            ledger.append(UNDATED, [], at("2025-06-10"))
+            assert firsts() == [["2025-06-10"], ["2025-06-10"]]
+            ledger.withdraw_sightings(at("2025-06-10").date(), "Ada")
+            assert firsts() == [["2025-06-20"], []]
+
+
+def test_a_wrong_date_is_taken_back_and_the_right_one_given(at_home: Home, tmp_path: Path) -> None:
+    def first_seen() -> list[str]:
+        return sorted(row["reports"][0]["seen_at"][:10] for row in at_home.rows("rumours"))
+
+    one, other = texts = [str(tmp_path / name) for name in ("one.txt", "other.txt")]
+    Path(one).write_text("Arsenal have made a £40m bid for Aston Villa striker Ollie Watkins.")
+    Path(other).write_text("Chelsea have made a £50m bid for Aston Villa midfielder Morgan Rogers.")
+    at_home.run("read", *texts)
+    today = first_seen()
+    assert "amend --not-seen" in at_home.run("read", *texts, "--as-published", "--date", "2015-06-09").err
+    assert first_seen() == ["2015-06-09"] * 2
+
+    assert "but to 2015-06-09" in at_home.run("amend", one, "--not-seen", "2025-06-09", code=1).err
+    (row,) = at_home.rows("amend", one, "--not-seen", "2015-06-09")
+    assert (row["document"]["key"], row["not_seen"]) == (one, "2015-06-09")
+    assert first_seen() == ["2015-06-09", row["seen_at"][:10]]
+    assert "first came with stays" in at_home.run("amend", one, "--not-seen", "2015-06-09", code=1).err
+    assert f"now seen {today[1]}" in at_home.run("amend", "--not-seen", "2015-06-09").out
+    assert first_seen() == today
+    assert "No text was moved back" in at_home.run("amend", "--not-seen", "2015-06-09", code=1).err
+
+    at_home.run("read", *texts, "--as-published", "--date", "2025-06-09")
+    assert first_seen() == ["2025-06-09"] * 2
+    for misuse in (("June",), ("2025-06-09", "--strike", one), ("2025-06-09", "--list")):
+        at_home.run("amend", "--not-seen", *misuse, code=2)

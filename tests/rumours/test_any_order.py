@@ -76,3 +76,13 @@ def test_an_archive_gives_a_text_without_a_date_its_first_place(ledger: Ledger, 
         read_in(ledger, register, order)
         (rumour,) = book(ledger, register).rumours()
         assert [report.address for report in rumour.reports] == [f"https://{outlet}/a" for outlet in outlets]
+
+
+@pytest.mark.parametrize("story", STORIES)
+def test_a_sighting_that_is_taken_back_leaves_no_trace(ledger: Ledger, register: Register, story: str) -> None:
+    right, rows = read_in(ledger, register, sorted(STORIES[story])), tables(ledger)
+    for _, *text in STORIES[story]:
+        assert read_in(ledger, register, [("01-10T08", *text)]) != right
+        ledger.withdraw_sightings(at("2025-01-10").date(), "Ada")
+        assert read_in(ledger, register, []) == right
+        assert tables(ledger) | {"rumour_state": None} == rows | {"rumour_state": None}

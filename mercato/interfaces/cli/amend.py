@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import getpass
 from collections.abc import Iterable
+from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
 
-from mercato.errors import Misused
-from mercato.interfaces.cli.options import json_option, ledger_option
+from mercato.errors import Misused, NotFound
+from mercato.interfaces.cli.options import day, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.cli.show import find
 from mercato.interfaces.opening import open_ledger
@@ -54,6 +55,12 @@ def _one_of(values: Iterable[str]) -> click.Choice[str]:
     help="Empty post, from, deal, fee, until, window, sources, condition or terms.",
 )
 @click.option("--words", metavar="WORDS", help="Those of the text that a new value rests on.")
+@click.option(
+    "--not-seen",
+    metavar="DAY",
+    type=day,
+    help="Take back a wrong --date with --as-published: of TEXT, else of all texts that were moved back to DAY.",
+)
 @click.option("--author", metavar="NAME", help="Who says so; else your user name.")
 @click.option("--list", "list_", is_flag=True, help="Show the amendments in force.")
 @click.option("--undo", metavar="NUMBER", type=int, help="Take an amendment back.")
@@ -66,13 +73,20 @@ def amend(what: str | None, ledger_file: Path | str | None, as_json: bool, autho
     the id of a text of the ledger, its address or its path.
     """
     strike, confirm, add, list_, undo = (options.pop(name) for name in ("strike", "confirm", "add", "list_", "undo"))
+    not_seen = options.pop("not_seen")
     values = {name: value for name, value in options.items() if value not in (None, ())}
     is_on_claim = not list_ and undo is None
-    if sum((strike, confirm, add or bool(values), list_, undo is not None)) != 1 or is_on_claim != bool(what):
-        raise Misused("Give a claim with new values, --strike, --confirm or --add; or only --list, or --undo NUMBER.")
+    tasks = (strike, confirm, add or values, list_, undo is not None, not_seen)
+    if sum(map(bool, tasks)) != 1 or (is_on_claim != bool(what) and not not_seen):
+        raise Misused(
+            "Give a claim with new values, --strike, --confirm or --add; or only --list, or --undo NUMBER; "
+            "or --not-seen DAY, with a text or without."
+        )
     with open_ledger(ledger_file) as ledger:
         if list_:
             _list(ledger, as_json)
+        elif not_seen:
+            _not_seen(ledger, what, not_seen, author or getpass.getuser(), as_json)
         elif what:
             made = _give(ledger, what.strip(), None if strike else values, author or getpass.getuser(), add=add)
             _print(ledger, made, as_json)
@@ -98,6 +112,29 @@ def _give(ledger: Ledger, what: str, values: dict[str, Any] | None, author: str,
 
     after = stated(Statement.of(values), before, source.document, load_register())
     return ledger.amend(source.document, before, after, author)
+
+
+def _not_seen(ledger: Ledger, what: str | None, on: date, author: str, as_json: bool) -> None:
+    from mercato.ledger.sightings import days_seen_earlier
+
+    text = None if what is None else find(ledger, what.strip()).source.document.id
+    moved = ledger.withdraw_sightings(on, author, text)
+    if not moved and text is None:
+        raise NotFound(f"No text was moved back to {on} (UTC). Give one of them, and its days are named.")
+    if not moved and text:
+        days = ", ".join(days_seen_earlier(ledger.database, text))
+        advice = f"but to {days}" if days else "nor to another day. The moment that a text first came with stays"
+        raise NotFound(f"{what!r} was not moved back to {on} (UTC), {advice}.")
+    for stored in map(ledger.document, moved):
+        document = stored.document
+        if as_json:
+            print_json({
+                "document": {"id": document.id, "key": document.key},
+                "not_seen": on.isoformat(), "seen_at": stored.seen_at.isoformat(),
+            })  # fmt: skip
+        else:
+            print_lines([one_line(f"{document_head(document)}: now seen {stored.seen_at:%Y-%m-%d %H:%M} UTC")])
+    say("To give a text an earlier day again: mercato read --as-published --date DAY")
 
 
 def _say_doubts(ledger: Ledger, made: Amendment) -> None:

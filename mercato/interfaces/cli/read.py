@@ -140,7 +140,10 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
             "register or answer): the ledger keeps the first reading. Amend it, or read into a new ledger (--ledger)"
         )
     if report.seen_earlier:
-        yield f"  {report.seen_earlier:,} first seen after their date: they now count from that date"
+        yield (
+            f"  {report.seen_earlier:,} first seen after their date: they now count from that date. "
+            "`mercato amend --not-seen DAY` takes a wrong one back"
+        )
     if report.seen_later:
         yield (
             f"  {report.seen_later:,} whose article had another text after their date, and --as-published does not "
