@@ -120,6 +120,8 @@ class Postgres(Database):
             "WHERE current_setting('synchronous_commit') IN ('off', 'local')"
         )
         connection.execute(f"SET lock_timeout = {self._patience}".encode())
+        # The planner prices a look at the sightings for every row, and then compiles for longer than a count runs.
+        connection.execute("SET jit = off")
 
     @property
     def _patience(self) -> int:

@@ -172,15 +172,14 @@ class LedgerView:
         visible_documents(documents, self.moment)
         readings, skips = Where(list(documents.conditions), list(documents.parameters)), Where()
         if self.moment is not None:
-            readings.add(f"{first_counted('r', 'number')} <= ?", stamp(self.moment))
+            # As for texts, the row's own moment mostly spares the look at its choices.
+            readings.add(f"(r.seen_at <= ? OR {first_counted('r', 'number')} <= ?)", *[stamp(self.moment)] * 2)
             skips.add("recorded_at <= ?", stamp(self.moment))
         read = f"FROM reading r JOIN document d ON d.id = r.document_id{readings.sql}"
         return Counts(
-            articles=self._count(f"SELECT count(DISTINCT d.key) FROM document d{documents.sql}", documents),
-            documents=self._count(f"SELECT count(*) FROM document d{documents.sql}", documents),
-            readings=self._count(f"SELECT count(*) {read}", readings),
-            claims=self._count(f"SELECT COALESCE(sum(r.claims), 0) {read}", readings),
-            skips=self._count(f"SELECT count(*) FROM skip{skips.sql}", skips),
+            *self._counted(f"SELECT count(DISTINCT d.key), count(*) FROM document d{documents.sql}", documents),
+            *self._counted(f"SELECT count(*), COALESCE(sum(r.claims), 0) {read}", readings),
+            *self._counted(f"SELECT count(*) FROM skip{skips.sql}", skips),
         )
 
     def skips(self) -> list[Skip]:
@@ -191,5 +190,5 @@ class LedgerView:
         sql = f"SELECT input_name, reason, advice, recorded_at FROM skip{where.sql} ORDER BY number"
         return [skip(row) for row in self._database.execute(sql, where.parameters)]
 
-    def _count(self, sql: str, where: Where) -> int:
-        return int(str(self._database.value(sql, where.parameters)))
+    def _counted(self, sql: str, where: Where) -> list[int]:
+        return [int(str(number)) for number in self._database.execute(sql, where.parameters)[0]]
