@@ -8,7 +8,7 @@ from __future__ import annotations
 import threading
 from collections import OrderedDict
 from collections.abc import Sequence
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -19,7 +19,7 @@ from mercato.forecasting.chances import ON_LOAN, Chance
 from mercato.forecasting.moves import Move, from_json
 from mercato.forecasting.outcomes import end_of
 from mercato.forecasting.tables import CORRECTION, open_tables, withdrawn
-from mercato.model import ClaimKind
+from mercato.model import ClaimKind, PersonRef
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour
 from mercato.rumours.ids import rumour_id
@@ -70,6 +70,13 @@ class KeptForecast(msgspec.Struct, frozen=True):
                 return there
 
 
+class _Dated(msgspec.Struct):
+    """What of a move's row tells whether it is news."""
+
+    person: PersonRef
+    day: date | None = None
+
+
 class Kept:
     """The store of a ledger, for reading; a ledger without one has nothing kept."""
 
@@ -95,6 +102,13 @@ class Kept:
         bodies = (body for id_, body in rows if id_ not in self._withdrawn(until, last))
         moves = (from_json(msgspec.json.decode(str(body))) for body in bodies)
         return [move.listed for move in moves if not move.is_no_news]
+
+    def news(self, since: datetime, until: datetime | None, within: timedelta) -> list[tuple[datetime, PersonRef]]:
+        """See `mercato.rumours.outcomes.Listed`. A row without a day may be of any age."""
+        sql = "SELECT recorded_at, body FROM move WHERE recorded_at >= ? AND recorded_at <= ? ORDER BY rowid"
+        rows = self._rows(sql, (since.astimezone(UTC).isoformat(), _until(until)))
+        moves = ((datetime.fromisoformat(str(at)), msgspec.json.decode(str(body), type=_Dated)) for at, body in rows)
+        return [(at, move.person) for at, move in moves if move.day and at.date() - move.day <= within]
 
     def moves(self, until: datetime | None) -> list[Move]:
         """Every move that counted at a moment, in the order in which they were taken in."""

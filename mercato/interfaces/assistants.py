@@ -178,7 +178,7 @@ class Questions:
             return _lean({"clubs_meant": meant, "note": note}) | _cut(_FEW, **rows)
 
     def changes(self, since: str, limit: int = 20, as_of: str | None = None) -> dict[str, Any]:
-        """News since a day or a moment, the latest first; also edited away (`retracted_at`), off (`called_off_by`)."""
+        """News since a day or moment, latest first; edited away (`retracted_at`), over (`called_off_by`, `outcome`)."""
         from mercato.interfaces.wording.news import change_record
 
         with self._desk.book(_moment(as_of)) as book:

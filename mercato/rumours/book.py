@@ -36,7 +36,7 @@ from mercato.rumours.finding import alias_key_of, appointed_key_of
 from mercato.rumours.ids import former_person_keys, id_as_read
 from mercato.rumours.joining import join
 from mercato.rumours.names import PLAIN
-from mercato.rumours.outcomes import Listed, moves_for, registered_names, with_outcome
+from mercato.rumours.outcomes import Listed, moves_for, with_outcome
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, claims_in_force, state_of
 from mercato.rumours.status import Standing, standing, status_of
@@ -135,8 +135,7 @@ class RumourBook:
         listed = self.listed
         last = listed.moves_listed() if listed else 0
         for rumour in rumours:
-            names = (rumour.person_name, *rumour.names, *registered_names(rumour.person, self.register))
-            moves = moves_for(rumour, listed, names, self.moment, last) if listed and last else ()
+            moves = moves_for(rumour, listed, self.register, self.moment, last) if listed and last else ()
             if is_candidate(rumour):
                 made = (one for window in around(rumour.window) for one in appointments(rumour.club, window))
                 rumour = with_appointments(rumour, made)

@@ -14,17 +14,19 @@ class Change:
     """A report that brought something new, or was edited away at `retracted_at`, and its rumour.
 
     With a `cause` the report is one of that other rumour, and has ended this one.
+    With `listed_at` a list of completed moves has ended it (the rumour's `outcome`), and the report is its last news.
     """
 
     rumour: Rumour
     report: Report
     retracted_at: datetime | None = None
     cause: Rumour | None = None
+    listed_at: datetime | None = None
 
     @property
     def at(self) -> datetime:
         """When it became known."""
-        return self.retracted_at or self.report.known_at
+        return self.retracted_at or self.listed_at or self.report.known_at
 
     @property
     def called_off_by(self) -> str | None:

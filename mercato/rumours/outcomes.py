@@ -36,6 +36,9 @@ class Listed(Protocol):
         `last` is what `moves_listed` gave: asked once, it serves a whole list of rumours.
         """
 
+    def news(self, since: datetime, until: datetime | None, within: timedelta) -> list[tuple[datetime, PersonRef]]:
+        """When whose move was taken in between two moments, of those that had been made `within` a time before."""
+
 
 @dataclass(frozen=True, slots=True)
 class Seeker:
@@ -119,10 +122,11 @@ def _as_first_team(club: ClubRef, register: Register, told: Collection[str]) -> 
 
 
 def moves_for(
-    rumour: Rumour, listed: Listed, names: Sequence[str], until: datetime | None, last: int
+    rumour: Rumour, listed: Listed, register: Register, until: datetime | None, last: int
 ) -> list[ListedMove]:
     """The listed moves of a rumour's window; for a coach also those just across a deadline from its last report."""
-    names = [*names, *(form for name in names for form in other_forms(name))]
+    called = (rumour.person_name, *rumour.names, *registered_names(rumour.person, register))
+    names = [*called, *(form for name in called for form in other_forms(name))]
     moves = listed.moves_of(names, rumour.window, until, last)
     if not rumour.post:
         return moves

@@ -21,6 +21,7 @@ from mercato.rumours.change import Change
 from mercato.rumours.edits import Version
 from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.joining import join
+from mercato.rumours.listed import ended_by_lists
 from mercato.rumours.names import name_words
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.slips import is_meant
@@ -32,10 +33,10 @@ _Stories = dict[tuple[object, ...], list[str]]
 
 
 def all_changes(book: RumourBook, since: datetime, count: int | None = None) -> list[Change]:
-    """News, retractions and what was called off since a moment, the latest first; all of them, or so many."""
+    """News, retractions and what was ended since a moment, the latest first; all of them, or so many."""
     found = book.latest_changes(since, count) if count else book.changes(since)
     since = found[-1].at if len(found) == count else since
-    found += [*retractions(book, since), *called_off(book, since)]
+    found += [*retractions(book, since), *called_off(book, since), *ended_by_lists(book, since)]
     return sorted(found, key=lambda change: change.at, reverse=True)[:count]
 
 

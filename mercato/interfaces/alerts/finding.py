@@ -9,11 +9,13 @@ from datetime import datetime, timedelta
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
+import msgspec
+
 from mercato.forecasting.chances import Chance
 from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
-from mercato.interfaces.wording.news import called_off_line, ending_words, news_line, report_words
+from mercato.interfaces.wording.news import called_off_line, ending_words, listed_line, news_line, report_words
 from mercato.interfaces.wording.rumours import what, why_called_off
 from mercato.ledger.search import came_with
 from mercato.model import ENDS, ClaimKind, Stage, rung
@@ -81,8 +83,7 @@ def from_called_off(book: RumourBook, ended: Sequence[Change], rule: Rule, since
     As any end it is a denial, and news where no least stage is asked for. It has no stage that a rule could name.
     Who is told of a signing itself needs no word on the talk that it ends.
     """
-    events = [one for one in rule.events if one is Event.DENIAL or (one is Event.NEWS and rule.stage is None)]
-    if not events or rule.stage in ENDS:
+    if (event := _event_of_end(rule)) is None:
         return
     asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
     together: dict[str, list[Change]] = {}
@@ -100,7 +101,46 @@ def from_called_off(book: RumourBook, ended: Sequence[Change], rule: Rule, since
             about = _about(book, cause, first_in(cause))  # one alert for a signing, however much talk it ends
         together.setdefault(_key(rule.name, "called off", *about), []).append(change)
     for key, changes in together.items():
-        yield _ending(book, key, rule, events[0], changes)
+        yield _ending(book, key, rule, event, changes)
+
+
+def from_lists(book: RumourBook, ended: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:
+    """The alerts of a rule on those of some rumours that a list has ended since a moment: one for each move."""
+    asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
+    together: dict[str, list[tuple[Event, Change]]] = {}
+    for change in ended:
+        event = _event_of_end(rule, came_true=change.rumour.came_true)
+        if event and not rule.outlet and change.at >= since and book.fits(change.rumour, asked):
+            together.setdefault(_listed_key(rule, change.rumour), []).append((event, change))
+    for key, found in together.items():
+        (event, first), *more = sorted(found, key=lambda one: _tells_most(one[1].rumour))
+        rumour, off = first.rumour, [change.rumour.id for _, change in more if not change.rumour.came_true]
+        alert = _alert(key, rule, event, rumour, first.report, "")
+        body = alert.body | {
+            **dict.fromkeys(("outlet", "address", "published")),  # they would be those of the last report
+            "path": [],
+            "stage": Stage.DONE.value if rumour.came_true else None,
+            "listed_at": first.at.isoformat(),
+            "outcome": msgspec.to_builtins(rumour.outcome),
+            "also_called_off": off,
+        }
+        yield replace(alert, title=listed_line(rumour, len(off)), body=body)
+
+
+def _tells_most(rumour: Rumour) -> tuple[bool, bool, int, str]:
+    """Sorts first what came true, a move before an exit, then the one that had come furthest."""
+    return not rumour.came_true, rumour.kind is ClaimKind.EXIT, -rung(rumour.stage), rumour.id
+
+
+def _listed_key(rule: Rule, rumour: Rumour) -> str:
+    return _key(rule.name, "listed", rumour.person, rumour.window, rumour.outcome.club_name if rumour.outcome else "")
+
+
+def _event_of_end(rule: Rule, *, came_true: bool = False) -> Event | None:
+    """The first of a rule's events that it is when a rumour is over. What is done has reached any least stage."""
+    is_news = came_true or rule.stage is None
+    events = (one for one in rule.events if (one is Event.DENIAL and not came_true) or (one is Event.NEWS and is_news))
+    return None if rule.stage in ENDS else next(events, None)
 
 
 def _hears_of_signing(book: RumourBook, rule: Rule, signing: Rumour) -> bool:
@@ -119,7 +159,8 @@ def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Seque
         "also_called_off": [change.rumour.id for change in more],
     }
     known_as = tuple(ids for change in changes for ids in _known_as(change.rumour, change.report))
-    return replace(alert, title=called_off_line(rumour, report, cause, len(more)), body=body, known_as=known_as)
+    title, by_list = called_off_line(rumour, report, cause, len(more)), rumour.outcome and _listed_key(rule, rumour)
+    return replace(alert, title=title, body=body, other_key=by_list, known_as=known_as)
 
 
 def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:

@@ -247,7 +247,9 @@ class Outbox:
 
 
 def _step(body: Mapping[str, object]) -> object:
-    """A report's stage, or that it was edited away: that is told though the report has been."""
+    """A report's stage, or that it was edited away or listed as over: that is told though the report has been."""
+    if "listed_at" in body:
+        return "listed"
     return Event.RETRACTION if body.get("event") == Event.RETRACTION else body["stage"]
 
 

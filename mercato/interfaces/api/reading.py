@@ -236,12 +236,12 @@ def changes(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> Response:
-    """Reports since a moment, latest first: news, edited away (`retracted_at`), ending another (`called_off_by`)."""
+    """Since a moment, latest first: news, edited away (`retracted_at`), ended (`called_off_by`, `listed_at`)."""
     start = as_beginning(since, as_of)
     with desk.book(as_of) as book:
         page, following = paged(
             lambda count: all_changes(book, start, count),
-            lambda c: f"{c.rumour.id}/{c.report.document_id}",
+            lambda c: f"{c.rumour.id}/{'listed' if c.listed_at else c.report.document_id}",
             limit,
             cursor,
         )

@@ -9,7 +9,7 @@ from typing import Any, get_type_hints
 from pydantic import BaseModel, Field, create_model
 
 from mercato.model.reports import Report
-from mercato.model.rumours import Rumour
+from mercato.model.rumours import Rumour, RumourOutcome
 from mercato.rumours.club_view import Sought
 from mercato.rumours.contracts import ContractSituation
 from mercato.rumours.status import Standing
@@ -52,6 +52,7 @@ class ChangeRecord:
     """A report that brought news or was edited away, with its rumour's id, person, destination in words and window.
 
     With `called_off_by` the report is one of that other rumour, and has ended this one; `called_off_why` says how.
+    With `listed_at` a list of completed moves has ended it, as `outcome` says, and the report is its last news.
     """
 
     rumour: str
@@ -62,6 +63,8 @@ class ChangeRecord:
     retracted_at: datetime | None
     called_off_by: str | None
     called_off_why: str | None
+    listed_at: datetime | None
+    outcome: RumourOutcome | None
 
 
 class BlockRecord(BaseModel):

@@ -50,8 +50,8 @@ def changes(
                     c.rumour.person_name,
                     what(c.rumour),
                     c.report.stage.value if c.report.stage else "",
-                    c.report.outlet,
-                    c.report.path[0] if len(c.report.path) > 1 else "",
+                    "" if c.listed_at else c.report.outlet,
+                    c.report.path[0] if len(c.report.path) > 1 and not c.listed_at else "",
                     _new(c),
                 )
                 for c in found
@@ -64,9 +64,12 @@ def changes(
 def _new(change: Change) -> str:
     """What a report has brought; an old one that was read late would look like today's news."""
     from mercato.interfaces.wording.claims import SHORT_ID
+    from mercato.interfaces.wording.news import how_listed
     from mercato.interfaces.wording.rumours import why_called_off
 
     report = change.report
+    if change.listed_at:
+        return how_listed(change.rumour)
     if change.retracted_at:
         return f"edited away (claim {report.claims[0][:SHORT_ID]})"
     new = ", ".join(item.value for item in report.new)

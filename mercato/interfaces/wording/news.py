@@ -37,6 +37,8 @@ def change_record(change: Change) -> dict[str, Any]:
         "retracted_at": msgspec.to_builtins(change.retracted_at),
         "called_off_by": change.called_off_by,
         "called_off_why": why_called_off(rumour, change.cause) if change.cause else None,
+        "listed_at": msgspec.to_builtins(change.listed_at),
+        "outcome": msgspec.to_builtins(rumour.outcome) if change.listed_at else None,
     }
 
 
@@ -54,8 +56,21 @@ def news_line(rumour: Rumour, report: Report) -> str:
 
 def called_off_line(rumour: Rumour, report: Report, cause: Rumour, more: int = 0) -> str:
     """The same for a rumour that the report of another has ended, and with it so many `more`."""
-    others = f"; ends {counted(more, 'more rumour')}" if more else ""
-    return _line(rumour, report, f"called off: {why_called_off(rumour, cause)}{others}")
+    return _line(rumour, report, f"called off: {why_called_off(rumour, cause)}{_ends(more)}")
+
+
+def listed_line(rumour: Rumour, more: int) -> str:
+    """The same for one that a list has ended."""
+    return f"{rumour.person_name}: {what(rumour)} ({how_listed(rumour)}{_ends(more)})"
+
+
+def how_listed(rumour: Rumour) -> str:
+    """What a list has made of a rumour, and which."""
+    return f"{'done' if rumour.came_true else 'called off'}: {rumour.outcome}"
+
+
+def _ends(more: int) -> str:
+    return f"; ends {counted(more, 'more rumour')}" if more else ""
 
 
 def _line(rumour: Rumour, report: Report, how: str) -> str:

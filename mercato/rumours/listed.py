@@ -1,0 +1,66 @@
+"""Rumours that a list of completed moves has ended. No report tells of it, so they are found by the list's new rows."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, datetime, timedelta
+
+from mercato.model import ClaimKind, PersonRef, Stage
+from mercato.model.rumours import Rumour, RumourStatus
+from mercato.rumours.book import RumourBook
+from mercato.rumours.change import Change
+from mercato.rumours.filters import RumourFilter
+from mercato.rumours.outcomes import Listed, folded_names, moves_for, with_outcome
+from mercato.rumours.people import other_forms
+from mercato.rumours.status import status_of
+
+_FRESH = timedelta(days=7)
+"""A move that is older when it is listed is no news, as a text isn't to alerts: a list of past years tells nothing."""
+
+
+def ended_by_lists(book: RumourBook, since: datetime) -> Iterator[Change]:
+    """Those that a fresh move has made done or called off since a moment, as long as no report tells the same."""
+    if book.listed is None:
+        return
+    last, told = book.listed.moves_listed(), set()
+    for at, person in book.listed.news(since, book.moment, _FRESH):
+        for rumour in _on(book, person):
+            was_there = any(report.seen_at <= at for report in rumour.reports)
+            if (
+                rumour.id not in told
+                and was_there
+                and _is_news(rumour)
+                and _turned(book, book.listed, rumour, at, last)
+            ):
+                told.add(rumour.id)
+                yield Change(rumour, replace(rumour.last_news, stage=None, new=()), listed_at=at)
+
+
+def _on(book: RumourBook, person: PersonRef) -> Iterator[Rumour]:
+    """The rumours that a row may be about, some of them twice."""
+    names = {form for name in folded_names(person.name) for form in (name, *other_forms(name))}
+    for name in sorted(filter(None, {*names, person.id})):
+        yield from book.iterate(RumourFilter(person=name))
+
+
+def _is_news(rumour: Rumour) -> bool:
+    """Whether a list has it otherwise than its reports. After a refused bid another may have followed."""
+    if rumour.outcome is None:
+        return False
+    is_refused = rumour.kind is ClaimKind.MOVE and rumour.stage is Stage.REJECTED
+    by_reports = status_of(replace(rumour, outcome=None, stage=None if is_refused else rumour.stage), date.min)
+    if rumour.came_true:
+        return by_reports is not RumourStatus.DONE
+    return by_reports in (RumourStatus.OPEN, RumourStatus.DONE)
+
+
+def _turned(book: RumourBook, listed: Listed, rumour: Rumour, at: datetime, last: int) -> bool:
+    """Whether it came to what it is by the row of a moment: a second list, or a corrected one, has the move again."""
+
+    def is_so(moment: datetime) -> bool:
+        moves = moves_for(rumour, listed, book.register, moment, last)
+        then = with_outcome(replace(rumour, outcome=None), moves, book.names).outcome
+        return then is not None and then.came_true == rumour.came_true
+
+    return is_so(at) and not is_so(at - timedelta.resolution)
