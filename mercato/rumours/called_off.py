@@ -40,7 +40,7 @@ def called_off(book: RumourBook, since: datetime) -> Iterator[Change]:
 
 def called_off_among(book: RumourBook, asked: RumourFilter) -> Iterator[Change]:
     """The same of any time, for the few rumours of a club or a person."""
-    ended = [rumour for rumour in book.iterate(asked) if _cause_of(rumour)]
+    ended = [rumour for rumour in book.iterate(replace(asked, may_be_off=True)) if _cause_of(rumour)]
     known = {one.id: one for one in _of_the_same_people(book, ended)}
     for cause in sorted(set(filter(None, map(_cause_of, ended))) - known.keys()):
         with suppress(NotFound):  # it was joined anew meanwhile

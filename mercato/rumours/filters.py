@@ -18,6 +18,8 @@ from mercato.rumours.finding import (
     CONDITIONAL,
     club_key_of,
     country_key_of,
+    may_be_off,
+    off_key_of,
     origins_key_of,
     said_key_of,
     word_key_of,
@@ -39,6 +41,7 @@ class RumourFilter:
     `to`, `from_` and `club` (either) are ids or names of clubs, `person` an id or whole words of a name, `country` the
     code or name of the destination's country, `window` a label such as "2025-summer", `not_before` the earliest window.
     `changed_since` keeps rumours with news that became known at that moment or later. `people` are keys of persons.
+    `may_be_off` leaves out those that no other rumour can have called off.
     """
 
     person: str | None = None
@@ -55,6 +58,7 @@ class RumourFilter:
     limit: int | None = None
     not_before: str | None = None
     people: frozenset[str] = frozenset()
+    may_be_off: bool = False
 
 
 class Sieve:
@@ -100,7 +104,7 @@ class Sieve:
         for club in filter(None, (asked.to, asked.from_, asked.club)):
             keys = self._names.clubs_asked(club)
             if not is_plain(keys[0], self._register):
-                yield [club_key_of(key) for key in keys]
+                yield [off_key_of(key) if asked.may_be_off else club_key_of(key) for key in keys]
             elif fold(club).strip() and not self._is_part_of_known(club):
                 yield [said_key_of(longest_word(club))]
         if asked.changed_since is not None or asked.window:
@@ -123,6 +127,7 @@ class Sieve:
         checks: Sequence[tuple[object, Callable[[], bool]]] = (
             (asked.person, lambda: self._is_of(rumour, asked.person or "")),
             (asked.people, lambda: rumour.person in asked.people),
+            (asked.may_be_off, lambda: may_be_off(rumour)),
             (asked.to, lambda: self.is_one(asked.to, goal) and rumour.kind is ClaimKind.MOVE),
             (asked.from_, lambda: self.is_one(asked.from_, source)),
             (asked.club, lambda: self.is_one(asked.club, [*goal, *source])),

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from mercato.model import Deal
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.register.index import spellings
@@ -19,6 +20,16 @@ def words_of(rumour: Rumour) -> Iterable[str]:
 def club_key_of(club: str) -> str:
     """The key by which the rumours of a club are found, from its id."""
     return f"club {club}"
+
+
+def off_key_of(club: str) -> str:
+    """The key by which those of them are found that `may_be_off`."""
+    return f"off {club}"
+
+
+def may_be_off(rumour: Rumour) -> bool:
+    """Whether the word on another has ended it, or may have: appointments and a swap's other half are not kept."""
+    return bool(rumour.elsewhere or rumour.renewed or rumour.called_off_by or rumour.post) or Deal.SWAP in rumour.deals
 
 
 def appointed_key_of(club: str, window: str) -> str:
@@ -65,6 +76,8 @@ def key_rows(rumour: Rumour) -> list[tuple[str, str, str, int]]:
     keys |= {said_key_of(word) for key, name in clubs if key.startswith(PLAIN) for word in fold(name).split()}
     keys |= {origins_key_of(count) for count in range(2, len(rumour.independent_origins) + 1)}
     keys |= set(map(alias_key_of, rumour.aliases))
+    if may_be_off(rumour):
+        keys |= {off_key_of(club) for club in (rumour.club, *rumour.from_keys)}
     if rumour.country:
         keys.add(country_key_of(rumour.country))
     if rumour.is_appointment:

@@ -13,12 +13,14 @@ from mercato.rumours.news import deal_fact
 from mercato.rumours.overtaking import Signing
 
 
-def other_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]]) -> list[Rumour]:
-    """Who would go the opposite way in a swap, by a report on both."""
+def other_halves(
+    rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]], stages: tuple[Stage, ...] = ()
+) -> list[Rumour]:
+    """Who would go the opposite way in a swap, by a report on both; all, or those at some stages."""
     if Deal.SWAP not in rumour.deals or rumour.kind is not ClaimKind.MOVE or not rumour.home:
         return []
     documents = {report.document_id for report in rumour.reports}
-    back = find(RumourFilter(to=rumour.from_names[0], from_=rumour.club_name, window=rumour.window))
+    back = find(RumourFilter(to=rumour.from_names[0], from_=rumour.club_name, window=rumour.window, stages=stages))
     return [one for one in back if one.person != rumour.person and any(r.document_id in documents for r in one.reports)]
 
 
@@ -27,7 +29,8 @@ def with_halves(rumour: Rumour, find: Callable[[RumourFilter], Iterable[Rumour]]
     deal = next(iter(rumour.deals), None)
     if rumour.stage in (*ENDS, Stage.DONE) or rumour.fees or not is_only_a_swap(rumour.reports, deal):
         return rumour
-    halves = other_halves(rumour, find)  # only now: it goes over all the rumours of a club
+    # The search for all goes over all the rumours of a club; few of them have failed.
+    halves = other_halves(rumour, find, tuple(ENDS)) and other_halves(rumour, find)
     if not halves or not all(one.stage in ENDS and not one.came_true for one in halves):
         return rumour
     last = max(halves, key=lambda one: (one.turned_at, one.id))

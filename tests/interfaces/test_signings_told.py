@@ -3,14 +3,18 @@
 import json
 import re
 from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
 
 import pytest
 
 from mercato.interfaces.api.live import Listener
 from mercato.model import ClaimKind, Deal, Role
+from mercato.rumours import store
+from mercato.rumours.called_off import called_off_among
 from mercato.rumours.filters import RumourFilter
 from tests.interfaces.test_called_off_told import SWAP, called_off, tell
 from tests.rumours.made import at, move
+from tests.rumours.test_called_off import HERS, HIS
 from tests.rumours.test_paths import ADA
 from tests.rumours.test_turns import bound, step
 
@@ -154,3 +158,17 @@ def test_a_loan_from_his_new_club_does_not_end_it_anew(at_home):
     early, lent = move(ADA, "Ajax", "Roma", deal=Deal.LOAN), move(ADA, "Ajax", "Chelsea", "done", deal=Deal.LOAN)
     tell(at_home, [("02", "AS", early), *SALE, ("20", "Kicker", lent)])
     assert [row["called_off_why"] for row in called_off(at_home)] == ["signed for Chelsea"]
+
+
+@pytest.mark.parametrize("news", [SALE, [("05", "AS", HERS, HIS), SALE[1]]], ids=["talks", "half of a swap"])
+def test_the_search_for_a_clubs_endings_does_not_read_its_open_talk(at_home, monkeypatch, news):
+    others = [move(name, "Roma", "Arsenal") for name in ("Ben Okoro", "Dan Petit", "Eli Marsh")]
+    tell(at_home, [("03", "Marca", *others), *news])
+    with at_home.desk() as desk, desk.book() as book:
+        book.update()
+        read, decode = set(), store._RUMOUR.decode
+        monkeypatch.setattr(
+            store, "_RUMOUR", Mock(decode=lambda body: read.add(decode(body).person_name) or decode(body))
+        )
+        assert [one.rumour.person_name for one in called_off_among(book, RumourFilter(club="Arsenal"))] == [ADA]
+    assert read <= {ADA, "Carl Holt"}
