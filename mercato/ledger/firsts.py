@@ -6,20 +6,21 @@ before. Rows don't change, so sightings and choices are asked.
 
 from __future__ import annotations
 
-NOT_SEEN = "not seen"
-"""The kind of the verdict that takes a sighting back; its subject is the article, its object the sighting's number."""
+NOT_SEEN = ("not seen", "sighting")
+"""Kind and subject of the verdicts that take a sighting back; their object is its number."""
+TAKEN_BACK = "SELECT CAST(n.object AS BIGINT) FROM verdict n WHERE n.kind = '{}' AND n.subject = '{}'".format(*NOT_SEEN)
+"""Those numbers. All have one subject, so that its index gives them once for a statement, not for each row."""
 
 
 def stands(sighting: str = "s") -> str:
     """The condition that a sighting was not taken back."""
-    named = f"n.subject = {sighting}.key AND n.object = CAST({sighting}.number AS TEXT)"
-    return f"NOT EXISTS (SELECT 1 FROM verdict n WHERE n.kind = '{NOT_SEEN}' AND {named})"
+    return f"{sighting}.number NOT IN ({TAKEN_BACK})"
 
 
 def first_seen(document: str = "d") -> str:
     """The moment of a document's earliest sighting."""
-    earliest = f"SELECT min(f.seen_at) FROM sighting f WHERE f.document_id = {document}.id AND {stands('f')}"
-    return f"COALESCE(({earliest}), {document}.seen_at)"
+    earlier = f"f.document_id = {document}.id AND f.seen_at < {document}.seen_at AND {stands('f')}"
+    return f"COALESCE((SELECT min(f.seen_at) FROM sighting f WHERE {earlier}), {document}.seen_at)"
 
 
 def first_counted(row: str, reading: str) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from mercato.ledger.dialect import Database, Row
-from mercato.ledger.firsts import DATED, NOT_SEEN, still_dated
+from mercato.ledger.firsts import DATED, TAKEN_BACK, still_dated
 from mercato.ledger.moments import unstamp
 from mercato.ledger.names import NameRole, as_words
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
@@ -98,7 +98,7 @@ def publications(
 def moved_back(database: Database) -> tuple[object, ...]:
     """A number that grows when a text without a date gets another place, and that of the last sighting of any text."""
     # With all sightings of their articles: one that was taken back may be noted again, and has its place already.
-    undone = f"SELECT count(*) FROM verdict n JOIN sighting s ON s.key = n.subject WHERE n.kind = '{NOT_SEEN}'"
+    undone = f"SELECT count(*) FROM sighting t JOIN sighting s ON s.key = t.key WHERE t.number IN ({TAKEN_BACK})"
     sql = f"SELECT (SELECT count(*) FROM redating) + ({undone}), (SELECT max(number) FROM sighting)"
     return database.execute(sql)[0]
 

@@ -42,14 +42,14 @@ def take_back(database: Database, day: date, document_id: str | None, author: st
     """See `Ledger.withdraw_sightings`; in the open transaction."""
     if flaw := why_unstorable(author):
         raise Misused(f"The amendment can't be kept: {flaw}. Give a plain name.")
-    sql = f"SELECT s.number, s.key, d.id {_EARLIER} AND s.seen_at >= ? AND s.seen_at <= ?"
+    sql = f"SELECT s.number, d.id {_EARLIER} AND s.seen_at >= ? AND s.seen_at <= ?"
     given = [stamp(datetime.combine(day, end, UTC)) for end in (time.min, time.max)]
     if document_id is not None:
         sql, given = f"{sql} AND d.id = ?", [*given, document_id]
     rows, now = database.execute(f"{sql} ORDER BY s.number", given), stamp(datetime.now(UTC))
-    for number, article, _ in rows:
-        insert(database, "verdict", VERDICT_COLUMNS, (author, now, NOT_SEEN, article, str(number), None, now))
-    texts = list(dict.fromkeys(str(text) for *_, text in rows))
+    for number, _ in rows:
+        insert(database, "verdict", VERDICT_COLUMNS, (author, now, *NOT_SEEN, str(number), None, now))
+    texts = list(dict.fromkeys(str(text) for _, text in rows))
     for text in texts:
         redate(database, text, first_sight(database, text))
     return texts

@@ -13,7 +13,7 @@ import msgspec
 
 from mercato.ledger import DocumentHead
 from mercato.ledger.dialect import Database
-from mercato.ledger.firsts import NOT_SEEN, stands
+from mercato.ledger.firsts import TAKEN_BACK, stands
 from mercato.ledger.queries import Where, chosen_reading, latest_version, visible_documents
 from mercato.ledger.rows import HEAD, document_head
 from mercato.model import Block, Claim
@@ -205,9 +205,10 @@ def articles_since(database: Database, choice: int, sighting: int, verdict: int)
     sql = (
         "SELECT d.key, min(d.number) FROM document d WHERE d.id IN (SELECT document_id FROM choice WHERE number > ?) "
         "OR d.key IN (SELECT key FROM sighting WHERE number > ? "
-        "UNION ALL SELECT subject FROM verdict WHERE number > ? AND kind = ?) GROUP BY d.key ORDER BY min(d.number)"
+        f"UNION ALL SELECT key FROM sighting WHERE number IN ({TAKEN_BACK} AND n.number > ?)) "
+        "GROUP BY d.key ORDER BY min(d.number)"
     )
-    return [str(row[0]) for row in database.execute(sql, (choice, sighting, verdict, NOT_SEEN))]
+    return [str(row[0]) for row in database.execute(sql, (choice, sighting, verdict))]
 
 
 def state_of(database: Database) -> State:

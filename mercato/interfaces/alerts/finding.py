@@ -159,7 +159,8 @@ def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Seque
         "also_called_off": [change.rumour.id for change in more],
     }
     known_as = tuple(ids for change in changes for ids in _known_as(change.rumour, change.report))
-    title, by_list = called_off_line(rumour, report, cause, len(more)), rumour.outcome and _listed_key(rule, rumour)
+    title = called_off_line(rumour, report, cause, len(more))
+    by_list = _listed_key(rule, rumour) if rumour.outcome else None
     return replace(alert, title=title, body=body, other_key=by_list, known_as=known_as)
 
 
