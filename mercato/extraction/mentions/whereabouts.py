@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
@@ -69,7 +69,8 @@ def settle_by_countries(text: str, items: list[Item], language: Language, regist
             continue
         if text[nation.end : nation.end + 2].istitle():
             continue  # "il difensore dell'Inter brasiliano Carlos Augusto"
-        if nation.value != item.value.club.country and (club := _namesake(item, str(nation.value), register)):
+        there = (club for club in register.clubs.values() if club.country == nation.value)
+        if nation.value != item.value.club.country and (club := namesake(text, item, there)):
             item.become(ItemKind.CLUB, ClubName(club.name, club))
 
 
@@ -86,25 +87,23 @@ def with_seats(text: str, items: list[Item], language: Language, register: Regis
 
 
 def _seated(text: str, club: Item, town: Item, register: Register) -> Club | None:
-    """The one men's club of a town that has the words of another town's club in its name."""
+    """The namesake that another town's club has in a town."""
     if not isinstance(club.value, ClubName) or club.value.nickname or len(text[club.end : town.start].split()) > 1:
         return None
     there = [register.clubs[entry.id] for entry in town.names if entry.kind is NameKind.CITY]
-    if club.value.club in there:
-        return None
-    words = set(fold(text[club.start : club.end]).split())
-    called = {entry.id for entry in club.names if entry.kind is NameKind.CLUB}
-    found = {one for one in there if one.id in called or words <= set(fold(one.name).split())}
-    found = {one for one in found if one.shipped and one.gender == "m"}
-    return found.pop() if len(found) == 1 else None
+    return None if club.value.club in there else namesake(text, club, there)
 
 
-def _namesake(item: Item, country: str, register: Register) -> Club | None:
-    """The one men's club of a country that is called so, else the one that has these words in its name."""
-    words = set(fold(item.names[0].text).split()) if item.names else {""}
-    there = [club for club in register.clubs.values() if club.country == country and club.shipped]
-    called = [club for club in there if any(name.id == club.id and name.kind is NameKind.CLUB for name in item.names)]
-    found = [club for club in called or there if club.gender == "m" and (called or words <= {*fold(club.name).split()})]
+def namesake(text: str, item: Item, clubs: Iterable[Club]) -> Club | None:
+    """The one men's club of a place that is called so, else whose name opens with these words, else has them."""
+    words = fold(text[item.start : item.end]).split()
+    called = {entry.id for entry in item.names if entry.kind is NameKind.CLUB}
+    names = {club: fold(club.name).split() for club in clubs if club.shipped and club.gender == "m"}
+    found = (
+        [club for club in names if club.id in called]
+        or [club for club, name in names.items() if name[: len(words)] == words]
+        or [club for club, name in names.items() if set(words) <= set(name)]
+    )
     return found[0] if len(found) == 1 else None
 
 
