@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence, Set
+from collections.abc import Sequence, Set
 from functools import cached_property
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
@@ -12,6 +12,7 @@ from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.regions import regional_words
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.whereabouts import alluded_countries
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.register import Club, NameEntry, NameKind, Register
 from mercato.register.index import fold_name
@@ -59,25 +60,15 @@ class ClubChoice:
                 return id_  # the one meant by default
         return min(near, key=self._obscurity)
 
-    def locate(self, text: str, rows: Sequence[Sentence], named: Named, parts: WordParts) -> None:
-        """Completes where a text is written, by default in its language's country, and notes those it alludes to."""
-        named.home = named.home or parts.language.country
+    def locate(self, text: str, rows: Sequence[Sentence], named: Named, parts: WordParts, outlet: str | None) -> None:
+        """Notes where a text is written, in the `outlet`'s country or else its language's, and those it alludes to."""
         places = ((row.items, at) for row in rows for at, item in enumerate(row.items) if len(item.names) > 1)
         shared = [(items, at) for items, at in places if sum(e.kind is NameKind.CLUB for e in items[at].names) > 1]
-        if named.home is None or not shared:
-            return
-        named.alluded = {code for row in rows for item in row.items for code in self._countries(text, item, parts)}
-        if any(at and items[at - 1].key in parts.language.words.get("foreign_articles", ()) for items, at in shared):
-            named.home = None
-
-    def _countries(self, text: str, item: Item, parts: WordParts) -> Iterator[str]:
-        """The one that a word names, or those in which a well-known person has played or coached."""
-        yield from (entry.id for entry in item.names if entry.kind in (NameKind.COUNTRY, NameKind.DEMONYM))
-        people = [self.register.people[entry.id] for entry in item.names if entry.kind is NameKind.PERSON]
-        if item.kind is ItemKind.WORD and text[item.start].isupper():
-            people += parts.by_surname(text[item.start : item.end])
-        clubs = (self.register.clubs.get(spell.club_id) for one in people if one.shipped for spell in one.spells)
-        yield from (club.country for club in clubs if club)
+        foreign = parts.language.words.get("foreign_articles", ())
+        is_abroad = any(at and items[at - 1].key in foreign for items, at in shared)
+        named.home = None if is_abroad else outlet or parts.language.country
+        if named.home and shared:
+            named.alluded = alluded_countries(text, rows, parts)
 
     def at_home(self, ids: list[str], name: str, named: Named) -> list[str]:
         """Of the clubs of one name those of the writer's country, unless the text points to that of another.

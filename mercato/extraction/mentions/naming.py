@@ -67,8 +67,7 @@ class Namer(BorrowedNames):
         mark_plain_words(text, rows, self.parts)
         places = [(row.items, at) for row in rows for at, item in enumerate(row.items) if item.names]
         named = self._clubs_named([items[at] for items, at in places], publisher)
-        named.home = home
-        self.clubs.locate(text, rows, named, self.parts)
+        self.clubs.locate(text, rows, named, self.parts, home)
         for items, at in places:
             if items[at].kind is ItemKind.NAME:
                 self._settle(text, items, at, named)

@@ -10,6 +10,7 @@ from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model.folding import fold
 from mercato.register import Club, NameKind, Register
 
@@ -34,6 +35,20 @@ def name_towns(rows: Sequence[Sentence], named: Counter[str], language: Language
             others = [entry.id for entry in item.names if entry.kind is NameKind.CITY and entry.id != key]
             if there := [id_ for id_ in others if named[id_]]:
                 item.become(ItemKind.CITY, max(there, key=named.__getitem__))
+
+
+def alluded_countries(text: str, rows: Sequence[Sentence], parts: WordParts) -> set[str]:
+    """Those that a text names, and those in which its well-known people have played or coached."""
+    found: set[str] = set()
+    register = parts.register
+    for item in (item for row in rows for item in row.items):
+        found.update(entry.id for entry in item.names if entry.kind in (NameKind.COUNTRY, NameKind.DEMONYM))
+        people = [register.people[entry.id] for entry in item.names if entry.kind is NameKind.PERSON]
+        if item.kind is ItemKind.WORD and text[item.start].isupper():
+            people += parts.by_surname(text[item.start : item.end])
+        clubs = (register.clubs.get(spell.club_id) for one in people if one.shipped for spell in one.spells)
+        found.update(club.country for club in clubs if club)
+    return found
 
 
 def with_tags(text: str, items: list[Item], language: Language, register: Register) -> list[Item]:
