@@ -10,7 +10,7 @@ fillers: [associação, associazione, asociación, association, sociedade, socie
   sportiva, sportive, sportif, esportiva, esportivo, desportiva, desportivo, deportiva, atlética, dilettantistica, recreativa, recreativo, cultural, social]
 # What opens the names of many clubs, and is often a famous one's for short.
 openings: [admira, alemannia, amicale, arminia, athletic, atletico, atlético, atlètic, austria, benfica, blau-weiss, blau-weiß, borussia, deportes, deportivo, dinamo, dynamo, einheit, eintracht,
-  entente, estrela, estudiantes, étoile, fortuna, germania, gimnasia, grêmio, grün-weiss, grün-weiß, hapoel, hellas, hertha, independiente, inter, lokomotiv, lokomotive, maccabi, nacional, olympic, olympique, pro,
+  entente, estrela, estudiantes, étoile, fortuna, germania, gimnasia, gornik, górnik, grêmio, grün-weiss, grün-weiß, hapoel, hellas, hertha, independiente, inter, lokomotiv, lokomotive, maccabi, nacional, olympic, olympique, pogon, pogoń, pro,
   racing, racing club, rapid, rayo, real, red star, rot-weiss, rot-weiß, schwarz-weiss, schwarz-weiß, slavia, sparta, spartak, sporting, sporting club, union, unione, unión, união, viktoria,
   virtus, vorwärts, wacker, werder]
 # Of these, the ones that may close a name as well: "Cúcuta Deportivo".
