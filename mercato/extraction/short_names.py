@@ -35,19 +35,27 @@ class ShortNames:
         found: dict[str, list[Club]] = defaultdict(list)
         for club in self._register.clubs.values():
             if club.shipped and club.gender == "m" and not club.national:
-                core = (word for word in fold(club.name).split() if word not in self._designators)
-                found[" ".join(core)].append(club)
+                first = {fold(club.name).split()[0]} & {self._core(name.text) for name in club.names}  # "FC Sheriff"
+                for core in {self._core(club.name), *first}:
+                    found[core].append(club)
         return found
 
-    def lengthened(self, claims: Sequence[Claim], rows: Iterable[Sentence]) -> list[Claim]:
-        """Of two claims that become one, the later stays; one that would lead from a club to itself is left alone."""
+    def _core(self, name: str) -> str:
+        return " ".join(word for word in fold(name).split() if word not in self._designators)
+
+    def renamed(self, claims: Sequence[Claim], rows: Iterable[Sentence]) -> list[Claim]:
+        """Each claim with full names; one that would lead from a club to itself is left alone."""
         unknown = {club for claim in claims for club in (claim.to, claim.from_, claim.club) if club and not club.id}
         if not unknown:
             return list(claims)
         names = (item.value for row in rows for item in row.items if isinstance(item.value, ClubName))
         named = {name.club for name in names if name.club and not name.is_national}
         meant = {short: ClubRef(club.name, club.id) for short in unknown if (club := self._meant(short.name, named))}
-        renamed = [_renamed(claim, meant) for claim in claims]
+        return [_renamed(claim, meant) for claim in claims]
+
+    def lengthened(self, claims: Sequence[Claim], rows: Iterable[Sentence]) -> list[Claim]:
+        """The same for claims that are merged already: of two that become one, the later stays."""
+        renamed = self.renamed(claims, rows)
         doubled = {_told(new) for old, new in zip(claims, renamed, strict=True) if new is not old}
         last = {_told(claim): claim for claim in renamed}
         return [claim for claim in renamed if _told(claim) not in doubled or last[_told(claim)] is claim]

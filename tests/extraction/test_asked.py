@@ -197,6 +197,12 @@ def test_a_claim_has_the_ids_window_condition_and_chain_that_the_rules_give() ->
     assert price_.fee.kind == "valuation"
 
 
+def test_a_part_of_a_clubs_name_is_the_club_that_the_rules_take_it_for() -> None:
+    row = bare(person=named("Tom Harkin"), to=named("Sheriff"), stage={"value": "interest", "words": "want"})
+    (claim,), _ = reading(Model([claims(row)]), "Sheriff want Tom Harkin.")
+    assert (claim.to and claim.to.name) == "Sheriff Tiraspol"
+
+
 def test_crowns_of_no_country_are_no_fee() -> None:
     fee = {"low": 40e6, "high": 40e6, "words": "40 million kroner"}
     row = bare(person=named("Tom Harkin"), to=named("Mainz"), fee=fee)

@@ -115,6 +115,7 @@ def test_a_town_tells_a_club_from_its_famous_namesake(language: str, text: str, 
         ("en", "Columbus Crew have signed Tom Harkin. The Crew also want Joe Marsh.", [(None, "Columbus Crew")] * 2),
         ("en", "Dallas have signed Joe Marsh from Philadelphia.", [("Philadelphia Union", "FC Dallas")]),
         ("en", "Harkin joins Dallas\n\nFC Dallas have signed midfielder Tom Harkin.", [(None, "FC Dallas")]),
+        ("en", "Fulham have signed Tom Harkin from Sheriff.", [("Sheriff Tiraspol", "Fulham")]),
         ("pt", "O Bahia segue Tiago Fontes, meia do Audax.", [("Audax", "Bahia")]),  # not Chile's Audax Italiano
     ],
 )

@@ -25,6 +25,7 @@ from mercato.extraction.mentions.capitals import as_written
 from mercato.extraction.posts import with_posts
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.returns import with_returns
+from mercato.extraction.short_names import ShortNames
 from mercato.model import Claim, ClaimKind, Document, ReaderVersion, Stage
 from mercato.register import Register
 
@@ -122,6 +123,7 @@ class ModelReader:
         self.version = ReaderVersion(f"model {model}", prompt_version())
         self.tally = Tally()
         self._rules = RuleReader(register, judge=False)
+        self._short_names = ShortNames(register)
         self._turn = Condition()  # at the rules and the tally
         self._under_way = 0
         self._was_lost = self._is_closed = False
@@ -153,6 +155,7 @@ class ModelReader:
             names = Names(self.register, trace, Placer(document, start, end))
             answer = AnswerReader(names, figures, self.version, self.tally.dropped)
             found += answer.read(rows)
+        found = self._short_names.renamed(found, (one.row for one in trace.sentences))
         claims = with_returns(with_clubs(merged(found)), document, trace.language, trace.sentences)
         claims = with_posts(claims, document, trace.language, trace.sentences)
         dated = partial(
