@@ -23,7 +23,7 @@ _NAME_LIKE = 6.0  # log-odds; "Mega" and "Turbo" have nearly as much
 _NEAR = 2000  # characters
 _LONGEST_VERB = 30  # letters
 _LONGEST_COMPOUND = 60  # letters
-_SHORTEST = 4  # letters of a name that takes a genitive's ending
+_SHORTEST = 4  # letters of a name that takes a genitive's ending; a club's may have fewer
 _NAMES = frozenset(
     {ItemKind.CLUB, ItemKind.PERSON, ItemKind.OUTLET, ItemKind.COUNTRY, ItemKind.COMPETITION, ItemKind.NAME}
 )
@@ -193,14 +193,18 @@ class WordParts:
         """ "Leverkusens": a name of the register with the ending of a genitive."""
         end = next(e for e in self.genitive if item.key.endswith(e))
         stem = text[item.start : item.end - len(end)]
-        if len(stem) < _SHORTEST or self.is_given_name(item.key):  # "Baris" is not Bari's
+        if self.is_given_name(item.key):  # "Baris" is not Bari's
             return False
+        if len(stem) < _SHORTEST and (
+            not self.register.is_club(stem) or self.is_surname_in(text, item.start, item.end - item.start)
+        ):
+            return False  # "Roms Stürmer", but "Tim Paus"
         language = self.language.code
         found = self.register.index.lookup(stem)
         names = tuple(e for e in found if e.kind in _OWNERS and e.language in (None, language) and e.text[:1].isupper())
         called = any(e.kind is NameKind.CLUB_NICKNAME for e in names)  # "des Rekordmeisters"
         common = stem.lower() in self.vocabulary or self.is_noun(stem.lower())
-        called = called or any(e.kind is NameKind.COUNTRY for e in names)
+        called = called or any(e.kind in (NameKind.COUNTRY, NameKind.CITY) for e in names)  # "Mailands"
         if not names or (common and not called and not self.register.is_club(stem)):  # Sunderland is no "-land"
             return False
         names = self._owners.setdefault(names, names)
