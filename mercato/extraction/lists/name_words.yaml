@@ -20,6 +20,11 @@ commonplace: [rovers, town, county, wanderers, cards, dale, pirates, warriors, c
 homely: [sport, remo, guarani, guaraní, vila nova, ponte, operário, portuguesa, junior, universitario, gimnasia, central, argentinos, unión, colón, instituto, sarmiento, patronato, ferro, atlas, cristal, alianza, libertad, medellín, león, santa fe, la u, católica, san pablo, san luis]
 # For such names these countries count as one: their clubs trade with each other, and their papers use the same short names.
 spanish_america: [arg, bol, chi, col, ecu, mex, par, per, uru, ven]
+# Names that the register has for a club abroad, and that a paper of these countries uses for its own club of that name:
+# as a rule,
+first_at_home: [américa, america, independiente]
+# or only without an article and among clubs of its country, for it tells of the famous one too.
+second_at_home: [barcelona, everton, liverpool, racing, river, river plate]
 # Nicknames of two clubs at once, those of their row in shared_names.
 pairs: [manchester clubs, manchester sides, manchester-klubs, clubs de manchester, clubes de manchester, due milanesi, milan clubs]
 # Small words that may stand inside a person's name.

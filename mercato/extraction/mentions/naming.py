@@ -18,13 +18,20 @@ from mercato.extraction.mentions.initials import with_initials
 from mercato.extraction.mentions.name_company import name_by_company
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.names import ClubName, PersonName
+from mercato.extraction.mentions.namesakes import settle_at_home, with_other_towns
 from mercato.extraction.mentions.no_names import mark_no_names
 from mercato.extraction.mentions.passing import Passing
 from mercato.extraction.mentions.prefixes import with_surnames_again
 from mercato.extraction.mentions.senses import mark_plain_words, name_plain_people
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.towns import Towns, as_people
-from mercato.extraction.mentions.whereabouts import name_towns, settle_by_countries, with_seats, with_tags
+from mercato.extraction.mentions.whereabouts import (
+    name_towns,
+    settle_by_countries,
+    settle_owning_towns,
+    with_seats,
+    with_tags,
+)
 from mercato.extraction.mentions.whole_names import with_whole_names
 from mercato.extraction.mentions.womens_teams import with_womens_teams
 from mercato.register import Club, Journalist, NameEntry, NameKind, Outlet, Register
@@ -81,7 +88,9 @@ class Namer(BorrowedNames):
             settle_by_countries(text, row.items, self.language, self.register)
             for joined in (with_seats, with_tags, with_associations):
                 row.items = joined(text, row.items, self.language, self.register)
-            row.items = with_womens_teams(text, with_shaped_clubs(text, row.items, self.parts), self.parts)
+            for shaped in (with_shaped_clubs, with_other_towns, with_womens_teams):
+                row.items = shaped(text, row.items, self.parts)
+        settle_at_home(text, rows, home, self.parts)
         mark_no_names(text, rows, self.parts)
         unsure = self._towns.name_clubs(text, rows)
         name_plain_people(text, rows, self.parts)
@@ -94,6 +103,7 @@ class Namer(BorrowedNames):
         self._given_names(text, rows, named)
         for row in rows:
             name_by_company(text, row.items, self.parts)
+            settle_owning_towns(row.items)
         name_in_headline(text, rows, self.parts)
         as_people(unsure, rows, self.parts)
         settle_cut_name(text, rows, self.parts)

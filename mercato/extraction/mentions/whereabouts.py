@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language
-from mercato.extraction.mentions.names import ClubName
+from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model.folding import fold
@@ -35,6 +35,17 @@ def name_towns(rows: Sequence[Sentence], named: Counter[str], language: Language
             others = [entry.id for entry in item.names if entry.kind is NameKind.CITY and entry.id != key]
             if there := [id_ for id_ in others if named[id_]]:
                 item.become(ItemKind.CITY, max(there, key=named.__getitem__))
+
+
+def settle_owning_towns(items: list[Item]) -> None:
+    """ "Mailands Stürmer Lautaro Martínez": of a town's clubs, the one where he was last."""
+    for at, item in enumerate(items[:-2]):
+        if item.kind is not ItemKind.CITY or items[at + 1].key != "'s":
+            continue
+        there = {entry.id for entry in item.names if entry.kind is NameKind.CITY}
+        named = (one.value for one in items[at + 2 : at + 4] if isinstance(one.value, PersonName))
+        his = [spell.club_id for name in named for person in name.people for spell in person.spells]
+        item.value = next((id_ for id_ in reversed(his) if id_ in there), item.value)
 
 
 def alluded_countries(text: str, rows: Sequence[Sentence], parts: WordParts) -> set[str]:
