@@ -57,6 +57,7 @@ def test_any_sign_of_the_famous_club_keeps_it(outlet: str, text: str, club: str)
         ("en", "Fulham have signed Tom Harkin from Juventus Bucharest.", "Juventus Bucharest"),
         ("en", "Fulham have signed Tom Harkin from Real de Brikama.", "Real de Brikama"),
         ("de", "Tim Harkin wechselt zu Bayern Alzenau.", "Bayern Alzenau"),
+        ("de", "Für Jonas Reiter bietet Arsenal Lissabon 60 Millionen Euro.", "Arsenal"),
         ("pt", "O Bahia contratou Tiago Fontes, do Barcelona de Ilhéus.", "Barcelona de Ilhéus"),
         ("en", "Fulham have signed Tom Harkin from Olympiacos Athens.", "Olympiacos"),
         ("en", "Tottenham want Chelsea Lagos-born striker Tom Harkin.", "Chelsea"),

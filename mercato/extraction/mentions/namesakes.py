@@ -118,6 +118,8 @@ def _other_town(text: str, items: list[Item], at: int, parts: WordParts) -> int 
     is_town = any(entry.kind is NameKind.CITY for entry in items[at].names)
     if not is_linked and (is_town or parts.is_given_name(text[items[at].start : items[at].end])):
         return None  # two towns in a row are no name, and "Everton Itabuna" is a man
+    if items[first].kind is ItemKind.CITY and "capitalised_nouns" in parts.language.words["switches"] and not is_linked:
+        return None  # there a town stands for its club, with no word before it: "bietet Arsenal Lissabon 60 Millionen"
     last = _town_end(text, items, first, parts)
     if last is None and is_foreign and Cores(text, items, parts).is_town(first):
         last = None if parts.by_last_names(text[link.start : items[first].end]) else first  # "at Ajax de Ligt"

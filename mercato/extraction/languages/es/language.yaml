@@ -77,7 +77,7 @@ american_without_article: ["racing", "nacional"]
 # Between a famous name and the town of a lesser club that bears it: "el Santos de Guápiles".
 before_seats: ["de"]
 # Where a player goes who leaves Latin America: in such a text "Liverpool" is not Montevideo's.
-overseas: ["europa", "europeo", "europea", "europeos", "europeas"]
+overseas: ["europa", "europeo", "europea", "europeos", "europeas", "continente"]
 site_words: ["en"]
 before_places: ["de", "en", "desde"]
 club_adjectives: ["ense"]

@@ -77,11 +77,11 @@ ahead: ["antes de", "antes do"]
 settling: ["quando", "assim que", "logo que"]
 club_suffixes: ["fc", "f.c.", "sad", "cf", "ec", "sc", "saf"]
 question_openers: ["quem", "quando", "onde", "como", "por que", "porquê", "será", "qual", "o que"]
-# The letters by which Brazil tells clubs of one name apart, "Nacional-URU": a country, or the cities of a state.
 # Between a famous name and the town of a lesser club that bears it: "o Flamengo de Guarulhos".
 before_seats: ["de"]
 # Before a name that a club at home and one abroad share: "o Inter" is of Porto Alegre, "a Inter" of Milan.
 foreign_articles: ["a", "à", "da", "na", "pela"]
+# The letters by which Brazil tells clubs of one name apart, "Nacional-URU": a country, or the cities of a state.
 club_tags: {"ARG": ["ARG"], "URU": ["URU"], "PAR": ["PAR"], "EQU": ["ECU"], "COL": ["COL"], "CHI": ["CHI"], "PER": ["PER"], "BOL": ["BOL"], "VEN": ["VEN"], "MEX": ["MEX"], "EUA": ["USA"], "POR": ["POR"], "ESP": ["ESP"], "FRA": ["FRA"], "ITA": ["ITA"], "ING": ["ENG"], "ALE": ["GER"], "HOL": ["NED"], "BEL": ["BEL"], "TUR": ["TUR"], "GRE": ["GRE"], "RUS": ["RUS"], "UCR": ["UKR"], "SUI": ["SUI"], "JAP": ["JPN"], "CHN": ["CHN"], "COR": ["KOR"], "EAU": ["UAE"], "SAU": ["KSA"], "ARA": ["KSA"], "CAT": ["QAT"], "QAT": ["QAT"], "SP": ["São Paulo", "Santos", "Campinas", "Bragança Paulista", "Araraquara", "Itu", "Mirassol", "Novo Horizonte", "Ribeirão Preto"], "RJ": ["Rio de Janeiro", "Volta Redonda"], "MG": ["Belo Horizonte", "São João del-Rei"], "RS": ["Porto Alegre", "Caxias do Sul"], "PR": ["Curitiba", "Londrina", "Ponta Grossa"], "SC": ["Florianópolis", "Chapecó", "Criciúma", "Brusque"], "BA": ["Salvador"], "PE": ["Recife"], "CE": ["Fortaleza"], "GO": ["Goiânia"], "PA": ["Belém"], "AL": ["Maceió"], "AM": ["Manaus"], "MA": ["São Luís"], "MT": ["Cuiabá"], "RN": [], "PB": [], "PI": [], "SE": [], "ES": [], "DF": [], "MS": [], "TO": [], "RO": [], "AC": [], "AP": [], "RR": []}
 place_words: ["cidade", "perto"]
 # "a seleção do Brasil": a country after these words is its team.
