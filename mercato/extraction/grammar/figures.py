@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from itertools import chain
 from typing import Any
 
+from mercato.extraction.grammar.bare_sums import BareSums
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.loose_figures import LooseFigures
 from mercato.extraction.grammar.sums import SumReader
@@ -35,6 +36,7 @@ class FigureReader:
 
     def __init__(self, data: Mapping[str, Any]) -> None:
         self.sums = SumReader(data)
+        self.bare = BareSums(data, self.sums)
         self._local: list[str] = data.get("local_currencies", [])
         self.months: dict[str, int] = data["months"]
         self._first_names: list[str] = data.get("months_as_names", [])
@@ -119,14 +121,18 @@ class FigureReader:
         named, holds_until = usual, 0  # the currency that was named last
         found: list[Figure] = []
         reached = 0
+        last: Figure | None = None  # the last sum; behind pay, a bare number tells the same pay otherwise
         text = without_case_twins(text)
         for candidate in self._candidate.finditer(text.lower()):
             start = candidate.start()
             if start < reached:
                 continue
             figure = self._at(text, start, named if usual and start < holds_until else usual)
+            if figure is None and last and last.money and not last.word and start < last.end + _CURRENCY_REACH:
+                figure = self.bare.written_out(text, start, last.money)
             if figure is not None:
                 found.append(figure)
+                last = figure if figure.money else last
                 reached = figure.end
                 if figure.money and (currency := self.sums.named_currency(text, start)):
                     named, holds_until = currency, len(text) if currency in self._local else reached + _CURRENCY_REACH

@@ -1,7 +1,8 @@
-"""Numbers in words, from a language's `figures.yaml`."""
+"""Numbers in words and in figures, by a language's `figures.yaml`."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -21,6 +22,18 @@ def numbers_in_words(data: Mapping[str, Any]) -> tuple[dict[str, float], str]:
         words |= {form.format(hundreds=one, rest=rest): large[one] + small[rest] for one in large for rest in small}
         pattern = form.format(hundreds=f"(?:{one_of(large)})", rest=f"(?:{one_of(small)})") + f"|{pattern}"
     return words, pattern
+
+
+def in_figures(text: str, decimal: str) -> float:
+    """A number in figures, with a language's mark for decimals and any for thousands."""
+    text = re.sub(r"['’](?=\d{3})", "", text)  # the Swiss "800'000"
+    text = re.sub(r"[\s  ]", "", re.sub("['’]", decimal, text))
+    other = "," if decimal == "." else "."
+    if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(other)}\d{{3}})+", text):
+        return float(text.replace(other, ""))
+    if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(decimal)}\d{{3}}){{1,}}", text) and decimal != other:
+        return float(text.replace(decimal, "")) if text.count(decimal) > 1 else float(text.replace(decimal, "."))
+    return float(text.replace(other, "" if text.count(other) > 1 else ".").replace(decimal, "."))
 
 
 def _among(words: Mapping[str, float], numbers: range) -> dict[str, float]:

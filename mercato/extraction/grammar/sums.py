@@ -9,16 +9,14 @@ from itertools import chain
 from typing import Any
 
 from mercato.extraction.grammar.items import Figure, ItemKind
-from mercato.extraction.grammar.number_words import numbers_in_words
+from mercato.extraction.grammar.number_words import in_figures, numbers_in_words
 from mercato.extraction.grammar.tokens import one_of
 from mercato.model import Money
 
 _NO_SUM = 1e15  # more than is paid in any currency; some hundred digits would be infinite, which no ledger can keep
 _NUMBER = r"\d{1,3}(?:[.,'’   ]\d{3})+(?:[.,]\d{1,2})?(?!\d)|\d+['’]\d\d?(?!\d)|\d+(?:[.,]\d{1,3})?"
-_BARE_SUM = re.compile(r"\d{1,3}(?:[.,]\d{1,2})?")
-_BARE_HIGH = re.compile(rf"([-–/+])({_BARE_SUM.pattern})\b")  # behind one: a range, "7-8", or add-ons, "14+2"
 _CLIPPED = re.compile(r"[1-8]-[2-9][05]0")  # "7-800 mila" begins at 700
-_MILLION = 1_000_000
+MILLION = 1_000_000
 _BARE_MILLIONS = 100  # "300 più 50 di bonus" may be thousands
 _ABBREVIATION = 3  # letters: "mln"
 _OPENER_REACH = 30  # characters from "between" or a bracket to its sum
@@ -35,13 +33,8 @@ _BRACKET = re.compile(r" \(([^()]{3,60})\)")
 _WRITTEN_OUT = 10_000  # a bare number from here on is neither millions nor a year
 
 
-def bare_number(written: str) -> float | None:
-    """A number in figures that is small enough to be millions without saying so; else None."""
-    return float(written.replace(",", ".")) if _BARE_SUM.fullmatch(written) else None
-
-
-def _money(low: float, high: float, currency: str) -> Money:
-    """To the cent: 8.3 times a million is not 8,300,000 in floating point."""
+def to_the_cent(low: float, high: float, currency: str) -> Money:
+    """A sum, rounded: 8.3 times a million is not 8,300,000 in floating point."""
     return Money(round(float(low), 2), round(float(high), 2), currency)
 
 
@@ -54,12 +47,13 @@ def _any_phrase(phrases: Iterable[str]) -> str:
     return f"(?:{'|'.join(patterns) or one_of(())})"
 
 
-def _before_a_sum(phrases: Iterable[str]) -> re.Pattern[str]:
+def before_a_sum(phrases: Iterable[str]) -> re.Pattern[str]:
     """Finds one of some phrases at the end of a text."""
     return re.compile(rf"\b{_any_phrase(phrases)}$", re.I)
 
 
-def _stands_behind(phrases: re.Pattern[str], text: str, start: int) -> bool:
+def stands_behind(phrases: re.Pattern[str], text: str, start: int) -> bool:
+    """Whether one of the phrases of `before_a_sum` ends right before the character `start`."""
     return phrases.search(text, max(start - _OPENER_REACH, 0), start) is not None
 
 
@@ -96,16 +90,19 @@ class SumReader:
         self._later = self._after_pattern(data, apart=True)
         self.not_a_time = rf"(?!\s(?:{one_of(data.get('no_period_before', ()))})(?!\w))"  # "£60m a month ago"
         self._wage = re.compile(rf"\s?({one_of(self._periods)})\b{self.not_a_time}", re.I)
-        self._change, self._no_change = (_before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
+        self._change, self._no_change = (before_a_sum(data.get(name, ())) for name in ("changes", "no_changes"))
         self._counted = re.compile(rf"\s?(?:{one_of(data.get('counted', ()))})\b", re.I)
         self._crowd = re.compile(rf"\s(?:{one_of(data.get('crowds', ()))})\b", re.I)
         self._change_link = re.compile(rf"{_OTHER}\s(?:{one_of(data.get('change_links', ()))})\s{_IN_FIGURES}", re.I)
         self._add_on_tail = re.compile(
             rf"\s?(?:(?:{one_of(data.get('add_on_fillers', ()))})\s)*(?:{one_of(data['add_on_words'])})\b", re.I
         )
+        self._no_fee = re.compile(rf"^-|\b(?:{one_of(data.get('loose', {}).get('no_pay', ()))})", re.I)
+        self._than = re.compile(rf"\s(?:{one_of(data.get('than', ()))})\b", re.I)
+        self._half = re.compile(rf"(?:{one_of(data['half'])})\b", re.I)
         self._further = re.compile(rf"(?:\s[a-zß-ÿ]+){{0,2}}?\s(?:{one_of(self._adding)})\s", re.I)
         self._add_on_head = re.compile(_any_phrase(data.get("add_on_heads", ())), re.I)
-        self._roughly, self._opener = (_before_a_sum(data.get(name, ())) for name in ("roughly", "between"))
+        self._roughly, self._opener = (before_a_sum(data.get(name, ())) for name in ("roughly", "between"))
         self._range_link = re.compile(rf"\s(?:{one_of(data['range_words'])})\s", re.I)
         self._fixed_tail = re.compile(rf"\s(?:{one_of(data.get('fixed_words', ()))})\b", re.I)
         self._total_tail = re.compile(rf"\s(?:{one_of(data.get('total_words', ()))})\b", re.I)
@@ -148,10 +145,14 @@ class SumReader:
         if match is None or (figure := self._amount_figure(match, understood)) is None:
             return None
         self._rest(text, match, figure)
-        self._upper_end(text, figure)
         link = self._change_link.match(text, figure.end)
-        if link and self._is_changed(match) and (new := self._next(text, link.end(), figure)):
+        if link and self._is_changed(match) and (new := self.next_to(text, link.end(), figure)):
             figure.money, figure.end, figure.is_changed = new.money, new.end, True
+        return self.completed(text, figure)
+
+    def completed(self, text: str, figure: Figure) -> Figure | None:
+        """A sum with what follows it: the end of its range, its parts or add-ons, the period for which it is paid."""
+        self._upper_end(text, figure)
         if not (self._parts(text, figure) or self._total(text, figure)):
             self._add_ons(text, figure)
         if wage := self._wage.match(text, figure.end):
@@ -171,36 +172,18 @@ class SumReader:
             return None
         return self._currency_of(match)
 
-    def bare_sum(self, millions: float, currency: str, text: str, end: int) -> Money | None:
-        """The sum that a bare number stands for, with what follows it at `end`; None where it counts something else."""
-        if self.is_count(text, end):
-            return None
-        high = millions
-        if more := _BARE_HIGH.match(text, end):
-            high = max(millions, (bare_number(more[2]) or 0) + (millions if more[1] == "+" else 0))
-        return _money(millions * _MILLION, high * _MILLION, currency)
-
     def is_count(self, text: str, end: int) -> bool:
         """Whether the bare number that ends at `end` counts something else than money: "14 goals"."""
         return self._counted.match(text, end) is not None
 
+    def is_crowd(self, text: str, end: int) -> bool:
+        """Whether the thousands or millions that end at `end` are people or things: "20 mil aficionados"."""
+        return self._crowd.match(text, end) is not None
+
     def number(self, text: str) -> float:
         """A number in words or in figures, with the marks of the language for thousands and decimals."""
         word = self.number_words.get(text.lower(), self._set_sums.get(text.lower()))
-        if word is not None:
-            return float(word)
-        text = re.sub(r"['’](?=\d{3})", "", text)  # the Swiss "800'000"
-        text = re.sub(r"[\s  ]", "", re.sub("['’]", self.decimal, text))
-        other = "," if self.decimal == "." else "."
-        if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(other)}\d{{3}})+", text):
-            return float(text.replace(other, ""))
-        if re.fullmatch(rf"\d{{1,3}}(?:{re.escape(self.decimal)}\d{{3}}){{1,}}", text) and self.decimal != other:
-            return (
-                float(text.replace(self.decimal, ""))
-                if text.count(self.decimal) > 1
-                else float(text.replace(self.decimal, "."))
-            )
-        return float(text.replace(other, "" if text.count(other) > 1 else ".").replace(self.decimal, "."))
+        return in_figures(text, self.decimal) if word is None else float(word)
 
     def _currency_of(self, match: re.Match[str]) -> str | None:
         return self._currency.get((match["before"] or match["after"] or match["mag"] or "").strip().lower())
@@ -208,7 +191,7 @@ class SumReader:
     def _magnitude_of(self, match: re.Match[str]) -> float | None:
         """What a sum's figures count. Small ones with add-ons are millions without saying so: "25 più 5 di bonus"."""
         if match["bare"] and self.number(match["plus"]) < self.number(match["low"]) < _BARE_MILLIONS:
-            return _MILLION
+            return MILLION
         return self._magnitude.get((match["mag"] or match["mag0"] or "").lower(), 1 if match["set"] else None)
 
     def _is_no_sum(self, match: re.Match[str]) -> bool:
@@ -219,13 +202,13 @@ class SumReader:
         if match["before"]:
             return False
         if match["set"] and match["set"].lower() in self._magnitude:  # "sul milione", but not "qualche milione"
-            return not _stands_behind(self._roughly, match.string, match.start())
+            return not stands_behind(self._roughly, match.string, match.start())
         if match["plus"] and "+" not in match[0]:
             is_named = _A_NAME.search(match.string, max(match.start() - _OPENER_REACH, 0), match.start())
             if is_named or self.number(match["plus"]) >= self.number(match["low"]):
                 return True
         is_year = (match["high"] or match["plus"]) and re.fullmatch(r"20[0-4]\d", match["low"])
-        return bool(is_year or (not match["after"] and self._crowd.match(match.string, match.end())))
+        return bool(is_year or (not match["after"] and self.is_crowd(match.string, match.end())))
 
     def _amount_figure(self, match: re.Match[str], understood: str | None) -> Figure | None:
         currency = self._currency_of(match)
@@ -259,14 +242,14 @@ class SumReader:
             low = high
         if high < low or self._is_list(match):  # "£5m to 3" is no range
             high, end = low, match.end("mag0") if match["mag0"] else match.end("low")
-        return Figure(ItemKind.MONEY, match.start(), end, money=_money(low, high, currency), is_changed=is_changed)
+        return Figure(ItemKind.MONEY, match.start(), end, money=to_the_cent(low, high, currency), is_changed=is_changed)
 
     def _first(self, match: re.Match[str], magnitude: float) -> float:
         """The first figure of a sum: it shares the second one's magnitude, unless it has its own or is written out."""
         first = self.number(match["low"])
         if match["mag0"]:
             return first * self._magnitude[match["mag0"].lower()]
-        if _CLIPPED.fullmatch(f"{match['low']}-{match['high']}") and magnitude < _MILLION:
+        if _CLIPPED.fullmatch(f"{match['low']}-{match['high']}") and magnitude < MILLION:
             first *= 100
         return first if match["high"] and first >= _WRITTEN_OUT else first * magnitude
 
@@ -289,13 +272,13 @@ class SumReader:
         rest = self._amount_figure(more, money.currency)
         if rest and rest.money and rest.money.high < self._magnitude[match["mag"].lower()]:
             total = money.low + rest.money.low
-            figure.money, figure.end = _money(total, total, rest.money.currency), rest.end
+            figure.money, figure.end = to_the_cent(total, total, rest.money.currency), rest.end
 
     def _upper_end(self, text: str, figure: Figure) -> None:
         """ "entre 40 M€ et 50 M€": takes in the second sum of a range that names its currency twice."""
         link = self._range_link.match(text, figure.end)
         more = (
-            self._next(text, link.end(), figure) if link and _stands_behind(self._opener, text, figure.start) else None
+            self.next_to(text, link.end(), figure) if link and stands_behind(self._opener, text, figure.start) else None
         )
         if more and more.money and (money := figure.money) and money.low == money.high < more.money.high:
             figure.money, figure.end = replace(money, high=more.money.high), more.end
@@ -314,7 +297,7 @@ class SumReader:
     def _parts(self, text: str, figure: Figure) -> bool:
         """Takes in a total's parts in brackets, "£60m (£55m plus £5m in add-ons)"; tells whether there are any."""
         bracket = _BRACKET.match(text, figure.end)
-        parts = self._next(text, bracket.start(1), figure) if bracket else None
+        parts = self.next_to(text, bracket.start(1), figure) if bracket else None
         if bracket is None or parts is None or parts.money is None or (total := figure.money) is None:
             return False
         self._add_ons(text, parts)
@@ -326,7 +309,7 @@ class SumReader:
     def _total(self, text: str, figure: Figure) -> bool:
         """Takes in the total right behind a sum, "8 M€, 10 avec les bonus"; tells whether there is one."""
         mark = _BESIDE.match(text, figure.end)
-        more = self._next(text, mark.end(), figure) if mark else None
+        more = self.next_to(text, mark.end(), figure) if mark else None
         tail = self._total_tail.match(text, more.end) if more else None
         if not (tail and more and more.money and figure.money and figure.money.high < more.money.high):
             return False
@@ -339,7 +322,7 @@ class SumReader:
         beside = self._after.match(text, figure.end)
         link = beside or self._later.match(text, figure.end)
         head = self._add_on_head.match(text, beside.end()) if beside else None  # "plus a bonus of"
-        more = self._next(text, (head or link).end(), figure) if link else None
+        more = self.next_to(text, (head or link).end(), figure) if link else None
         if link is None or more is None or more.money is None or (money := figure.money) is None:
             return
         if link["rise"]:
@@ -349,6 +332,8 @@ class SumReader:
                 return
             figure.money = _with_add_ons(money, more.money.high, link)
         elif tail := self._add_on_tail.match(text, more.end):
+            if self._than.match(text, tail.end()):
+                return
             more.end, figure.money = tail.end(), _with_add_ons(money, more.money.high, link)
         elif link["within"] and (tail := self._fixed_tail.match(text, more.end)):
             more.end, figure.money = tail.end(), replace(money, low=min(money.low, more.money.low))
@@ -369,16 +354,19 @@ class SumReader:
     def _second_add_ons(self, text: str, figure: Figure, first: re.Match[str]) -> None:
         """ "più 3 di bonus facili e 2 di bonus difficili": called as the first are, unlike an agent's "£2m more"."""
         link = None if first["rise"] or first["within"] else self._further.match(text, figure.end)
-        more = self._next(text, link.end(), figure) if link else None
+        more = self.next_to(text, link.end(), figure) if link else None
         tail = self._add_on_tail.match(text, more.end) if more else None
         if tail and more and more.money and figure.money and tail[0].split()[-1] in text[first.end() : figure.end]:
             figure.money, figure.end = replace(figure.money, high=figure.money.high + more.money.high), tail.end()
 
     def _stands_alone(self, text: str, link: re.Match[str], more: Figure) -> bool:
         """Whether a sum that is added is called nothing else: "25 milioni più 5.", "8 M€ + 4 M€ pour Clauss"."""
-        return bool(_CLAUSE_END.match(text, more.end) or ("+" in link[0] and _FOR_A_NAME.match(text, more.end)))
+        if _CLAUSE_END.match(text, more.end) or _FOR_A_NAME.match(text, more.end):
+            return True
+        is_sign = "+" in link[0] and self._is_one_payment(text, more)  # "£55m + £7.5m was refused"
+        return is_sign and not self._no_fee.search(_CLAUSE_END.split(text[more.end : more.end + _OPENER_REACH])[0])
 
-    def _next(self, text: str, start: int, first: Figure) -> Figure | None:
+    def next_to(self, text: str, start: int, first: Figure) -> Figure | None:
         """The sum at `start`, if it is in the money of the `first`. "75 millones más 20", "mais três": in its unit."""
         if (money := first.money) is None:
             return None
@@ -393,7 +381,13 @@ class SumReader:
         tail = self._add_on_tail.match(text, match.end("low")) if number == 1 and match["low"].isalpha() else None
         if tail and " " not in tail[0].strip():
             return None  # "un bonus": the article
-        if number < _WRITTEN_OUT and (number >= 1000 or money.low < _MILLION):
+        if number < _WRITTEN_OUT and (number >= 1000 or money.low < MILLION):
             return None
-        number *= _MILLION if number < _WRITTEN_OUT else 1
-        return Figure(ItemKind.MONEY, start, match.end("low"), money=_money(number, number, money.currency))
+        half = self._half.match(text, match.end("low"))
+        number = (number + (0.5 if half else 0)) * (MILLION if number < _WRITTEN_OUT else 1)
+        return Figure(
+            ItemKind.MONEY,
+            start,
+            half.end() if half else match.end("low"),
+            money=to_the_cent(number, number, money.currency),
+        )

@@ -41,7 +41,7 @@ def note_kinds(items: list[Item], marks: list[Mark], language: Language, day: da
     # The nearest words have the last say, and of two as near the longer.
     for apart, figure, mark in sorted(named, key=lambda n: (-n[0], n[2].end - n[2].start)):
         _give(figure, MoneyKind(mark.entry.name))
-        if mark.entry.name == MoneyKind.LOAN_FEE and mark.end <= figure.start and apart <= LINK_REACH:
+        if mark.entry.name == MoneyKind.LOAN_FEE and apart <= LINK_REACH:
             figure.word = ""  # "a loan fee of £5m a season" is nobody's pay
     for figure in sums:
         if not figure.word and is_bygone(figure.start, items, marks, language, day):
@@ -57,7 +57,9 @@ def _sum_of(mark: Mark, sums: list[Figure], items: list[Item], language: Languag
         between = {item.key for item in items if low <= item.start < high}
         joined = between & language.words["conjunctions"] or "partner" in map(language.preposition_roles.get, between)
         if mark.entry.name == MoneyKind.ADD_ONS and not ahead:
-            joined = joined or not between.isdisjoint(language.words.get("beside_add_ons", ()))
+            following = next((item.key for item in items if item.start >= mark.end), None)
+            is_counted_in = following in language.words.get("behind_add_ons", ())
+            joined = joined or is_counted_in or not between.isdisjoint(language.words.get("beside_add_ons", ()))
         reach = PURCHASE_REACH if ahead and mark.entry.name in PURCHASES else REACH
         if high - low <= reach and not joined and "<money>" not in between and (ahead or "," not in between):
             return max(high - low, 0), figure

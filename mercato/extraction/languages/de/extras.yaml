@@ -34,6 +34,7 @@ lists:
   about: ["rund", "etwa", "knapp", "gut", "circa", "ungefähr", "bis zu", "mehr als", "über", "mindestens", "fast", "geschätzten", "angeblich", "um die"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["plus", "+", "inklusive", "inkl", "zuzüglich", "exklusive", "ohne", "einschließlich", "samt"]
+behind_add_ons: ["inklusive", "eingerechnet", "inbegriffen"]
 money_kinds:
   loan_fee: ["leihgebühr", "leihgebühr von", "für die leihe"]
   option: ["kaufoption", "kaufoption in höhe von", "kaufoption von|über|liegt", "kaufrecht"]

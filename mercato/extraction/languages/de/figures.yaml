@@ -29,14 +29,16 @@ number_words: {ein: 1, eine: 1, einer: 1, einem: 1, zwei: 2, drei: 3, vier: 4, f
 compound_numbers: "{unit}und{tens}"
 compound_hundreds: "{hundreds}{rest}"
 range_words: ["bis", "und", "oder", "bis zu"]
+or_words: ["oder"]
 set_sums: {"million": 1000000}
 # The bare word for a million is a sum behind these alone.
-roughly: ["knappe|knappen|gute|guten|runde|runden"]
+roughly: ["knappe|knappen|gute|guten|runde|runden", "weitere|weiteren"]
 between: ["zwischen"]
 range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
 counted: ["stunden", "minuten", "tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent", "uhr"]
-crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots"]
+numbered: ["nummer|rückennummer|trikotnummer|u|ligue|platz|rang"]
+crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots", "dauerkarten", "tickets", "karten", "mitglieder", "mitgliedern"]
 changes: ["erhöht|erhöhte|erhöhen|steigt|stieg|senkt|senkte|sinkt|sank .. von"]
 change_links: ["auf"]
 plus_words: ["plus", "+"]

@@ -36,6 +36,8 @@ lists:
   about: ["around", "about", "over", "roughly", "approximately", "some", "nearly", "almost", "up to", "at least", "more than", "less than", "just over", "just under", "close to", "in the region of", "an estimated", "a reported"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["plus", "+", "including", "includes", "before", "excluding", "without", "after"]
+# So does one of these right behind that word: "£40m add-ons included".
+behind_add_ons: ["included", "excluded", "aside"]
 money_kinds:
   fee: ["deal|bid|offer|move|package|transfer worth", "fee worth", "fee estimated|valued at"]
   loan_fee: ["loan fee", "fee for the loan", "to loan him|her"]

@@ -70,11 +70,15 @@ number_words:
   two hundred: 200
 compound_numbers: "{tens}-{unit}|{tens} {unit}"
 compound_hundreds: "{hundreds} and {rest}"
-set_sums: {"quarter of a million": 250000, "three quarters of a million": 750000, "three-quarters of a million": 750000}
+set_sums: {"quarter of a million": 250000, "three quarters of a million": 750000, "three-quarters of a million": 750000, "a million": 1000000, "another million": 1000000, "a further million": 1000000}
 range_words: ["to", "and", "or"]
+or_words: ["or"]
 range_openers: {"and": "between"}
 # A bare number before one of these is no fee.
 counted: ["financial years", "chunks", "payments", "tranches", "hours", "minutes", "th", "goals", "assists", "games", "matches", "appearances", "caps", "starts", "points", "instalments", "installments", "seasons", "clubs", "players", "days", "weeks", "times", "in commission", "in agent fees", "per cent", "percent", "am", "pm"]
+# Nor is one behind these: a shirt, a day, an age, a part of a name.
+numbered: ["number|no|no.|aged|under|league|radio", "he|she is|was", "he|she turns|turned"]
+crowds: ["fans", "supporters", "followers", "subscribers", "spectators", "people", "viewers", "views", "likes", "shirts", "seats", "tickets", "signatures", "inhabitants"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["by", "from"]
 no_changes: ["ranging from", "range from", "ranges from", "anywhere from", "anything from", "could rise from", "can rise from", "could climb from", "get|fetch|want|wants|cost from"]
@@ -83,6 +87,8 @@ add_on_links: ["plus", ",", "and", "with", "+", "plus a further", "plus another"
 add_ons_within: ["including", "of which", "which includes"]
 add_on_fillers: ["of", "in", "as", "potential", "further", "possible", "is", "is in", "are", "are in"]
 add_on_words: ["add-ons", "add ons", "addons", "bonuses", "bonus", "in add-ons", "in bonuses", "in potential add-ons", "in variables", "variables", "in extras", "add-ons package", "more in add-ons", "more in bonuses", "more", "to follow", "later", "more later", "extra", "further", "more to follow", "in future add-ons", "in performance-related add-ons", "on top", "in easily achievable bonuses", "incentives", "objectives", "extras"]
+# Behind "more" these make a sum a difference, and no add-on.
+than: ["than"]
 # Add-ons that are named before their sum; the longer of two phrases comes first.
 add_on_heads: ["add-ons|bonuses of|worth up to", "add-ons|bonuses of|worth", "potential|possible add-ons|bonuses of|worth"]
 fee_words: ["fee", "fixed fee", "fixed", "transfer fee", "guaranteed", "up front", "upfront", "initial fee", "deal", "base fee"]

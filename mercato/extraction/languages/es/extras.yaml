@@ -34,6 +34,7 @@ lists:
   about: ["unos", "los", "casi", "más de", "cerca de", "alrededor de", "hasta", "aproximadamente"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["más", "+", "incluidos", "incluidas", "incluyendo", "sin"]
+behind_add_ons: ["incluidos", "incluidas", "aparte"]
 money_kinds:
   loan_fee: ["por la cesión", "coste de la cesión", "precio de la cesión"]
   option: ["opción de compra", "opción a compra", "derecho de compra", "opción no obligatoria", "cláusula de compra"]

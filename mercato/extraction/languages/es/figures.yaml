@@ -30,19 +30,21 @@ number_words: {uno: 1, un: 1, una: 1, dos: 2, tres: 3, cuatro: 4, cinco: 5, seis
 compound_numbers: "{tens} y {unit}"
 set_sums: {"millón y medio": 1500000, "cuarto de millón": 250000, "millón": 1000000}
 # The bare word for a million is a sum behind these alone.
-roughly: ["ronda|rondará|rondaría|rondar|roza el", "cercano|cercana|torno|próxima al", "cerca|alrededor del"]
+roughly: ["ronda|rondará|rondaría|rondar|roza el", "cercano|cercana|torno|próxima al", "cerca|alrededor del", "otro"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["a", "y", "o", "u", "ó", "y los"]
+or_words: ["o", "u", "ó"]
 between: ["entre", "entre los"]
 # A bare number before one of these is no fee.
-counted: ["horas", "minutos", "goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima", "por ciento"]
+counted: ["horas", "minutos", "goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima", "por ciento", "años"]
+numbered: ["dorsal|número|camiseta|día|sub|ligue|radio|canal|las"]
 crowds: ["seguidores", "de seguidores", "aficionados", "de aficionados", "hinchas", "de hinchas", "espectadores", "de espectadores", "personas", "de personas", "habitantes", "de habitantes", "socios", "abonados", "de visualizaciones", "de reproducciones", "camisetas", "de camisetas"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["pasa|pasó|pasará|pasado de", "sube|subió|subido|subir|eleva|elevó|elevado|aumenta|aumentó|aumentado|baja|bajó|bajado|rebaja|rebajó|rebajado .. de"]
 plus_words: ["más", "+"]
 add_on_links: ["más", "más otros", "y otros", "y", "+", "más unos", "con", "a los que se sumarían", "más hasta", "a los que pueden sumarse", "a los que podrían sumarse", "a los que se suman", "a los que hay que sumar", "con otros"]
 add_ons_within: ["de los cuales", "de los que", "de ellos", "incluidos"]
-add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras", "por objetivos", "por variables", "según objetivos"]
+add_on_words: ["variables", "en variables", "bonus", "en bonus", "en objetivos", "objetivos", "incentivos", "en incentivos", "bonificaciones", "en bonificaciones", "en función de objetivos", "en primas", "en extras", "por objetivos", "por variables", "según objetivos", "en bonos", "en pluses", "en premios", "en complementos"]
 # Add-ons that are named before their sum; the longer of two phrases comes first.
 add_on_heads: ["bonus|variables de hasta", "un bonus de", "bonus|variables|incentivos de|por", "unas variables de", "variables por valor de"]
 fee_words: ["fijos", "fijo", "garantizados", "de fijo", "netos", "de entrada", "en fijo"]
@@ -109,6 +111,6 @@ times:
   past: ["el mes pasado", "el verano pasado", "el pasado verano", "el año pasado", "la semana pasada", "la temporada pasada", "la pasada temporada", "el curso pasado", "el pasado curso", "el curso anterior", "en el pasado", "hace años", "hace un año", "hace dos veranos", "hace dos años", "hace año y medio"]
 # Months that are a first name before a word with a capital.
 months_as_names: ["Julio"]
-add_on_fillers: ["son", "son en", "serían", "serán"]
+add_on_fillers: ["son", "son en", "serían", "serán", "más"]
 # Shortly behind these a year may have two digits.
 before_short_years: ["hasta"]

@@ -33,6 +33,7 @@ lists:
   about: ["environ", "près de", "plus de", "quelque", "au moins", "moins de"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["plus", "+", "hors", "sans"]
+behind_add_ons: ["compris", "comprises", "inclus", "incluses"]
 money_kinds:
   fee: ["pour|contre un prix"]
   loan_fee: ["prêt payant", "indemnité de prêt", "pour le prêt"]

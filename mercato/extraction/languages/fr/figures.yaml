@@ -33,21 +33,23 @@ number_words: {un: 1, une: 1, deux: 2, trois: 3, quatre: 4, cinq: 5, six: 6, sep
 compound_numbers: "{tens}-{unit}"
 set_sums: {"million et demi": 1500000, "million": 1000000}
 # The bare word for a million is a sum behind these alone.
-roughly: ["proche|autour|près du", "avoisine|avoisinerait|frôle le"]
+roughly: ["proche|autour|près du", "avoisine|avoisinerait|frôle le", "autre|petit"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["à", "et", "ou"]
+or_words: ["ou"]
 between: ["entre"]
 range_openers: {"et": "entre"}
 # A bare number before one of these is no fee.
 counted: ["minutes", "e", "ème", "buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions", "pour cent", "h", "heures"]
+numbered: ["numéro|n°|ligue|national|u"]
 crowds: ["d'abonnés", "d’abonnés", "abonnés", "de followers", "followers", "de fans", "supporters", "de supporters", "spectateurs", "de téléspectateurs", "personnes", "de personnes", "habitants", "d'habitants", "d’habitants", "de vues", "de maillots"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passe|passé|passée|passera|passant de", "relève|relevé|augmente|augmenté|porté|rehaussé|baisse|baissé|abaissé|ramené .. de"]
 plus_words: ["plus", "+"]
 add_on_links: ["plus", "+", "et", "auxquels s'ajouteraient", "auxquels pourraient s'ajouter", "auxquels pourront s'ajouter", "auxquels s'ajoutent", "auxquels peut s'ajouter", "auxquels peuvent s'ajouter", "auxquels s'ajouteront", "auxquels il faut ajouter", "auxquels il faudra ajouter", "assortis de", "assorti de", "avec", "hors", "agrémentés de", "ainsi que", "en plus de", "plus environ", "complétés par", "augmentés de", "accompagnés de", "et jusqu'à", "plus jusqu'à"]
 add_ons_within: ["dont", "incluant"]
-add_on_fillers: ["autres", "supplémentaires"]
-add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables", "en primes"]
+add_on_fillers: ["autres", "supplémentaires", "de plus"]
+add_on_words: ["bonus", "de bonus", "en bonus", "d'euros de bonus", "de bonus éventuels", "sous forme de bonus", "de primes", "de variables", "variables", "en primes", "de part variable"]
 # Add-ons that are named before their sum; the longer of two phrases comes first.
 add_on_heads: ["un bonus de", "des bonus de", "bonus de", "des bonus jusqu'à", "des bonus à hauteur de"]
 fee_words: ["fixes", "fixe", "hors bonus", "de base", "cash", "garantis", "de fixe"]

@@ -32,8 +32,9 @@ lists:
   about: ["circa", "oltre", "quasi", "almeno", "ben", "poco più di", "poco meno di"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["più", "+", "compresi", "inclusi", "esclusi", "senza", "oltre"]
+behind_add_ons: ["compresi", "compreso", "inclusi", "incluso", "esclusi", "escluso"]
 money_kinds:
-  loan_fee: ["prestito oneroso", "per il prestito", "costo del prestito"]
+  loan_fee: ["prestito oneroso", "per il prestito", "costo del prestito", "prestito semestrale|annuale|biennale|triennale da|a", "prestito di <length> da|a", "per <length> di prestito"]
   option: ["diritto di riscatto", "opzione di riscatto", "opzione d'acquisto", "diritto", "riscatto a|facoltativo|fissato", "acquisto facoltativo", "facoltà d'acquisto", "facoltà di tenerlo|acquistarlo|riscattarlo"]
   obligation: ["obbligo di riscatto", "riscatto obbligatorio", "obbligo", "riscatto obbligato"]
   add_ons: ["bonus", "di bonus", "in bonus", "variabili", "di variabili"]

@@ -24,6 +24,7 @@ lists:
   about: ["ongeveer", "ruim", "circa", "bijna", "zo'n", "meer dan", "rond de"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["plus", "+", "inclusief", "exclusief", "zonder"]
+behind_add_ons: ["inbegrepen", "meegerekend"]
 money_kinds:
   loan_fee: ["huursom"]
   option: ["optie tot koop", "koopoptie", "aankoopoptie"]

@@ -33,6 +33,7 @@ lists:
   about: ["cerca de", "quase", "mais de", "até", "aproximadamente"]
 # Between a sum and the word for add-ons one of these shows that the sum is not theirs: "£40m plus add-ons".
 beside_add_ons: ["mais", "+", "incluindo", "sem", "fora"]
+behind_add_ons: ["incluídos", "incluídas"]
 money_kinds:
   loan_fee: ["pelo empréstimo", "pela cedência", "taxa de empréstimo"]
   option: ["opção de compra", "opção", "cláusula de compra", "passe fixado"]

@@ -26,12 +26,14 @@ number_words: {um: 1, uma: 1, dois: 2, duas: 2, três: 3, quatro: 4, cinco: 5, s
 compound_numbers: "{tens} e {unit}"
 set_sums: {"milhão e meio": 1500000, "milhão": 1000000}
 # The bare word for a million is a sum behind these alone.
-roughly: ["perto|próximo|próxima|torno|casa do", "ronda|rondar|rondará o"]
+roughly: ["perto|próximo|próxima|torno|casa do", "ronda|rondar|rondará o", "outro"]
 compound_hundreds: "{hundreds} e {rest}"
 range_words: ["a", "e", "ou", "e os"]
+or_words: ["ou"]
 between: ["entre", "entre os"]
 # A bare number before one of these is no fee.
-counted: ["horas", "minutos", "gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão", "por cento"]
+counted: ["horas", "minutos", "gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão", "por cento", "anos", "meses", "tranches"]
+numbered: ["camisa|camisola|número|dia|sub|liga|ligue|antena|às"]
 crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passa|passou|passaram|desce|caiu de", "sobe|subiu|subiram|aumenta|aumentou|elevou|baixa|baixou|reduz|reduziu .. de"]

@@ -15,10 +15,10 @@ from mercato.extraction.assembly import Assembler
 from mercato.extraction.citations.quotations import quotations
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.drafts.draft import Draft
+from mercato.extraction.grammar.bare_sums import bare_number
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.speech import Act, Cue, speech_of
-from mercato.extraction.grammar.sums import bare_number
 from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import bystanders
 from mercato.extraction.learned.inputs.allusions import Allusions
@@ -327,7 +327,7 @@ class Trace:
 
     def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
         """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
-        money = self._figures.sums.bare_sum(millions, self._currency or "", self.text, end)
+        money = self._figures.bare.in_millions(millions, self._currency or "", self.text, start, end)
         return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:
