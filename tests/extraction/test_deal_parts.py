@@ -8,7 +8,7 @@ import pytest
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar import add_on_words
-from mercato.model import Claim, ClaimKind, Deal, EvidenceRole
+from mercato.model import Claim, ClaimKind, Deal, EvidenceRole, MoneyKind
 from tests.extraction.reading import steps
 
 OPTION, OBLIGATION = Deal.LOAN_OPTION, Deal.LOAN_OBLIGATION
@@ -94,6 +94,21 @@ def test_a_purchase_is_of_who_was_spoken_of_last() -> None:
         ("pt", " garantidos e 9 milhões em bónus de desempenho.", 20, 29),
         ("it", ", di cui 18 milioni subito e il resto in bonus.", 18, 20),
         ("de", ". Darin nicht enthalten sind Boni von fünf Millionen Euro.", 20, 25),
+        ("en", ". If every clause is met it will come to £29m.", 20, 29),
+        ("en", ", which could eventually be worth £45m.", 20, 45),
+        ("en", " + £7.5m and expect him on Monday.", 20, 27.5),
+        ("de", ". Mit Boni wären es 24.", 20, 24),
+        ("de", " und eine weitere Million an Prämien.", 20, 21),
+        ("es", ", más uno y medio en bonos.", 20, 21.5),
+        ("es", " y otros 500.000 en variables.", 20, 20.5),
+        ("it", " bonus compresi. La base fissa è di 17.", 17, 20),
+        ("pt", ", havendo 7,5 milhões em variáveis.", 20, 27.5),
+        ("en", ", £2m more than they first offered.", 20, 20),
+        ("es", ". El Getafe esperaba llegar a 32 con variables.", 20, 20),
+        ("en", ". Hull had held out for £30m including add-ons.", 20, 20),
+        ("en", ". He can leave for £10m if they are relegated.", 20, 20),
+        ("en", ". Their summer outlay could reach £100m.", 20, 20),
+        ("en", " + £3m agent fees.", 20, 20),
         ("es", ", cuatro más de lo que costó.", 20, 20),
         ("fr", ", dont 8 réglés comptant.", 20, 20),
         ("en", ", payable in four tranches.", 20, 20),
@@ -104,6 +119,13 @@ def test_what_a_second_sum_is_to_a_fee(language: str, rest: str, low: int, high:
     (claim,) = moves(SOLD[language] + rest, language)
     assert claim.fee is not None
     assert (claim.fee.low, claim.fee.high) == (low * 1e6, high * 1e6)
+
+
+@pytest.mark.parametrize(("language", "rest"), [("fr", " bonus compris."), ("en", " add-ons included.")])
+def test_a_fee_that_holds_its_add_ons_is_no_add_on_itself(language: str, rest: str) -> None:
+    (claim,) = moves(SOLD[language] + rest, language)
+    assert claim.fee is not None
+    assert claim.fee.kind is MoneyKind.FEE
 
 
 def test_the_fee_is_the_sum_of_its_instalments() -> None:

@@ -36,6 +36,8 @@ class AddOnWords(NamedTuple):
     ceiling: re.Pattern[str]
     initial: re.Pattern[str]
     offers: re.Pattern[str]
+    with_all: re.Pattern[str]
+    further: re.Pattern[str]
     apart: re.Pattern[str]
 
 

@@ -1,5 +1,5 @@
 # The words by which a second sum is told to be add-ons or a total; the English file explains each entry.
-called: ["in caso di", "bonus", "premi", "variabil*", "incentiv*", "obiettivi", "risultati", "rendimento"]
+called: ["in caso di", "bonus", "premi", "variabil*", "incentiv*", "obiettivi", "risultati", "rendimento", "legat* al", "legat* alle", "legat* ai"]
 on_top: ["più", "altri", "altro", "ulterior*", "aggiun*", "sommar*", "sommano", "oltre a", "oltre ad", "anche"]
 within: ["di cui", "dei quali", "di questi"]
 rising: ["sale", "salir*", "salgono", "arriv*", "divent*", "raggiung*", "lievit*", "portar*", "portano"]
@@ -7,7 +7,10 @@ compared: ["più di", "più del*", "più rispetto", "meno di", "meno de*", "in e
 other: ["oneri", "rate da", "agent*", "chied*", "richiest*", "vuole", "vogliono", "contro i", "commission*", "ingaggio", "guadagn*", "rilanci*"]
 doubtful: ["valut*", "prossim*", "nuova", "servono", "prima"]
 fixed: ["fissi", "fissa", "garantiti"]
-in_all: ["un totale", "in tutto", "complessivi"]
+in_all: ["un totale", "in tutto", "complessivi", "il totale"]
 instalments: ["rate da", "tranche da"]
 including: ["compresi", "inclusi", "comprende"]
 apart: ["doppio", "triplo", "spesi", "costato", "pagato", "clausola", "ricompr*", "recompra", "pari a", "all'anno", "a stagione"]
+may_reach: ["possibilità di arrivare a", "elevabili a", "elevabili fino a"]
+with_all: ["bonus compresi", "bonus inclusi", "premi inclusi", "premi compresi", "complessivi", "tutto compreso"]
+further: ["altri", "ulteriori"]

@@ -5,6 +5,7 @@ The network tells that two sums go together, and can't reckon; the words between
 
 from __future__ import annotations
 
+import math
 import re
 from collections.abc import Collection, Iterable
 from dataclasses import replace
@@ -17,7 +18,7 @@ from mercato.extraction.learned.inputs.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.terms.money_kinds import may_top_up, topped_up
-from mercato.model import LOANS, Deal, Money, MoneyKind
+from mercato.model import LOANS, PURCHASES, Deal, Money, MoneyKind
 
 _PARTING = re.compile(r"[,;:.](?!\d)")
 _LEAST_FIXED = 0.4  # of a total; a smaller "fixed" sum is rather a wage
@@ -33,15 +34,13 @@ def with_add_ons(
     `besides` are the sums that the network takes for such; the one right behind the fee may be so by its words.
     """
     sums = sums_among(terms)
-    for pair in pairwise(sums) if deal not in LOANS and fee.low == fee.high else ():
-        (above, total), (below, base) = pair
-        if sum_ in (above, below) and _is_ceiling_and_base(*pair, trace):
-            return replace(fee, low=base.low, high=total.high), below if sum_ is above else above
+    if deal not in LOANS and fee.low == fee.high and (parts := _in_two_parts(sum_, sums, trace)):
+        return replace(fee, low=parts[0].low, high=parts[0].high), parts[1]
     near = [(told, more) for told, more in sums if 0 <= told.sentence - sum_.sentence <= 1]
     behind = {told: more.high for told, more in near if told.start > sum_.start}
     for told, more in near:
         second = _Second(fee, more, sum_, told, trace) if told is next(iter(behind), None) else None
-        if second and deal not in LOANS and (whole := second.as_payment()):
+        if second and deal not in LOANS and (whole := second.as_payment() or second.as_outright()):
             return whole, told
         if not may_top_up(more, fee, deal) or _is_apart(told, sum_, trace):
             continue
@@ -49,9 +48,30 @@ def with_add_ons(
         if second and whole.low == fee.low:
             if said := second.as_add_ons(is_likely=told in besides):
                 return said, told
-        elif told in besides:
+        elif told in besides and not _is_stray(told, more, fee, sums, trace):
             return whole, told
     return fee, None
+
+
+def _in_two_parts(sum_: Mention, sums: list[tuple[Mention, Money]], trace: Trace) -> tuple[Money, Mention] | None:
+    """The whole fee and its other part, where the network may have chosen its ceiling or its add-ons."""
+    for pair in pairwise(sums):
+        (first, one), (second, other) = pair
+        if sum_ in (first, second) and _is_ceiling_and_base(*pair, trace):
+            return replace(one, low=other.low), second if sum_ is first else first
+        is_second = sum_ is second and second.sentence - first.sentence <= 1
+        if is_second and (whole := _Second(one, other, first, second, trace).as_outright()):
+            return whole, first
+    return None
+
+
+def _is_stray(told: Mention, more: Money, fee: Money, sums: list[tuple[Mention, Money]], trace: Trace) -> bool:
+    """Whether a sum is a part of another offer ("25 más cinco"), or a mere number word that nothing calls add-ons."""
+    for (_, offer), (part, _) in pairwise(sums):
+        if part is told and offer.low != fee.low and math.isclose(offer.high - offer.low, more.high):
+            return True
+    is_word = trace.text[told.start : told.end].isalpha()
+    return is_word and not add_on_words(trace.language.code).called.search(_clause(told, 0, trace))
 
 
 def _is_apart(told: Mention, fee: Mention, trace: Trace) -> bool:
@@ -98,49 +118,95 @@ class _Second:
         self._around_fee = self._before_fee + _clause(sum_, sum_.start, trace)
         self._before = _PARTING.split(lead)[-1]
         self._after = _PARTING.split(trace.text[told.end : row.end], maxsplit=1)[0]
+        self._lead, self._clauses = lead, lead + self._after
         self._is_beside = told.sentence == sum_.sentence
         self._is_smaller = more.high < fee.low
         named = (one.value for one in trace.among(start, told.start) if one.is_name)
         has_party = any(isinstance(value, Being | ClubName) for value in named)
+        around = trace.among(start, told.end + len(self._after))
         doubts = self._words.other, self._words.doubtful
-        self._may_be_anothers = has_party or any(one.search(lead + self._after) for one in doubts)
+        self._is_doubtful = any(one.search(self._clauses) for one in doubts)
+        self._has_person = any(isinstance(one.value, Being) and one.is_name for one in around)
+        self._may_be_anothers = has_party or self._is_doubtful
         self._is_negated = any_of(trace.language.negations).search(self._before) is not None
-        self._is_fee_fixed = self._is_beside and self._words.fixed.search(lead) is not None
+        self._is_total = self._words.with_all.search(self._around_fee) is not None
+        self._is_fee_fixed = self._is_beside and not self._is_total and self._words.fixed.search(lead) is not None
 
     def as_payment(self) -> Money | None:
         """The fee, where this is its sure part or the sum of its instalments."""
         fee, more, words = self._fee, self._more, self._words
-        is_plain = fee.kind is MoneyKind.FEE and fee.low == fee.high
-        if self._may_be_anothers or fee.currency != more.currency or not is_plain:
+        is_anothers = self._is_doubtful if self._is_total else self._may_be_anothers
+        if is_anothers or fee.currency != more.currency or fee.low < fee.high:
             return None
         if more.low < more.high:  # "61m. That is 45m fixed and 16m in bonuses"
             return replace(fee, low=more.low) if more.high == fee.high else None
+        if fee.kind is not MoneyKind.FEE:
+            return None
         if self._is_smaller and self._has(words.fixed) and not (self._is_fee_fixed or self._is_on_top()):
             return replace(fee, low=more.low) if more.low >= _LEAST_FIXED * fee.low else None
         is_whole = not self._is_smaller and self._has(words.in_all) and _ends_in(words.instalments, self._before_fee)
         return replace(fee, low=more.low, high=more.high) if is_whole else None
 
+    def as_outright(self) -> Money | None:
+        """The fee with this as its add-ons or its total, where the words leave no doubt: then any size will do."""
+        fee, more, words = self._fee, self._more, self._words
+        if self._is_doubtful or fee.currency != more.currency or fee.low < fee.high or more.low < more.high:
+            return None
+        is_another_matter = self._has(words.apart) or self._has_person or more.kind in PURCHASES
+        if is_another_matter or self._has(words.within) or self._is_negated:
+            return None
+        is_called = words.called.search(self._clauses) is not None
+        if more.high > fee.high and not self._is_on_top():
+            # ", which could be worth" is said of the fee, "a player who could be worth" is not.
+            rest = words.may_reach.sub("", self._lead).strip(" ,(")
+            is_said_of_it = self._is_beside and " " not in rest and _ends_in(words.may_reach, self._before)
+            grows = is_said_of_it or (is_called and self._has(words.rising))
+            return replace(fee, high=more.high) if grows and not self._may_be_anothers else None
+        is_further = self._has(words.called) and not self._has(words.rising) and _ends_in(words.further, self._before)
+        return replace(fee, high=fee.high + more.high) if is_further and not self._is_total else None
+
     def as_add_ons(self, is_likely: bool) -> Money | None:
         """The fee with this as its add-ons or its total; else None. The network says `is_likely`."""
         fee, more, words = self._fee, self._more, self._words
         is_called = self._has(words.called)
-        is_included = words.including.search(self._before) and not words.initial.search(self._around_fee)
-        is_within = self._has(words.within) or is_included
-        if self._is_smaller and is_within and not (self._is_negated or self._is_fee_fixed or self._is_on_top()):
+        is_no_part = self._is_negated or self._is_fee_fixed or self._is_on_top()
+        if self._is_smaller and self._is_within() and not is_no_part:
             # Add-ons are the lesser part, whichever is named: "45m, of which 42m now and the rest in bonuses".
             return replace(fee, low=max(more.high, fee.low - more.high)) if is_called else None
-        if is_likely:
-            holds = is_called or not (words.compared.match(self._after.strip()) or self._has(words.other))
-        elif more.low < more.high or self._may_be_anothers:
-            holds = False
-        elif self._is_smaller:
-            holds = is_called and more.high <= _MOST * fee.low and (bool(is_within) or self._is_on_top())
-        else:
-            holds = _ends_in(words.may_reach, self._before) or (is_called and self._has(words.rising))
-        return topped_up(fee, more, []) if holds else None
+        if self._is_said() or (is_likely and (is_called or self._is_unopposed())):
+            return topped_up(fee, more, [])
+        return None
+
+    def _is_unopposed(self) -> bool:
+        """Whether nothing speaks against the network. A fee that has its add-ons needs words for a further total."""
+        words = self._words
+        if self._has(words.compared) or self._has(words.other) or (self._is_smaller and self._is_total):
+            return False
+        if self._fee.low < self._fee.high:
+            return self._is_on_top() or self._has(words.rising) or self._has(words.may_reach)
+        return True
+
+    def _is_said(self) -> bool:
+        """Whether the words alone make it add-ons or the total."""
+        fee, more, words = self._fee, self._more, self._words
+        if more.low < more.high or self._is_doubtful:
+            return False
+        if self._is_smaller:
+            is_plain = self._is_beside and not (self._may_be_anothers or self._is_total)
+            is_added = is_plain or self._is_on_top() or self._is_within()  # here: "not included"
+            return is_added and self._has(words.called) and more.high <= _MOST * fee.low
+        if words.called.search(self._clauses) and (self._has(words.rising) or self._has(words.in_all)):
+            return self._is_beside or not self._may_be_anothers
+        # "55 plus bonuses" is a fee of its own.
+        is_whole = self._is_beside and self._has(words.called) and not (self._is_on_top() or self._is_total)
+        return not self._may_be_anothers and (is_whole or _ends_in(words.may_reach, self._before))
 
     def _has(self, words: re.Pattern[str]) -> bool:
         return words.search(self._before + self._after) is not None
+
+    def _is_within(self) -> bool:
+        is_included = self._words.including.search(self._before) and not self._words.initial.search(self._around_fee)
+        return self._has(self._words.within) or bool(is_included)
 
     def _is_on_top(self) -> bool:
         """The "add" of "add-ons" puts nothing on top."""
