@@ -11,7 +11,8 @@ from tests.extraction.test_deal_parts import SOLD, moves
 
 def sums(language: str, rest: str) -> list[tuple[float, float]]:
     """Those that the network may choose from behind the fee of 20 millions, in millions."""
-    found = (one.value for one in candidates(SOLD[language] + rest, language).trace.mentions)
+    trace = candidates(SOLD[language] + rest, language).trace
+    found = (one.value for one in trace.mentions if one not in trace.no_prices)
     return [(one.low / 1e6, one.high / 1e6) for one in found if isinstance(one, Money)][1:]
 
 
@@ -48,6 +49,11 @@ def test_a_bare_number_is_read_with_all_that_belongs_to_it(language: str, rest: 
 )
 def test_what_numbers_something_else_is_no_sum(language: str, rest: str) -> None:
     assert sums(language, rest) == []
+
+
+def test_a_day_is_not_taken_for_the_fee() -> None:
+    text = "El Valencia debe ingresar 20 millones antes del día 30 y habla con el Betis sobre Pablo Cortina."
+    assert {claim.fee.low for claim in moves(text, "es") if claim.fee} <= {20e6}
 
 
 def test_add_ons_too_great_for_any_ledger_are_no_part_of_a_sum() -> None:

@@ -17,6 +17,7 @@ _HIGH = re.compile(rf"([-–/+])({_SMALL.pattern})\b")  # behind one: a range, "
 _GLUED_BEFORE = re.compile(r"(?<=[^\W\d_])|(?<=\d[-–:'’])|(?<=\s['‘\"“«])(?=\d+['’\"”»])")
 _GLUED_BEHIND = re.compile(r"[:h'’]\d")
 _AGE = re.compile(r"(?:(?<=[a-z], )|(?<=[a-z] \())(?:1[6-9]|[23]\d)[,)](?!\d)")  # behind a name
+_SCORE = re.compile(r"(\d)[-–](\d)\b")  # unless it rises, as a range does
 _THOUSANDS = re.compile(r"(?<![\d.,])[1-9]\d{1,2}[.,'’ \u00a0\u202f]\d00(?![.,]?\d|-\w)")
 _MOST_SEATS = 100_000  # below, a number beside a fee of millions is rather a crowd
 _NAME_REACH = 30  # characters
@@ -36,25 +37,28 @@ class BareSums:
         self._numbered = before_a_sum(data.get("numbered", ()))
         self._or = re.compile(rf"\s(?:{one_of(data.get('or_words', ()))})\s", re.I)
 
-    def in_millions(self, millions: float, currency: str, text: str, start: int, end: int) -> Money | None:
-        """The sum that the number between two characters stands for, with its range or add-ons; None if it is none."""
-        is_glued = _GLUED_BEFORE.match(text, start) or _GLUED_BEHIND.match(text, end)
-        if is_glued or self._sums.is_count(text, end) or stands_behind(self._numbered, text, start):
-            return None
-        if _AGE.match(text, start) and text[max(start - _NAME_REACH, 0) : start - 1].split()[-1].istitle():
+    def in_millions(self, millions: float, currency: str, text: str, start: int, end: int) -> Figure | None:
+        """The sum that the number between two characters may stand for, with its range, add-ons and period."""
+        if self._sums.is_count(text, end):
             return None
         high = millions
         if more := _HIGH.match(text, end):
-            high, end = (bare_number(more[2]) or 0) + (millions if more[1] == "+" else 0), more.end()
-        if high < millions:  # a score
-            return None
+            high, end = max(millions, (bare_number(more[2]) or 0) + (millions if more[1] == "+" else 0)), more.end()
         money = to_the_cent(millions * MILLION, high * MILLION, currency)
         figure = Figure(ItemKind.MONEY, start, end, money=money)
         other = self._sums.next_to(text, link.end(), figure) if (link := self._or.match(text, end)) else None
         if other and other.money and money.high < other.money.high <= _WIDEST * money.high:
-            return to_the_cent(money.low, other.money.high, currency)
-        whole = self._sums.completed(text, figure)
-        return whole.money if whole and not whole.word else None
+            figure.money, figure.end = to_the_cent(money.low, other.money.high, currency), other.end
+        return self._sums.completed(text, figure)
+
+    def is_no_sum(self, text: str, start: int, end: int) -> bool:
+        """Whether what stands around a number makes it a shirt, an age, a day, a time or a score."""
+        if _GLUED_BEFORE.match(text, start) or _GLUED_BEHIND.match(text, end):
+            return True
+        if _AGE.match(text, start) and text[max(start - _NAME_REACH, 0) : start - 1].split()[-1].istitle():
+            return True
+        score = _SCORE.match(text, start)
+        return bool(score and int(score[2]) < int(score[1])) or stands_behind(self._numbered, text, start)
 
     def written_out(self, text: str, start: int, last: Money) -> Figure | None:
         """ "450.000 euros y otros 50.000": round thousands at `start`, in the money of the `last` sum."""

@@ -90,6 +90,7 @@ class Trace:
         self.tokens: list[Features] = []
         self.spans: list[Offsets] = []  # the characters that each token replaces
         self.mentions: list[Mention] = []
+        self.no_prices: set[Mention] = set()  # bare numbers; the networks have learned with them among the sums
         self.ends: list[int] = []
         self.seasons = rules.terms.seasons
         self._dates = rules.terms
@@ -327,8 +328,12 @@ class Trace:
 
     def _bare_sum(self, millions: float, start: int, end: int) -> Mention:
         """ "offered 20 million, they want 25": a number in the unit of the text's sums."""
-        money = self._figures.bare.in_millions(millions, self._currency or "", self.text, start, end)
-        return Mention(start, end, end, money, named("bare sum", f"in figures {self.text[start].isdigit()}"))
+        figure = self._figures.bare.in_millions(millions, self._currency or "", self.text, start, end)
+        features = named("bare sum", f"in figures {self.text[start].isdigit()}")
+        mention = Mention(start, end, end, figure.money if figure else None, features)
+        if (figure and figure.word) or self._figures.bare.is_no_sum(self.text, start, end):
+            self.no_prices.add(mention)
+        return mention
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:
         """A date is told by how far it lies from the day of the text."""
