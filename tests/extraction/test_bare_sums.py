@@ -12,7 +12,7 @@ from tests.extraction.test_deal_parts import SOLD, moves
 def sums(language: str, rest: str) -> list[tuple[float, float]]:
     """Those that the network may choose from behind the fee of 20 millions, in millions."""
     trace = candidates(SOLD[language] + rest, language).trace
-    found = (one.value for one in trace.mentions if one not in trace.no_prices)
+    found = (one.value for one in trace.mentions if one not in trace.no_sums)
     return [(one.low / 1e6, one.high / 1e6) for one in found if isinstance(one, Money)][1:]
 
 

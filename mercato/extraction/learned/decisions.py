@@ -278,7 +278,7 @@ class Decisions:
     def _is_void(self, mention: Mention) -> bool:
         """Whether a source or a sum is none, or a year gone by: no news ends then."""
         if isinstance(mention.value, Money):
-            return mention in self.candidates.trace.no_prices
+            return mention in self.candidates.trace.no_sums
         if isinstance(mention.value, Link):
             return self._parts.is_named_otherwise(mention) or is_no_source(mention, self.candidates)
         day = self.candidates.trace.resolver.day

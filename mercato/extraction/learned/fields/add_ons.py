@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 from itertools import pairwise
+from types import UnionType
 
 from mercato.extraction.grammar.add_on_words import add_on_words
 from mercato.extraction.grammar.word_lists import any_of
@@ -35,7 +36,8 @@ def with_add_ons(
     """
     sums = sums_among(terms)
     if deal not in LOANS and fee.low == fee.high and (parts := _in_two_parts(sum_, sums, trace)):
-        return replace(fee, low=parts[0].low, high=parts[0].high), parts[1]
+        both, other = parts
+        return replace(fee, low=both.low, high=both.high), other
     near = [(told, more) for told, more in sums if 0 <= told.sentence - sum_.sentence <= 1]
     behind = {told: more.high for told, more in near if told.start > sum_.start}
     for told, more in near:
@@ -101,9 +103,12 @@ def _is_ceiling_and_base(first: tuple[Mention, Money], second: tuple[Mention, Mo
         return False
     around = _clause(above, 0, trace) + clause
     is_another = words.offers.search(clause) or words.doubtful.search(clause) or words.other.search(around)
-    named = trace.among(above.end, trace.sentences[below.sentence].row.end)
-    has_person = any(isinstance(one.value, Being) and one.is_name for one in named)
-    return not (is_another or has_person)
+    return not (is_another or _is_named(Being, above.end, trace.sentences[below.sentence].row.end, trace))
+
+
+def _is_named(sort: type | UnionType, start: int, end: int, trace: Trace) -> bool:
+    """Whether a person or a club, as `sort` says, is named between two characters."""
+    return any(one.is_name and isinstance(one.value, sort) for one in trace.among(start, end))
 
 
 class _Second:
@@ -121,21 +126,18 @@ class _Second:
         self._lead, self._clauses = lead, lead + self._after
         self._is_beside = told.sentence == sum_.sentence
         self._is_smaller = more.high < fee.low
-        named = (one.value for one in trace.among(start, told.start) if one.is_name)
-        has_party = any(isinstance(value, Being | ClubName) for value in named)
-        around = trace.among(start, told.end + len(self._after))
         doubts = self._words.other, self._words.doubtful
         self._is_doubtful = any(one.search(self._clauses) for one in doubts)
-        self._has_person = any(isinstance(one.value, Being) and one.is_name for one in around)
-        self._may_be_anothers = has_party or self._is_doubtful
+        self._has_person = _is_named(Being, start, told.end + len(self._after), trace)
+        self._may_be_anothers = self._is_doubtful or _is_named(Being | ClubName, start, told.start, trace)
         self._is_negated = any_of(trace.language.negations).search(self._before) is not None
-        self._is_total = self._words.with_all.search(self._around_fee) is not None
-        self._is_fee_fixed = self._is_beside and not self._is_total and self._words.fixed.search(lead) is not None
+        self._is_all_in = self._words.with_all.search(self._around_fee) is not None
+        self._is_fee_fixed = self._is_beside and not self._is_all_in and self._words.fixed.search(lead) is not None
 
     def as_payment(self) -> Money | None:
         """The fee, where this is its sure part or the sum of its instalments."""
         fee, more, words = self._fee, self._more, self._words
-        is_anothers = self._is_doubtful if self._is_total else self._may_be_anothers
+        is_anothers = self._is_doubtful if self._is_all_in else self._may_be_anothers
         if is_anothers or fee.currency != more.currency or fee.low < fee.high:
             return None
         if more.low < more.high:  # "61m. That is 45m fixed and 16m in bonuses"
@@ -163,7 +165,7 @@ class _Second:
             grows = is_said_of_it or (is_called and self._has(words.rising))
             return replace(fee, high=more.high) if grows and not self._may_be_anothers else None
         is_further = self._has(words.called) and not self._has(words.rising) and _ends_in(words.further, self._before)
-        return replace(fee, high=fee.high + more.high) if is_further and not self._is_total else None
+        return replace(fee, high=fee.high + more.high) if is_further and not self._is_all_in else None
 
     def as_add_ons(self, is_likely: bool) -> Money | None:
         """The fee with this as its add-ons or its total; else None. The network says `is_likely`."""
@@ -180,7 +182,7 @@ class _Second:
     def _is_unopposed(self) -> bool:
         """Whether nothing speaks against the network. A fee that has its add-ons needs words for a further total."""
         words = self._words
-        if self._has(words.compared) or self._has(words.other) or (self._is_smaller and self._is_total):
+        if self._has(words.compared) or self._has(words.other) or (self._is_smaller and self._is_all_in):
             return False
         if self._fee.low < self._fee.high:
             return self._is_on_top() or self._has(words.rising) or self._has(words.may_reach)
@@ -192,13 +194,13 @@ class _Second:
         if more.low < more.high or self._is_doubtful:
             return False
         if self._is_smaller:
-            is_plain = self._is_beside and not (self._may_be_anothers or self._is_total)
+            is_plain = self._is_beside and not (self._may_be_anothers or self._is_all_in)
             is_added = is_plain or self._is_on_top() or self._is_within()  # here: "not included"
             return is_added and self._has(words.called) and more.high <= _MOST * fee.low
         if words.called.search(self._clauses) and (self._has(words.rising) or self._has(words.in_all)):
             return self._is_beside or not self._may_be_anothers
         # "55 plus bonuses" is a fee of its own.
-        is_whole = self._is_beside and self._has(words.called) and not (self._is_on_top() or self._is_total)
+        is_whole = self._is_beside and self._has(words.called) and not (self._is_on_top() or self._is_all_in)
         return not self._may_be_anothers and (is_whole or _ends_in(words.may_reach, self._before))
 
     def _has(self, words: re.Pattern[str]) -> bool:

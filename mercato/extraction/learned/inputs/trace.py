@@ -19,6 +19,7 @@ from mercato.extraction.grammar.bare_sums import bare_number
 from mercato.extraction.grammar.idioms import load_idioms
 from mercato.extraction.grammar.items import Figure, Item, ItemKind
 from mercato.extraction.grammar.speech import Act, Cue, speech_of
+from mercato.extraction.grammar.sums import MILLION
 from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.word_lists import bystanders
 from mercato.extraction.learned.inputs.allusions import Allusions
@@ -33,7 +34,7 @@ from mercato.model import Link, Money
 from mercato.register import Club, NameKind
 
 _WORD = re.compile(rf"{LINK}|[^\W\d_]+|\d+(?:[.,]\d+)*|[^\w\s\ufe0f]")
-_HUNDRED, _MILLION = 100, 1_000_000
+_HUNDRED = 100
 _SUMS_COMPARED = 12
 _MANY_CLUBS = 4  # in the top division; with fewer, as in Madrid, the best known is a fair guess
 _PLACES = frozenset({ItemKind.CITY, ItemKind.COUNTRY, ItemKind.GROUND})
@@ -90,7 +91,7 @@ class Trace:
         self.tokens: list[Features] = []
         self.spans: list[Offsets] = []  # the characters that each token replaces
         self.mentions: list[Mention] = []
-        self.no_prices: set[Mention] = set()  # bare numbers; the networks have learned with them among the sums
+        self.no_sums: set[Mention] = set()  # bare numbers; the networks have learned with them among the sums
         self.ends: list[int] = []
         self.seasons = rules.terms.seasons
         self._dates = rules.terms
@@ -311,7 +312,7 @@ class Trace:
             elif kind is ItemKind.MONEY:
                 money, self._last_sum = _sum(item), len(self.ends)
                 self._currency = money.currency if money else self._currency
-                notes = ("sum", f"sum {money.low < money.high} {money.low < _MILLION}") if money else ("wage",)
+                notes = ("sum", f"sum {money.low < money.high} {money.low < MILLION}") if money else ("wage",)
                 yield Mention(item.start, item.end, item.end, money, named(*notes))
             elif kind is ItemKind.DATE and isinstance(value, Figure) and value.date:
                 yield self._date(self._dates.dated_among(value, reading.nodes), item.start, item.end, hides=item.end)
@@ -332,7 +333,7 @@ class Trace:
         features = named("bare sum", f"in figures {self.text[start].isdigit()}")
         mention = Mention(start, end, end, figure.money if figure else None, features)
         if (figure and figure.word) or self._figures.bare.is_no_sum(self.text, start, end):
-            self.no_prices.add(mention)
+            self.no_sums.add(mention)
         return mention
 
     def _date(self, date: str, start: int, end: int, hides: int) -> Mention:
