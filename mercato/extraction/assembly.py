@@ -85,7 +85,7 @@ class Assembler:
         self.rows.append(row)
         self.attribution.read(number, row, noticed)
         self.conditions.drop_expiries(number, noticed)
-        note_kinds(row.items, noticed, self.language, self.resolver.day)
+        note_kinds(self.terms.text, row.items, noticed, self.language, self.resolver.day)
         amounts = self.terms.amounts(row.items)
         facts = list(self.terms.prices(nodes, amounts, noticed, number, topic))
         other = topic is not None and deal is not None and topic is not deal.being and _is_player(topic)

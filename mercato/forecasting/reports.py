@@ -37,7 +37,7 @@ from mercato.model import (
 from mercato.model.folding import fold
 from mercato.model.reports import Report as RumourReport
 from mercato.register.seasons import order
-from mercato.rumours.clubs import are_alike, at_womens_sides, tells_of_a_woman, with_one_name
+from mercato.rumours.clubs import are_alike, at_womens_sides, tells_of_a_woman, with_one_name, with_own_club
 from mercato.rumours.entries import Entry, EntryMaker, with_id
 from mercato.rumours.moved import without_moved
 from mercato.rumours.names import Names, is_plain
@@ -268,6 +268,12 @@ class ReportBook:
         """One person's reports, each club that the register lacks under the fullest name that they give it."""
         entries = with_one_name([report.entry for report in reports], (), self._names)
         return [self._with_clubs_of(entry, report) for entry, report in zip(entries, reports, strict=True)]
+
+    def with_own_club(self, reports: Sequence[Report]) -> list[Report]:
+        """One person's reports on a window, where a stay that names no club is with his own or left out."""
+        entries = with_own_club([report.entry for report in reports], self._names)
+        placed = map(self._with_clubs_of, entries, reports)
+        return [report for report in placed if report.club or report.kind is not ClaimKind.STAY]
 
     def _with_clubs_of(self, entry: Entry, report: Report) -> Report:
         if entry is report.entry:

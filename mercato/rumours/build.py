@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
 
 from mercato.model import AT_HAND, SETTLED, Claim, ClaimKind, Stage
 from mercato.model.reports import Newness, Report
@@ -13,7 +12,7 @@ from mercato.model.rumours import Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
 from mercato.rumours import conflicts
 from mercato.rumours.closing import with_one_signing, with_rivals
-from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
+from mercato.rumours.clubs import SIGNING, is_short_for, with_one_name, with_own_club, with_womens_sides
 from mercato.rumours.copies import Copies, traced_with
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry, born_about
@@ -40,8 +39,6 @@ from mercato.rumours.terms import (
     terms_of,
     without_other_deals,
 )
-
-_SIGNING = timedelta(days=7)
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +82,7 @@ def build_file(
     entries = without_moved(sorted(entries, key=lambda e: e.order), names)
     as_said = {entry.number: entry for entry in entries if not entry.is_borrowed}
     ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
-    ordered = with_directions(ordered, lasts, names)
+    ordered = with_own_club(with_directions(ordered, lasts, names), names)
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, _last_buyer(lasts, window), names)
     found, merged = [], merged_keys(ordered)
@@ -131,7 +128,7 @@ def _by_pair(ordered: Sequence[Entry], names: Names) -> dict[Pair, list[Entry]]:
 
 def _is_signature(stay: Entry, arriving: Iterable[Entry]) -> bool:
     """Whether a contract is signed with a club that others have him join in these days: it is no renewal."""
-    near = (move for move in arriving if abs(move.when.latest - stay.when.latest) <= _SIGNING)
+    near = (move for move in arriving if abs(move.when.latest - stay.when.latest) <= SIGNING)
     return stay.claim.stage is Stage.DONE and any(move.club == stay.club for move in near)
 
 

@@ -275,10 +275,11 @@ def test_a_model_that_lives_in_an_earlier_year_dates_nothing(words: str, window:
     assert claim.when.window == window
 
 
-def test_an_exit_needs_no_club() -> None:
-    row = bare(kind="exit", to=None, stage={"value": "interest", "words": "is wanted"}) | {"from": None}
+@pytest.mark.parametrize("kind", ["exit", "stay"])
+def test_an_exit_or_a_stay_needs_no_club(kind: str) -> None:
+    row = bare(kind=kind, to=None, stage={"value": "interest", "words": "is wanted"}) | {"from": None}
     (claim,), _ = reading(Model([claims(row)]), "Alejandro Garnacho is wanted by several Saudi clubs.")
-    assert (claim.kind, claim.from_) == ("exit", None)
+    assert (claim.kind, claim.goal) == (kind, None)
 
 
 def test_bare_names_and_quoted_numbers_are_borne_with_and_other_bare_values_counted() -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from mercato.extraction.grammar.language import load_language
 from mercato.model import Claim, ClaimKind, Deal, EvidenceRole, MoneyKind
-from tests.extraction.reading import read
+from tests.extraction.reading import read, steps
 
 
 def move(language: str, text: str) -> Claim:
@@ -169,3 +169,18 @@ def test_a_period_a_fraction_of_the_fee_and_a_day_gone_by_are_no_terms(text: str
 def test_what_is_asked_on_top_is_no_price(language: str, text: str, prices: list[float]) -> None:
     claims = read(text, "2025-07-10", language)
     assert [claim.fee.low for claim in claims if claim.kind is ClaimKind.PRICE and claim.fee] == prices
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "fee"),
+    [
+        ("it", "La Roma ha ceduto Tom Harkin al Besiktas per 13 milioni netti.", 13e6),
+        ("it", "Il Genoa incasserà 13 milioni netti dalla cessione di Tom Harkin all'Atalanta.", 13e6),
+        ("pt", "O Benfica vendeu Tom Harkin ao Burnley por 13 milhões limpos.", 13e6),
+        ("it", "Tom Harkin va all'Al-Qadsiah, dove incasserà 13 milioni netti.", None),
+        ("it", "Tom Harkin va all'Al-Qadsiah, dove ricava 13 milioni netti a stagione.", None),
+    ],
+)
+def test_a_net_sum_is_a_fee_where_a_club_gets_it(language: str, text: str, fee: float | None) -> None:
+    (claim,) = steps(text, language=language)
+    assert (claim.fee and claim.fee.low) == fee

@@ -229,3 +229,12 @@ def test_nobody_is_close_to_a_club_that_has_pulled_out():
     told = [said("Ann Other", "Bexley", *step) for step in zip(days, (Stage.AGREED, Stage.WITHDRAWN), strict=True)]
     cases = [CaseMaker(world(told, [])).case("p:Ann Other", "2021-summer", day) for day in days]
     assert [someone_is_close(case, None).value for case in cases] == [1, 0]
+
+
+@pytest.mark.parametrize(("stage", "clubs"), [(Stage.TALKS, [club("Fleet")]), (Stage.AGREED, [])])
+def test_a_renewal_that_names_no_club_is_with_his_own_unless_he_is_about_to_move(stage, clubs):
+    renews = said("Ann Other", None, date(2021, 7, 4), Stage.DONE, kind=ClaimKind.STAY)
+    known = world([said("Ann Other", "Bexley", DAY, stage), renews], [])
+    case = CaseMaker(known).case("p:Ann Other", "2021-summer", date(2021, 7, 9))
+    assert [report.club for report in case.reports if report.kind is ClaimKind.STAY] == clubs
+    assert (case.destinations[0].overtaken_by is not None) is bool(clubs)

@@ -129,7 +129,7 @@ class AnswerReader:
             self.dropped[f"{what}{field}"] += 1
 
     def _bare(self, row: Mapping[str, Any]) -> Claim:
-        """Kind, stage, person and club, which a claim can't do without; and the club that is left."""
+        """Kind, stage and person, which a claim can't do without, and its clubs: a move needs the one it goes to."""
         kind, document = _member(ClaimKind, row.get("kind")), self.names.placer.document
         if kind not in ASKED_KINDS:
             raise _Unfounded("kind")
@@ -149,7 +149,7 @@ class AnswerReader:
             del found["from"]
         clubs = {part: club[0] for part, club in found.items() if club}
         goal = clubs.get(CLUBS_OF[kind][0])
-        needs_none = kind is ClaimKind.PRICE or (kind is ClaimKind.EXIT and not row.get("from"))
+        needs_none = kind is ClaimKind.PRICE or (kind is not ClaimKind.MOVE and not row.get(CLUBS_OF[kind][0]))
         if goal is None and not needs_none:
             raise _Unfounded("club")
         words = {"person": person, "trigger": stage, "stage": stage, **found}

@@ -56,7 +56,7 @@ EVENT_KEYS = frozenset(
 )
 OVERLAY = (
     "deal", "contracts", "prices", "sell_on", "costs", "lengths", "attribution", "careers", "hedges",
-    "when", "seasons", "money_kinds", "wages", "other_sums", "lengths_running", "speculation", "reporting",
+    "when", "seasons", "money_kinds", "wages", "other_sums", "proceeds", "lengths_running", "speculation", "reporting",
 )  # fmt: skip
 CAREERS = (
     "state", "since", "loan", "youth", "began", "again", "away", "ended", "appearances", "arrived", "born",
@@ -70,6 +70,7 @@ _NAMED_EXTRAS: dict[str, Iterable[str]] = {
     "money_kinds": MoneyKind,
     "wages": PERIODS,
 }
+_LISTED_TERMS = ("costs", "lengths", "lengths_running", "sell_on", "other_sums", "proceeds")
 POSITION_GROUPS = POSITIONS | {"full-back"}
 
 
@@ -296,7 +297,7 @@ class _Compiler:
                 self.add("extras", phrases, group, name)
         for name in ("summers", "winters"):
             self.add("extras", extras.get(name, ()), "seasons", name.removesuffix("s"))
-        for group in ("costs", "lengths", "lengths_running", "sell_on", "other_sums", "speculation", "reporting"):
+        for group in (*_LISTED_TERMS, "speculation", "reporting"):
             self.add("extras", extras.get(group, ()), group, group)
         for phrase, years in extras.get("lengths_in_words", {}).items():
             self.add("extras", [phrase], "lengths", "lengths", {"years": float(years)})

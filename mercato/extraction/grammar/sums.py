@@ -11,6 +11,7 @@ from typing import Any
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.number_words import in_figures, numbers_in_words
 from mercato.extraction.grammar.tokens import one_of
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.model import Money
 
 _NO_SUM = 1e15  # more than is paid in any currency; some hundred digits would be infinite, which no ledger can keep
@@ -82,6 +83,7 @@ class SumReader:
         self._periods = {w: period for period, words in data["periods"].items() for w in words}
         self._to: str = data["range_words"][0]
         self._between: dict[str, str] = data.get("range_openers", {})
+        self.respectively = any_of(frozenset(data.get("respectively", ())))
         self._plus = frozenset(data.get("plus_words", ()))
         self._adding = frozenset(data["add_on_links"])
         self._amount = self._amount_pattern(data)
@@ -284,9 +286,11 @@ class SumReader:
             figure.money, figure.end = replace(money, high=more.money.high), more.end
 
     def _is_list(self, match: re.Match[str]) -> bool:
-        """ "£5m and £8m" are two sums, unless something lies "between" them."""
-        opener = self._between.get(match["link"].strip().lower()) if match["mag0"] else None
-        before = match.string[max(match.start() - _OPENER_REACH, 0) : match.start()]
+        """ "£5m and £8m" are two sums, unless something lies "between" them; so are "5 and 8 million respectively"."""
+        link, since = (match["link"] or "").strip().lower(), max(match.start() - _OPENER_REACH, 0)
+        if link in self._adding and self.respectively.search(match.string, since, match.end() + _OPENER_REACH):
+            return not stands_behind(self._opener, match.string, match.start())
+        opener, before = self._between.get(link) if match["mag0"] else None, match.string[since : match.start()]
         return opener is not None and opener not in before.lower()
 
     def _is_changed(self, match: re.Match[str]) -> bool:

@@ -23,10 +23,11 @@ from mercato.extraction.learned.fields.add_ons import with_add_ons
 from mercato.extraction.learned.fields.expiries import each_expiry_once, expiries_of_others, loan_or_renewal
 from mercato.extraction.learned.fields.fees import fee_of, loan_fee, with_purchase, without_doubted_fee
 from mercato.extraction.learned.fields.grounds import Grounds
-from mercato.extraction.learned.fields.homes import home_among
+from mercato.extraction.learned.fields.homes import home_among, home_by_rules, needs_no_club
 from mercato.extraction.learned.fields.purchases import DEAL_OF, purchases_of
 from mercato.extraction.learned.fields.qualifiers import Qualifiers
 from mercato.extraction.learned.fields.stage_words import StageWords
+from mercato.extraction.learned.fields.strangers import each_name_once
 from mercato.extraction.learned.fields.vetoes import Vetoes
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.hanging import Hanging
@@ -177,10 +178,7 @@ class Decisions:
             if candidate in plain and claim.condition and claim.condition.span and self._is_told(claim)
         ]
         hiring = [claim.to for _, claim in found if claim.role is Role.COACH and claim.to and self._is_told(claim)]
-        as_club = _unknown_clubs(claim for _, claim in found)
-        for candidate, claim in found:
-            if not candidate.being.people and as_club.get(claim.person.name, 0) > (claim.confidence or 0):
-                continue  # the network weighs a stranger's name as a person's and as a club's apart
+        for candidate, claim in each_name_once(found):
             if claim.stage is Stage.DONE and self._vetoes.is_history(candidate):
                 continue
             if claim.kind not in _FACTS and self._vetoes.is_bystander(candidate):
@@ -220,12 +218,11 @@ class Decisions:
         return being.is_at(club) or not self._vetoes.is_anothers(being, club)
 
     def _claim(self, at: int, candidate: Candidate, home: ClubName | None) -> Claim | None:
-        """A candidate's claim. None without what it needs: a contract its end, a price its sum, a stay its club."""
+        """A candidate's claim. None without what it needs: a contract its end, a price its sum, most a club."""
         kind, being, known = candidate.kind, candidate.being, candidate.proposed
         leaves = kind in _LEAVING
         if home is None and kind is not ClaimKind.MOVE:
-            is_headlined = kind is ClaimKind.STAY and self.candidates.is_named_in(being, 0)
-            home = self._odds.ruled_home(being) or (self.candidates.trace.resolver.publisher if is_headlined else None)
+            home = home_by_rules(candidate, self._odds)
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
         not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)
@@ -246,7 +243,7 @@ class Decisions:
         fee, until = fee_of(sum_, known), str(date.value) if date else ruled
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
-        if (kind in _FACTS and not (fee or until)) or (home is None and not leaves):
+        if (kind in _FACTS and not (fee or until)) or not (home or leaves or needs_no_club(candidate, self._odds)):
             return None
         grounds = self._grounds(at, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
@@ -388,12 +385,3 @@ class Decisions:
             if isinstance(term.value, Link) and not self._vetoes.only_values(term, sum_)
         }
         return self._citing.chain(candidate, stage, named, ruled)
-
-
-def _unknown_clubs(claims: Iterable[Claim]) -> dict[str, float]:
-    """The names of the claims' clubs that the register lacks, each with the confidence of its surest claim."""
-    surest: dict[str, float] = {}
-    for claim in claims:
-        for club in (club for club in (claim.to, claim.from_, claim.club) if club and not club.id):
-            surest[club.name] = max(surest.get(club.name, 0), claim.confidence or 0)
-    return surest

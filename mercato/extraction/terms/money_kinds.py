@@ -23,13 +23,17 @@ _LOAN_SHARE = 0.5  # of the price of a purchase, that a loan costs at most
 _MOST_IN_ALL = 2  # times the fee; a greater sum is no total with add-ons but another price
 
 
-def note_kinds(items: list[Item], marks: list[Mark], language: Language, day: date | None) -> None:
+def note_kinds(text: str, items: list[Item], marks: list[Mark], language: Language, day: date | None) -> None:
     """Gives pay its period, sets apart what is neither pay nor a price of `day`, and gives other sums their kind."""
     for category in ("wages", OTHER):
         for mark in (m for m in marks if m.entry.category == category):
             figure = figure_in(items, mark.start, mark.end, ItemKind.MONEY)
             if figure is not None and not (category == OTHER and figure.is_changed):
                 figure.word = figure.word or mark.entry.name
+    for mark in (m for m in marks if m.entry.category == "proceeds"):
+        figure = figure_in(items, mark.start, mark.end, ItemKind.MONEY)
+        if figure and text[figure.start : figure.end].split()[-1].lower() in language.words["net"]:
+            figure.word = ""  # "13 milioni netti" are pay, unless a club gets them
     sums = [item.value for item in items if isinstance(item.value, Figure) and item.value.money]
     if not sums:
         return

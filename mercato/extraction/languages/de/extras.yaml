@@ -108,8 +108,6 @@ nearly: ["fast", "beinahe", "so gut wie"]
 doubting: ["unklar ob"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["warum", "wieso", "weshalb", "wie", "wer", "wen", "was", "wann", "wo", "wohin", "welcher", "welche", "welchen"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["beziehungsweise", "bzw", "respektive"]
 # Behind one of these, two first names share a surname.
 siblings: ["brüder", "brüdern", "schwestern", "zwillinge", "zwillingen", "geschwister", "zwillingsbrüder"]
 # With one of these a move is not done yet.

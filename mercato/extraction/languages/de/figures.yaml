@@ -29,6 +29,8 @@ number_words: {ein: 1, eine: 1, einer: 1, einem: 1, zwei: 2, drei: 3, vier: 4, f
 compound_numbers: "{unit}und{tens}"
 compound_hundreds: "{hundreds}{rest}"
 range_words: ["bis", "und", "oder", "bis zu"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["beziehungsweise", "bzw", "respektive"]
 or_words: ["oder"]
 set_sums: {"million": 1000000}
 # The bare word for a million is a sum behind these alone.

@@ -137,8 +137,6 @@ imminent: ["have won the race", "has won the race"]
 until_then: ["before", "until"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["why", "how", "who", "what", "when", "where", "which"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["respectively"]
 # Behind one of these, two first names share a surname.
 siblings: ["brothers", "sisters", "twins", "siblings"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".

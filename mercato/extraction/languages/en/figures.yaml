@@ -72,6 +72,8 @@ compound_numbers: "{tens}-{unit}|{tens} {unit}"
 compound_hundreds: "{hundreds} and {rest}"
 set_sums: {"quarter of a million": 250000, "three quarters of a million": 750000, "three-quarters of a million": 750000, "a million": 1000000, "another million": 1000000, "a further million": 1000000}
 range_words: ["to", "and", "or"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["respectively"]
 or_words: ["or"]
 range_openers: {"and": "between"}
 # A bare number before one of these is no fee.

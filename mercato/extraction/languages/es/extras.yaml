@@ -109,8 +109,6 @@ nearly: ["casi", "prácticamente"]
 doubting: ["no se sabe si", "difícilmente"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["por qué", "cómo", "quién", "quiénes", "qué", "cuándo", "dónde", "cuál", "cuánto"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["respectivamente"]
 # Behind one of these, two first names share a surname.
 siblings: ["hermanos", "hermanas", "gemelos", "gemelas", "mellizos", "mellizas"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".

@@ -33,6 +33,8 @@ set_sums: {"millón y medio": 1500000, "cuarto de millón": 250000, "millón": 1
 roughly: ["ronda|rondará|rondaría|rondar|roza el", "cercano|cercana|torno|próxima al", "cerca|alrededor del", "otro"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["a", "y", "o", "u", "ó", "y los"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["respectivamente"]
 or_words: ["o", "u", "ó"]
 between: ["entre", "entre los"]
 # A bare number before one of these is no fee.

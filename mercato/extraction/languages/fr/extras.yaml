@@ -110,8 +110,6 @@ nearly: ["presque", "quasiment", "pratiquement"]
 doubting: ["on ignore si", "aurait pu", "auraient pu", "aurait dû", "auraient dû"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["pourquoi", "comment", "qui", "quand", "où", "quel", "quelle", "quels", "combien"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["respectivement"]
 # Behind one of these, two first names share a surname.
 siblings: ["frères", "sœurs", "jumeaux", "jumelles"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".

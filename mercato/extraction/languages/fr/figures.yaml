@@ -36,6 +36,8 @@ set_sums: {"million et demi": 1500000, "million": 1000000}
 roughly: ["proche|autour|près du", "avoisine|avoisinerait|frôle le", "autre|petit"]
 compound_hundreds: "{hundreds} {rest}"
 range_words: ["à", "et", "ou"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["respectivement"]
 or_words: ["ou"]
 between: ["entre"]
 range_openers: {"et": "entre"}

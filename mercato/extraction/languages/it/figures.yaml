@@ -29,6 +29,8 @@ set_sums: {"milione e mezzo": 1500000, "paio di milioni": 2000000, "paio di mili
 # The bare word for a million is a sum behind these alone.
 roughly: ["attorno|intorno|vicino|vicina al", "sul", "circa|sfiora il", "altro"]
 range_words: ["a", "ai", "e", "e i", "e gli", "o"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["rispettivamente"]
 or_words: ["o"]
 between: ["tra|fra", "tra|fra i|gli"]
 # A bare number before one of these is no fee.

@@ -81,8 +81,6 @@ nearly: ["bijna", "zo goed als", "vrijwel", "nagenoeg"]
 doubting: ["onduidelijk of"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["waarom", "hoe", "wie", "wat", "wanneer", "waar", "welke"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["respectievelijk"]
 # Behind one of these, two first names share a surname.
 siblings: ["broers", "zussen", "tweeling"]
 # With one of these a move is not done yet.

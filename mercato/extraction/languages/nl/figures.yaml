@@ -18,6 +18,8 @@ magnitudes:
 number_words: {een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8, negen: 9, tien: 10, elf: 11, twaalf: 12, vijftien: 15, achttien: 18, twintig: 20, vijfentwintig: 25, dertig: 30, vijfendertig: 35, veertig: 40, vijftig: 50, zestig: 60, zeventig: 70, tachtig: 80, honderd: 100, half: 0.5, anderhalf: 1.5, dertien: 13, veertien: 14, zestien: 16, zeventien: 17, negentien: 19, negentig: 90}
 compound_numbers: "{unit}en{tens}"
 range_words: ["tot", "en", "à", "of"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["respectievelijk"]
 or_words: ["of"]
 range_openers: {"en": "tussen"}
 # A bare number before one of these is no fee.

@@ -47,6 +47,8 @@ cost_openers: ["um", "uma", "o", "a", "por", "pelo"]
 cost_links: ["ou", "e", "por", "um", "uma", "talvez", "até", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
 other_sums: ["<money> em|de luvas|comissão|comissões|salário|salários|dívidas|prejuízo", "<money> em|de prémio|prêmio de assinatura", "luvas|comissão|comissões|salário|salários|ordenado|orçamento|dívida|dívidas|prejuízo [of] [about]? <money>", "prémio|prêmio de assinatura [of] [about]? <money>", "que|onde ganha|ganhava|aufere <money>", "com opção|cláusula de recompra de|por <money>", "já gastou|investiu [about]? <money> nesta|neste|em|no", "diferença|distância|lucro|mais-valia|economia|poupança .. de [about]? <money>", "<money> de diferença|lucro|mais-valia", "sobe|subiu|aumenta|aumentou|baixa|baixou|reduziu em [about]? <money>", "que|onde vai ganhar|auferir [about]? <money>", "<money> para gastar|investir|reforços|contratações", "poupa|poupar|economiza|economizar [about]? <money>", "opção|cláusula de recompra de|por <money>", "<money> pelos dois", "<money> pela dupla", "<money> pelo mecanismo de solidariedade", "pede|pedem|exige|exigem|quer <money> a mais por"]
+# What a club gets for a player: a sum that is called net is no pay here.
+proceeds: ["vende|vendeu|vender|vendido|vendida|comprou <person>? ao|à|para_o? <club>? por [about]? <money>", "<money> pela|com_a venda|transferência", "<money> pelo passe", "<club> vai? recebe|recebeu|receber|receberá|encaixa|encaixou|encaixar|encaixará [about]? <money>", "rende|rendeu|render ao|à <club> [about]? <money>"]
 wages:
   week: ["<money> limpos|brutos por semana"]
   month: ["<money> mensais", "<money> por mês", "salário|ordenado|vencimento mensal [of] [about]? <money>"]
@@ -108,8 +110,6 @@ nearly: ["quase", "praticamente"]
 doubting: ["não se sabe se", "dificilmente"]
 # A question with one of these takes its steps for granted; any other leaves them open.
 open_questions: ["porquê", "por que", "como", "quem", "o que", "quando", "onde", "qual", "quais", "quanto"]
-# The first of some people has the first of some clubs or sums, and so on.
-respectively: ["respetivamente", "respectivamente"]
 # Behind one of these, two first names share a surname.
 siblings: ["irmãos", "irmãs", "gémeos", "gêmeos", "gémeas", "gêmeas"]
 # Set off by commas, what begins so has a past of its own: "Harkin, bought in January, is wanted".

@@ -29,6 +29,8 @@ set_sums: {"milhão e meio": 1500000, "milhão": 1000000}
 roughly: ["perto|próximo|próxima|torno|casa do", "ronda|rondar|rondará o", "outro"]
 compound_hundreds: "{hundreds} e {rest}"
 range_words: ["a", "e", "ou", "e os"]
+# The first of some people has the first of some clubs or sums, and so on.
+respectively: ["respetivamente", "respectivamente"]
 or_words: ["ou"]
 between: ["entre", "entre os"]
 # A bare number before one of these is no fee.

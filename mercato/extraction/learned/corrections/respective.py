@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.corrections.odds import Odds
 from mercato.extraction.learned.inputs.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
@@ -42,7 +41,7 @@ def align_parallels(odds: Odds) -> None:
 
 def _parallels(trace: Trace) -> Iterator[list[tuple[Being, Mention]]]:
     """The people of each, with their clubs or their sums; nothing where the lists differ in length."""
-    respectively = any_of(trace.language.words.get("respectively", frozenset()))
+    respectively = trace.language.figures.sums.respectively
     if not respectively.search(trace.text):
         return
     people: list[Being] = []

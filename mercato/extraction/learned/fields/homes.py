@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
+from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.learned.corrections.odds import LIKELY, Odds
 from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.votes import voice_in
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ClaimKind
+from mercato.model import SETTLED, ClaimKind
 
 # Log-odds, chosen on texts that the networks have not learned from.
 _AT_HOME = -1.5
@@ -24,7 +25,7 @@ def home_among(his: dict[int, Candidate], odds: Odds, may_be: Callable[[int], bo
     chances = {at: odds.home[at] + voice * being.is_at(one.club) for at, one in his.items() if one.club}
     plain = (at for at, chance in chances.items() if chance >= max(_AT_HOME, odds.claimed[at]) and may_be(at))
     home = max(plain, key=chances.__getitem__, default=None)
-    return home if home is not None or odds.ruled_home(being) else _implied(being, odds, filter(may_be, chances))
+    return home if home is not None or _ruled(being, odds) else _implied(being, odds, filter(may_be, chances))
 
 
 def _implied(being: Being, odds: Odds, clubs: Iterable[int]) -> int | None:
@@ -39,3 +40,29 @@ def _implied(being: Being, odds: Odds, clubs: Iterable[int]) -> int | None:
     ranked = sorted(free, key=odds.home.__getitem__, reverse=True)
     least = max([_IMPLIED, *(odds.home[at] + _AHEAD for at in ranked[1:2])])
     return ranked[0] if ranked and odds.home[ranked[0]] > least else None
+
+
+def home_by_rules(candidate: Candidate, odds: Odds) -> ClubName | None:
+    """His club where the networks know none: that of the rules, else a club's site for the stay in its headline."""
+    is_headlined = candidate.kind is ClaimKind.STAY and odds.candidates.is_named_in(candidate.being, 0)
+    return _ruled(candidate.being, odds) or (odds.trace.resolver.publisher if is_headlined else None)
+
+
+def _ruled(being: Being, odds: Odds) -> ClubName | None:
+    """Not one that is after him: the rules give a contract or a renewal to the only club near it."""
+    club = odds.ruled_home(being)
+    return None if club and odds.find(being, ClaimKind.MOVE, club) in odds.likely(being, ClaimKind.MOVE) else club
+
+
+def needs_no_club(candidate: Candidate, odds: Odds) -> bool:
+    """Whether a contract, a price or a stay stands without a club: the text names none but those that are after him.
+
+    Beside another club we have missed whose he is, and mostly more. Beside a settled move a contract may be the new
+    one. A stay takes words of staying: "signs until 2029" is said of newcomers too.
+    """
+    being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
+    others = odds.candidates.clubs.keys() - {club.key for at in suitors if (club := odds.his[being][at].club)}
+    if others or any(odds.stage(at) in SETTLED for at in suitors):
+        return False
+    staying = (step for step in odds.trace.events if step.frame in STAYING)
+    return candidate.kind is not ClaimKind.STAY or any(being in dict(step.people) for step in staying)

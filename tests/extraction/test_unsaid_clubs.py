@@ -1,0 +1,58 @@
+"""A renewal, a contract or a price in a text that doesn't name the person's own club."""
+
+import pytest
+
+from mercato.model import ClaimKind, Stage
+from tests.extraction.reading import steps
+
+DAY = "2025-07-10"
+
+
+def own(language: str, text: str) -> dict[str, str | None]:
+    """The club of each claim but the moves."""
+    claims = (claim for claim in steps(text, DAY, language) if claim.kind is not ClaimKind.MOVE)
+    return {claim.kind.value: claim.club and claim.club.name for claim in claims}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Tom Harkin signs new contract until 2029"),
+        ("it", "Dybala rinnova fino al 2029"),
+        ("es", "Lamine Yamal renueva hasta 2029"),
+        ("de", "Kimmich verlängert bis 2029"),
+        ("fr", "Achraf Hakimi prolonge jusqu'en 2029"),
+        ("pt", "Otamendi renova até 2029"),
+    ],
+)
+def test_a_headline_tells_a_renewal_without_a_club(language: str, text: str) -> None:
+    (stay,) = steps(text, DAY, language)
+    assert (stay.kind, stay.club, stay.stage, stay.until) == (ClaimKind.STAY, None, Stage.DONE, "2029")
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "kind"),
+    [
+        ("en", "Liverpool want Tom Harkin, whose contract expires in 2026.", "contract"),
+        ("en", "Spurs are keen on signing Tom Harkin, who is valued at around £20m.", "price"),
+        ("en", "Tom Harkin will not sign a new contract, and Liverpool are keen.", "stay"),
+        ("it", "Maignan non rinnova, il Chelsea ci pensa", "stay"),
+        ("it", "Il Cagliari punta Simone Ardenghi, contratto in scadenza nel 2026.", "contract"),
+        ("fr", "L'OM veut Mathis Delorme, en fin de contrat en 2026.", "contract"),
+    ],
+)
+def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: str, text: str, kind: str) -> None:
+    assert own(language, text) == {kind: None}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("it", "Dybala firma fino al 2027"),
+        ("pt", "Otamendi assina até 2026"),
+        ("es", "Para renovar una defensa envejecida, el Mallorca piensa en Ousmane Tandia."),
+        ("it", "Il Milan dà il benvenuto a Luka Modric. Il croato si è legato al club fino al 30 giugno 2026."),
+    ],
+)
+def test_a_signature_alone_is_no_renewal(language: str, text: str) -> None:
+    assert own(language, text) == {}
