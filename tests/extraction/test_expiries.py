@@ -86,3 +86,20 @@ def test_other_pairs_of_digits_are_no_year(language: str, text: str, dates: list
 )
 def test_a_loan_does_not_end_with_a_contract_years_ahead(language: str, text: str, until: str | None) -> None:
     assert ends(language, text)["move"] == until
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "until"),
+    [
+        ("en", "Leeds want Genk defender Tom Harkin. He is out of contract in a year.", "2026"),
+        ("it", "Il Milan vuole Tom Harkin, in scadenza con la Juventus tra un anno.", "2026"),
+        ("it", "Il Milan vuole Tom Harkin. L'inglese è legato alla Juventus per altre due stagioni.", "2027"),
+        ("es", "El Arsenal quiere a Tom Harkin. Su contrato con el Celta expira en doce meses.", "2026"),
+        ("de", "Lazio will Tom Harkin. Er ist noch für zwei Jahre an den BVB gebunden.", "2027"),
+        ("de", "Der Vertrag von Tom Harkin beim BVB läuft nach der kommenden Saison aus. Lazio will ihn.", "2026"),
+        ("fr", "Leverkusen veut recruter Tom Harkin, en fin de contrat à Nice dans un an.", "2026"),
+        ("pt", "O Benfica quer Tom Harkin, que termina contrato com o Wolverhampton daqui a um ano.", "2026"),
+    ],
+)
+def test_an_end_is_counted_from_the_day_of_the_text(language: str, text: str, until: str) -> None:
+    assert ends(language, text)["contract"] == until

@@ -93,7 +93,7 @@ times:
   summer_ahead: ["im kommenden sommer", "im nächsten sommer", "nächsten sommer"]
   summer_next: ["im|zum|bis sommer nächsten|kommenden jahres"]
   january_coming: ["im winter", "im januar", "in der winterpause", "im kommenden winter"]
-  season_next: ["in der kommenden saison", "in der neuen saison", "in der nächsten saison", "kommende saison"]
+  season_next: ["in der kommenden saison", "in der neuen saison", "in der nächsten saison", "kommende saison", "nach der kommenden|nächsten saison", "am ende der kommenden|nächsten saison"]
   year_next: ["nächstes jahr", "im nächsten jahr", "im kommenden jahr", "nächsten jahres", "kommenden jahres"]
   month_next: ["im nächsten monat", "im kommenden monat"]
   month_this: ["in diesem monat", "am monatsende", "ende des monats"]

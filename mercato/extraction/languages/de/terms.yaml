@@ -18,7 +18,7 @@ contracts:
   expired: ["vertrag .. ausgelaufen", "vertrag .. abgelaufen", "ausgelaufener vertrag", "vertrag lief aus", "vertrag .. aufgelöst", "vertragsauflösung"]
 # What a contract has left where no date is told: a length, a year, its last season, or next to nothing.
 time_left:
-  length: ["noch <length> vertrag|restlaufzeit", "noch <length> lang? .. unter vertrag", "noch <length> .. gebunden|gültig", "vertrag|kontrakt .. läuft|gilt .. noch <length>", "vertrag|kontrakt .. noch <length> läuft|gilt", "läuft .. vertrag|kontrakt .. noch <length>", "<length> vor vertragsende|vertragsablauf", "<length> restlaufzeit|restvertrag", "läuft in <length> aus", "in <length> ausläuft"]
+  length: ["noch <length> vertrag|restlaufzeit", "noch <length> lang? .. unter vertrag", "noch <length> .. gebunden|gültig", "vertrag|kontrakt .. läuft|gilt .. noch <length>", "vertrag|kontrakt .. noch <length> läuft|gilt", "läuft .. vertrag|kontrakt .. noch <length>", "<length> vor vertragsende|vertragsablauf", "<length> restlaufzeit|restvertrag", "läuft in <length> aus", "in <length> ausläuft", "noch für? <length> an .. <club> gebunden"]
   year: ["noch eine saison|spielzeit unter? vertrag", "vertrag|kontrakt .. läuft|gilt .. noch eine saison|spielzeit"]
   season: ["letzte|letztes|letzten vertragsjahr", "letzte|letzten jahr seines|ihres vertrags|vertrages|kontrakts"]
   expiring: ["auslaufendem|auslaufenden|auslaufender|auslaufende vertrag|kontrakt"]

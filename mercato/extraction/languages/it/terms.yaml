@@ -15,7 +15,7 @@ contracts:
   expired: ["contratto scaduto", "contratto sarebbe scaduto", "contratto .. sarebbe scaduto", "dopo la scadenza .. contratto con|del", "contratto è scaduto", "{rescindere} .. contratto", "rescissione del contratto", "scadenza .. contratto con il|la", "contratto .. scadeva|sarebbe", "contratto scadeva|scaduto|terminato"]
 # What a contract has left where no date is told: a length, a year, its last season, or next to nothing.
 time_left:
-  length: ["ancora|altri|solo|soli <length> di contratto", "{restare}|{rimanere} .. <length> di contratto", "<length> dalla scadenza", "<length> alla|dalla fine|scadenza del contratto", "{legare.pp} .. per altri|ancora <length>", "sotto contratto per altri|ancora <length>", "contratto per altri|ancora <length>", "scade|scadrà tra|fra <length>"]
+  length: ["ancora|altri|solo|soli <length> di contratto", "{restare}|{rimanere} .. <length> di contratto", "<length> dalla scadenza", "<length> alla|dalla fine|scadenza del contratto", "{legare.pp} .. per altri|ancora <length>", "sotto contratto per altri|ancora <length>", "contratto per altri|ancora <length>", "scade|scadrà tra|fra <length>", "in scadenza tra|fra <length>", "in scadenza con .. <club> tra|fra <length>", "{legare.pp} .. <club> per altri|altre|ancora <length>", "sotto? contratto per altre <length>"]
   year: ["un altro|solo anno di contratto", "un' altra|sola stagione di contratto", "una sola stagione di contratto", "un'altra stagione di contratto"]
   season: ["ultimo anno di contratto", "ultimo anno del suo contratto", "ultima stagione di contratto"]
   expiring: ["è|ormai a fine contratto", "in scadenza di contratto", "contratto in scadenza"]

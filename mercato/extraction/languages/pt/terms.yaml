@@ -16,7 +16,7 @@ contracts:
   new: ["com|por contrato|vínculo até|válido", "contrato válido", "{assinar} .. contrato|vínculo", "{assinar} .. até", "{rubricar}|{firmar} .. contrato|vínculo", "novo contrato|vínculo", "{poder} ser .. ampliado|renovado|prolongado|estendido", "{ficar} .. ligado|vinculado", "{renovar} .. até", "contrato passa a"]
 # What a contract has left where no date is told: a length, a year, its last season, or next to nothing.
 time_left:
-  length: ["tem|com ainda? mais <length> de contrato|vínculo", "ainda tem <length> de contrato|vínculo", "<length> de contrato pela frente", "resta|restam|falta|faltam .. <length> de contrato|vínculo", "a <length> do fim|final do contrato|vínculo", "a <length> de terminar|acabar o? contrato", "termina|acaba|expira contrato? daqui a <length>", "tem contrato|vínculo por mais <length>", "tem contrato|vínculo com .. <club> por mais <length>"]
+  length: ["tem|com ainda? mais <length> de contrato|vínculo", "ainda tem <length> de contrato|vínculo", "<length> de contrato pela frente", "resta|restam|falta|faltam .. <length> de contrato|vínculo", "a <length> do fim|final do contrato|vínculo", "a <length> de terminar|acabar o? contrato", "termina|acaba|expira contrato? daqui a <length>", "tem contrato|vínculo por mais <length>", "tem contrato|vínculo com .. <club> por mais <length>", "termina|acaba contrato com .. <club> daqui_a|dentro_de <length>", "termina|acaba contrato dentro de <length>", "contrato|vínculo termina|acaba|expira dentro de <length>", "contrato|vínculo com .. <club> termina|acaba|expira dentro de <length>"]
   season: ["último ano de|do contrato|vínculo", "última época|temporada de contrato", "entra no último ano"]
   expiring: ["em final|fim de contrato"]
 prices:
