@@ -29,6 +29,11 @@ class Change:
         return self.retracted_at or self.listed_at or self.report.known_at
 
     @property
+    def arrival(self) -> tuple[datetime, datetime]:
+        """Sorts changes as their reports or lists came in."""
+        return (self.listed_at, self.listed_at) if self.listed_at else self.report.arrival
+
+    @property
     def called_off_by(self) -> str | None:
         """The id of the rumour that has ended this one."""
         return self.cause.id if self.cause else None

@@ -121,12 +121,17 @@ def _as_first_team(club: ClubRef, register: Register, told: Collection[str]) -> 
     return first if first and first.id in told else club
 
 
+def names_sought(rumour: Rumour, register: Register) -> list[str]:
+    """All that a list may have a rumour's person under."""
+    called = (rumour.person_name, *rumour.names, *registered_names(rumour.person, register))
+    return [*called, *(form for name in called for form in other_forms(name))]
+
+
 def moves_for(
     rumour: Rumour, listed: Listed, register: Register, until: datetime | None, last: int
 ) -> list[ListedMove]:
     """The listed moves of a rumour's window; for a coach also those just across a deadline from its last report."""
-    called = (rumour.person_name, *rumour.names, *registered_names(rumour.person, register))
-    names = [*called, *(form for name in called for form in other_forms(name))]
+    names = names_sought(rumour, register)
     moves = listed.moves_of(names, rumour.window, until, last)
     if not rumour.post:
         return moves

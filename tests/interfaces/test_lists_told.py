@@ -1,6 +1,7 @@
-"""`changes` and alerts tell of talk that a list of completed moves has ended, where the move is fresh."""
+"""`changes`, alerts and feeds tell of talk that a list of completed moves has ended, where the move is fresh."""
 
 import json
+import re
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -127,3 +128,40 @@ def test_it_is_sent_once_though_a_report_tells_it_afterwards(at_home, tmp_path):
     assert "as listed by moves.csv" in title
     at_home.say(ago(1), "Bild", SOLD)
     assert sent() == [title]
+
+
+def entries(home, address):
+    """Title, id and moment of each."""
+    return re.findall(r"<entry><title>(.*?)</title><id>(.*?)</id><updated>(.*?)</updated>", home.page(address))
+
+
+@pytest.mark.parametrize("name", [ADA, ", ".join(reversed(ADA.split()))])
+@pytest.mark.parametrize(
+    ("address", "told"),
+    [
+        ("/feed/club/Arsenal", {f"Arsenal ({OFF})"}),
+        ("/feed/club/Chelsea", {f"Chelsea ({DONE})"}),
+        (f"/feed/person/{ADA}", {f"Arsenal ({OFF})", f"Chelsea ({DONE})"}),
+        ("/feed/club/Arsenal?as_of=2024-07-09", set()),
+        ("/feed/club/Ajax", set()),
+        ("/feed", set()),
+    ],
+)
+def test_the_feed_of_a_club_or_a_person_has_it(at_home, imports, address, told, name):
+    at_home.say("2024-07-05", "AS", step("talks"), move(ADA, "Chelsea", "Roma"), move("Ben Okoro", "Ajax"))
+    before = entries(at_home, address)
+    imports(name=name)
+    found = entries(at_home, address)
+    assert {title for title, _, _ in found[: len(told)]} == {f"{ADA}: Roma → {one}" for one in told}
+    assert found[len(told) :] == before
+
+
+def test_its_entry_is_of_the_import_and_outlasts_further_lists_and_reports(at_home, imports):
+    at_home.say("2024-07-05", "AS", step("talks"))
+    imports()
+    ending, report = entries(at_home, "/feed/club/Arsenal")
+    assert (ending[1] != report[1], ending[2]) == (True, "2024-07-10T12:00:00Z")
+    assert json.loads(at_home.page("/feed/club/Arsenal?format=json"))["data"][:1] == listed(at_home)
+    imports(minutes=2, file="other.csv")
+    at_home.say("2024-07-11", "Bild", step("bid"))
+    assert entries(at_home, "/feed/club/Arsenal")[1:] == [ending, report]

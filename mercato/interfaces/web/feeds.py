@@ -25,6 +25,7 @@ from mercato.interfaces.wording.news import (
     change_record,
     claim_words,
     ending_words,
+    listed_line,
     news_line,
     report_words,
 )
@@ -34,6 +35,7 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.called_off import called_off_among, ending_id, unheard
 from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
+from mercato.rumours.listed import ended_by_lists_among, listing_id
 
 _ENTRIES = 50
 _LONGEST = 300
@@ -84,13 +86,14 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
 
 
 def _with_endings(book: RumourBook, asked: RumourFilter, newest: list[Change]) -> list[Change]:
-    """Some news with the rumours that were called off among them, by reports that the feed would not have."""
+    """Some news with the rumours that were ended among them, by lists or by reports that the feed would not have."""
     if not newest:
         return newest
     # A big club has thousands of rumours, and those of earlier windows have long been over.
-    earliest = around(min((change.rumour.window for change in newest), key=order))[0]
-    ended = unheard(book, called_off_among(book, replace(asked, not_before=earliest)), asked)
-    return nlargest(_ENTRIES, (*newest, *ended), key=lambda change: change.report.arrival)
+    recent = replace(asked, not_before=around(min((change.rumour.window for change in newest), key=order))[0])
+    ended = unheard(book, called_off_among(book, recent), asked)
+    listed = ended_by_lists_among(book, newest[-1].report.seen_at, recent)
+    return nlargest(_ENTRIES, (*newest, *ended, *listed), key=lambda change: change.arrival)
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +109,9 @@ class Entry:
 
 def _of_change(book: RumourBook, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
+    if change.listed_at:
+        page = address("rumour", rumour.id)
+        return Entry(listing_id(book, rumour), listed_line(rumour), change.listed_at, page, str(rumour.outcome))
     if cause := change.cause:
         title, said = called_off_line(rumour, report, cause), ending_words(book.view, report, cause)
         return Entry(ending_id(book, change), title, report.seen_at, at_report(cause, report.document_id, {}), said)

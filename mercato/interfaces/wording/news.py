@@ -59,7 +59,7 @@ def called_off_line(rumour: Rumour, report: Report, cause: Rumour, more: int = 0
     return _line(rumour, report, f"called off: {why_called_off(rumour, cause)}{_ends(more)}")
 
 
-def listed_line(rumour: Rumour, more: int) -> str:
+def listed_line(rumour: Rumour, more: int = 0) -> str:
     """The same for one that a list has ended."""
     return f"{rumour.person_name}: {what(rumour)} ({how_listed(rumour)}{_ends(more)})"
 
