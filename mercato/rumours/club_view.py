@@ -12,7 +12,8 @@ from mercato.register.seasons import check_name
 from mercato.rumours.book import RumourBook
 from mercato.rumours.chain_parts import EventState
 from mercato.rumours.contracts import ContractSituation, contracts_at
-from mercato.rumours.filters import RumourFilter
+from mercato.rumours.filters import RumourFilter, by_news
+from mercato.rumours.loanees import moves_of_loanees
 from mercato.rumours.news import from_fact
 from mercato.rumours.status import WEEK, status_of
 
@@ -69,6 +70,9 @@ def club_view(book: RumourBook, name: str, window: str | None = None, open_only:
             kept.append(rumour)
         if len(ins) > MOST and len(outs) > MOST:
             break  # what is older is on no page
+    lent = moves_of_loanees(book, name, window, earliest)
+    outs += (rumour for rumour in lent if not open_only or _is_of_today(rumour, book.now))
+    outs.sort(key=by_news, reverse=True)
     more_in, more_out = len(ins) > MOST, len(outs) > MOST
     more = {"in": more_in, "out": more_out, "stay": len(stays) > MOST or (more_in and more_out)}
     del ins[MOST:], outs[MOST:], stays[MOST:]

@@ -125,12 +125,12 @@ def _held(
 
 def _by_rumours(book: RumourBook, his: Sequence[Rumour]) -> Held | None:
     """Leaving ends what was known before it."""
-    telling = (r for r in his if _has_left(r) or _is_still_bound(r))
-    last = max(telling, key=lambda r: (order(r.window), _has_left(r), r.last_news.when.latest), default=None)
+    telling = (r for r in his if has_left(r) or _is_still_bound(r))
+    last = max(telling, key=lambda r: (order(r.window), has_left(r), r.last_news.when.latest), default=None)
     if last is None:
         return None
     until, origins, clash, club = last.new_contract, last.new_contract_origins, None, (last.club, last.club_name)
-    if not _has_left(last):
+    if not has_left(last):
         until, origins = last.contract, last.contract_origins
         clash = next((conflict for conflict in last.conflicts if conflict.what == conflicts.CONTRACT), None)
         if last.kind is ClaimKind.MOVE:
@@ -178,7 +178,7 @@ def _has_lapsed(his: Iterable[Rumour], club: str, first: int, told: datetime) ->
 
 def _has_gone(rumour: Rumour, club: str) -> bool:
     """Whether he has left a club by this rumour, or by a list that has him go to a club of no rumour."""
-    return (_is_listed_elsewhere(rumour) and club in rumour.from_keys) or (_has_left(rumour) and rumour.club != club)
+    return (is_listed_elsewhere(rumour) and club in rumour.from_keys) or (has_left(rumour) and rumour.club != club)
 
 
 def _has_ended(rumour: Rumour, club: str, told: datetime) -> bool:
@@ -187,7 +187,7 @@ def _has_ended(rumour: Rumour, club: str, told: datetime) -> bool:
     return is_there and rumour.is_reported_done and rumour.turned_at > told
 
 
-def _has_left(rumour: Rumour) -> bool:
+def has_left(rumour: Rumour) -> bool:
     """Whether this rumour is his going for good. Of an exit a list doesn't tell that: the move's rumour does."""
     has_happened = rumour.came_true if rumour.kind is ClaimKind.MOVE else rumour.is_reported_done
     is_own = not (rumour.elsewhere or rumour.was_sooner)
@@ -197,10 +197,10 @@ def _has_left(rumour: Rumour) -> bool:
 def _is_still_bound(rumour: Rumour) -> bool:
     """Whether it tells of a contract of its own window that no move has overtaken."""
     is_own = bool(rumour.contract) and not rumour.contract_borrowed
-    return is_own and not (rumour.elsewhere or rumour.was_sooner or _is_listed_elsewhere(rumour))
+    return is_own and not (rumour.elsewhere or rumour.was_sooner or is_listed_elsewhere(rumour))
 
 
-def _is_listed_elsewhere(rumour: Rumour) -> bool:
+def is_listed_elsewhere(rumour: Rumour) -> bool:
     """Whether a list has him at another club than this rumour's."""
     return rumour.outcome is not None and not rumour.outcome.came_true
 
