@@ -160,7 +160,7 @@ class RumourBook:
         """The rumour of an id, a former one too, or of its beginning. Raises NotFound, and Misused for several."""
         found = self._beginning(prefix) if prefix else []
         if not found:
-            why = prefix and self.has_tables and why_gone(self.ledger.database, prefix)
+            why = prefix and why_gone(self.ledger.database, prefix, self.names, self.moment, is_kept=self.has_tables)
             advice = why or "`mercato rumours` lists them"
             raise NotFound(f"No rumour has an id that begins with {prefix!r}; {advice}.")
         if len(found) > 1:

@@ -85,14 +85,15 @@ def claims_numbered(database: Database, numbers: Sequence[int]) -> Iterator[Clai
         yield from _dated(database, map(_row, database.execute(sql, part)), partial(_followed, database, None))
 
 
-def claims_dropped(database: Database, articles: Sequence[str]) -> Iterator[ClaimRow]:
-    """Of each story that one of some articles had, and has no longer, its first claim."""
+def claims_dropped(database: Database, articles: Sequence[str], moment: datetime | None = None) -> Iterator[ClaimRow]:
+    """Of each story that one of some articles had, and has no longer at a moment, its first claim."""
     tables = "document d JOIN claim c ON c.document_id = d.id"
     last = Where([f"d.key IN (SELECT key FROM document WHERE key IN ({marks(articles)}) AND version > 1)"], [*articles])
-    latest_version(last, None)
+    latest_version(last, moment)
     for article, text in database.execute(f"SELECT d.key, d.id FROM document d{last.sql}", last.parameters):
         where = Where(["d.key = ?"], [article])
-        chosen_reading(where, None)
+        visible_documents(where, moment)
+        chosen_reading(where, moment)
         firsts = (
             f"SELECT min(c.number) FROM {tables}{where.sql} GROUP BY c.person_folded, c.kind, c.to_folded "
             "HAVING count(CASE WHEN d.id = ? THEN 1 END) = 0"

@@ -167,6 +167,25 @@ def test_the_id_of_a_rumour_that_is_edited_away_leads_to_its_words(desk: Desk) -
     assert held.rumour(was.id) == was
 
 
+def test_as_of_a_moment_it_is_told_for_as_long_as_the_words_were_gone(desk: Desk) -> None:
+    desk.sees("07-01T08", "AS", "07-01T06:00Z", BID)
+    was = desk.rumour()
+    desk.sees("07-01T12", "AS", "07-01T06:00Z", "Sorry.")
+    desk.sees("07-01T15", "AS", "07-01T06:00Z", BID)
+    with pytest.raises(NotFound, match=f"Ollie Watkins, but AS has changed.*explain {was.reports[0].claims[0]}"):
+        book(desk.ledger, desk.register, "2025-07-01T13").rumour(was.id[:8])
+    with pytest.raises(NotFound, match="lists them"):
+        book(desk.ledger, desk.register, "2025-07-01T13").rumour("0" * 8)
+    assert book(desk.ledger, desk.register, "2025-07-01T16").rumour(was.id).id == was.id
+
+
+def test_a_story_that_an_article_gained_later_was_not_edited_away(desk: Desk) -> None:
+    desk.sees("07-01T08", "AS", "07-01T06:00Z", "More soon.")
+    desk.sees("07-01T12", "AS", "07-01T06:00Z", BID)
+    with pytest.raises(NotFound, match="lists them"):
+        book(desk.ledger, desk.register, "2025-07-01T10").rumour(desk.rumour().id)
+
+
 def test_one_more_version_costs_a_story_the_same_however_many_there_were(desk: Desk) -> None:
     compared = []
     for minute in range(10, 30):
