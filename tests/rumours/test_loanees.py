@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+from contextlib import closing
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from mercato.forecasting.kept import Kept
+from mercato.forecasting.moves import one_move
+from mercato.forecasting.store import ForecastStore
 from mercato.ledger import Ledger
 from mercato.model import ClaimKind, Deal
 from mercato.register import Register
+from mercato.rumours.book import RumourBook
 from mercato.rumours.club_view import club_view
+from mercato.rumours.rates import load_rates
 from tests.rumours.made import book, move, say
 from tests.rumours.test_paths import ADA
 
@@ -62,3 +69,16 @@ def test_not_where_she_is_not_known_to_be_theirs(ledger: Ledger, register: Regis
         say(ledger, day, "AS", claim)
     everything = club_view(book(ledger, register), "Roma", open_only=False)
     assert "Arsenal" not in [rumour.club_name for rumour in everything.outs]
+
+
+@pytest.mark.parametrize(("listed", "shown"), [(ADA, []), ("Ben Okoro", ["Arsenal"])])
+def test_nor_once_a_list_has_her_go_elsewhere(
+    ledger: Ledger, register: Register, tmp_path: Path, listed: str, shown: list[str]
+) -> None:
+    for day, claim in (LENT, ("2025-01-05", move(ADA, "Fulham", "Roma")), ("2025-07-10", move(ADA, "Arsenal"))):
+        say(ledger, day, "AS", claim)
+    with ForecastStore(tmp_path / "moves.sqlite") as store:
+        store.add_moves([one_move("list", {"player": listed, "day": "2025-01-15", "from": "Roma", "to": "Ajax"})])
+    with closing(Kept(tmp_path / "moves.sqlite")) as kept:
+        view = club_view(RumourBook(ledger, register, load_rates(), listed=kept), "Roma", "2025-summer")
+    assert [rumour.club_name for rumour in view.outs] == shown
