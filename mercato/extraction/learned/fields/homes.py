@@ -10,7 +10,7 @@ from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.votes import voice_in
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import SETTLED, ClaimKind
+from mercato.model import AT_HAND, ClaimKind, Stage
 
 # Log-odds, chosen on texts that the networks have not learned from.
 _AT_HOME = -1.5
@@ -54,15 +54,18 @@ def _ruled(being: Being, odds: Odds) -> ClubName | None:
     return None if club and odds.find(being, ClaimKind.MOVE, club) in odds.likely(being, ClaimKind.MOVE) else club
 
 
-def needs_no_club(candidate: Candidate, odds: Odds) -> bool:
+def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool:
     """Whether a contract, a price or a stay stands without a club: the text names none but those that are after him.
 
-    Beside another club we have missed whose he is, and mostly more. Beside a settled move a contract may be the new
-    one. A stay takes words of staying: "signs until 2029" is said of newcomers too.
+    Beside another club we have missed whose he is, and mostly more. Beside a move at hand a contract may be the new
+    one. A stay takes words of staying, as "signs until 2029" is said of newcomers too; and beside a suitor it takes a
+    refusal, or one of the two is misread.
     """
     being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
-    others = odds.candidates.clubs.keys() - {club.key for at in suitors if (club := odds.his[being][at].club)}
-    if others or any(odds.stage(at) in SETTLED for at in suitors):
+    sure = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.home[at] < _IMPLIED}
+    if odds.candidates.clubs.keys() - sure or any(odds.stage(at) in AT_HAND for at in suitors):
         return False
-    staying = (step for step in odds.trace.events if step.frame in STAYING)
-    return candidate.kind is not ClaimKind.STAY or any(being in dict(step.people) for step in staying)
+    if candidate.kind is not ClaimKind.STAY:
+        return True
+    is_worded = any(being in dict(step.people) for step in odds.trace.events if step.frame in STAYING)
+    return is_worded and (not suitors or stage is Stage.REJECTED)
