@@ -10,12 +10,13 @@ from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.votes import voice_in
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import AT_HAND, ClaimKind, Stage
+from mercato.model import ClaimKind, Stage
 
 # Log-odds, chosen on texts that the networks have not learned from.
 _AT_HOME = -1.5
 _IMPLIED = -3.0
 _AHEAD = 0.7  # of the next club
+_COURTING = (Stage.INTEREST, Stage.TALKS, Stage.BID)
 _NEED_ONE = (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT)
 
 
@@ -57,13 +58,13 @@ def _ruled(being: Being, odds: Odds) -> ClubName | None:
 def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool:
     """Whether a contract, a price or a stay stands without a club: the text names none but those that are after him.
 
-    Beside another club we have missed whose he is, and mostly more. Beside a move at hand a contract may be the new
-    one. A stay takes words of staying, as "signs until 2029" is said of newcomers too; and beside a suitor it takes a
-    refusal, or one of the two is misread.
+    Beside another club we have missed whose he is, and mostly more. Where a move is at hand a contract may be the new
+    one, and one that is off may be a misread renewal. A stay takes words of staying, as "signs until 2029" is said of
+    newcomers too; beside a suitor it takes a refusal, or one of the two is misread.
     """
     being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
-    sure = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.home[at] < _IMPLIED}
-    if odds.candidates.clubs.keys() - sure or any(odds.stage(at) in AT_HAND for at in suitors):
+    courting = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.stage(at) in _COURTING}
+    if odds.candidates.clubs.keys() - courting:
         return False
     if candidate.kind is not ClaimKind.STAY:
         return True
