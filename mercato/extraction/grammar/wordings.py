@@ -81,6 +81,7 @@ _FILES = (
     "prospects",
     "setbacks",
     "sidelines",
+    "shareholders",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -176,9 +177,11 @@ MEANINGS = {
     "contests": Meaning("landmarks"),
     "fixtures": Meaning("sidelines"),
     "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
-    "paid": Meaning("sidelines"),
-    "old_rights": Meaning("sidelines"),
-    "buy_backs": Meaning("sidelines"),
+    "paid": Meaning("shareholders"),
+    "takings": Meaning("shareholders"),
+    "stakes": Meaning("shareholders"),
+    "old_rights": Meaning("shareholders"),
+    "buy_backs": Meaning("shareholders"),
     "not_but": Meaning("oppositions", Trait.HAPPENS),
     "and_not": Meaning("oppositions", Trait.HAPPENS),
     "outdone": Meaning("oppositions", Trait.HAPPENS | Trait.AFFIRMS),

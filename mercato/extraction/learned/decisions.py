@@ -104,7 +104,7 @@ class Decisions:
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
         self._pay = {m for m in self._terms.values() if isinstance(m.value, Money) and m.start in no_prices}
-        self._no_fees = self._pay | self._vetoes.no_fees
+        self._no_fees = self._pay | self._vetoes.no_fees | self._odds.shares
         self._belongs: list[float] = (scores.belongs + VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
         self._sorts: list[int] = given["cue.sort"][given["tie.cue"]].tolist()

@@ -17,4 +17,4 @@ side_matters: ["rückennummer", "laufzeit", "vertragslaufzeit", "details", "trai
 limits: ["wenn", "falls", "sofern", "solange", "bevor", "bis", "vor dem", "noch nicht", "noch kein", "ohne", "es sei denn",
   "vorerst", "zunächst", "derzeit", "aktuell", "sofort", "nur", "erst", "preis", "fest", "leihe", "ablösefrei", "im winter"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["abzüglich", "abgeben", "abtreten", "weiterreichen", "muss", "plus", "zudem"]
+deductions: ["inklusive", "später", "abzüglich", "abgeben", "abtreten", "weiterreichen", "muss", "plus", "zudem"]

@@ -1,9 +1,8 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
   wird: ["wird", "will", "werde", "werden", "wollen"]
   spiel: ["niederlage", "pleite", "heimpleite", "heimniederlage", "debakel", "blamage", "klatsche", "remis", "unentschieden", "sieg", "heimsieg",
     "spiel", "heimspiel", "auswärtsspiel", "partie", "derby", "tor", "doppelpack", "dreierpack", "debüt"]
-  kassiert: ["kassiert", "erhält", "bekommt", "streicht", "verdient", "profitiert"]
 qualifiers:
   abstains:
     - "<club> [wird] kein angebot für .. <person> abgeben|machen|unterbreiten|vorlegen"
@@ -19,13 +18,3 @@ sidelines:
     - "vor dem duell mit|gegen <club>"
   ousted:
     - "<person> nach .. niederlage|pleite|debakel|remis .. entlassen|beurlaubt|gefeuert"
-  paid:
-    - "<club> [kassiert] .. mit|<money>|<percent>"
-    - "[kassiert] auch? <club>"
-    - "geldregen|geldsegen|nachschlag für <club>"
-    - "<club> darf sich über .. <money>"
-  old_rights:
-    - "solidaritätsbeitrag|solidaritätszahlung"
-    - "dank|wegen|durch|aufgrund einer|eine|der|die alten? weiterverkaufsbeteiligung|weiterverkaufsklausel"
-  buy_backs:
-    - "rückkauf|rückkaufoption|rückkaufklausel|zurückholen|rückholaktion|rückkehr"

@@ -17,5 +17,5 @@ limits: ["unless", "until", "till", "before", "if", "yet", "without", "while", "
   "at this stage", "at present", "currently", "just", "only", "immediately", "price", "permanently", "permanent", "loan", "free",
   "this month", "this week", "this window"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["minus", "less", "must", "owe", "owes", "owed to", "pass on", "hand over", "go to", "goes to", "plus", "as well as",
+deductions: ["before", "including", "minus", "less", "must", "owe", "owes", "owed to", "pass on", "hand over", "go to", "goes to", "plus", "as well as",
   "on top", "future"]

@@ -1,4 +1,4 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
   wont: ["will not", "won't", "will not be", "won't be", "are not going to", "is not going to", "do not intend to", "does not intend to",
     "don't intend to", "do not plan to", "does not plan to", "don't plan to", "are not planning to", "is not planning to", "are not planning",
@@ -9,10 +9,6 @@ lists:
   make: ["make", "making", "submit", "submitting", "table", "tabling", "lodge", "launch"]
   match: ["game", "match", "fixture", "tie", "derby", "draw", "stalemate", "defeat", "loss", "win", "victory", "thrashing", "humiliation"]
   goals: ["goal", "goals", "brace", "hat-trick", "winner", "scored", "scoring", "debut", "play", "played", "feature", "start", "started"]
-  due: ["will", "could", "would", "to", "also", "will also", "stand to", "set to", "are set to", "are to", "have", "should", "look set to"]
-  get: ["receive", "received", "pocket", "pocketed", "bank", "net", "earn", "land", "collect", "get"]
-  in_line: ["set for", "are set for", "in line for", "are in line for", "could be in line for", "due", "are due", "are owed", "are entitled to", "eye"]
-  cash: ["windfall", "payday", "cash boost", "financial boost", "a cut", "a slice", "a share", "<percent>", "training compensation", "solidarity"]
 qualifiers:
   abstains:
     - "<club> [wont] [go_for] .. <person>"
@@ -32,16 +28,3 @@ sidelines:
     - "the visit of <club>"
   ousted:
     - "<person> is|has_been? sacked|resigns after|following|despite .. [match]"
-  paid:
-    - "<club> [due]? [get] a|an? .. [cash]|<money>"
-    - "<club> [due] make <money> from"
-    - "<club> [in_line] .. [cash]|<money>"
-    - "<club> hold|have|own a? <percent>? sell-on"
-    - "windfall|payday for <club>"
-  old_rights:
-    - "thanks_to|because_of|due_to|from|through|courtesy_of|under a|an|the|their <percent>? sell-on"
-    - "hold|own a? <percent>? sell-on"
-    - "have a? <percent>? sell-on clause for|on"
-    - "solidarity payment|payments|mechanism|contribution"
-  buy_backs:
-    - "re-sign|re-signing|buy-back|buy_back|bring_him_back|bringing_him_back|bring_back|matching_rights"

@@ -18,4 +18,4 @@ limits: ["si", "hasta", "antes", "aún", "todavía", "sin", "salvo", "mientras",
   "por el momento", "ahora", "solo", "sólo", "más de", "precio", "propiedad", "cedido", "cesión", "gratis", "libre",
   "esta semana", "este invierno"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["menos", "descontar", "descontado", "deberá", "tendrá que", "además", "futura", "futuro"]
+deductions: ["incluido", "menos", "descontar", "descontado", "deberá", "tendrá que", "además", "futura", "futuro"]

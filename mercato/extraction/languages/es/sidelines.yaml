@@ -1,4 +1,4 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
   paso: ["pujará por", "ofertará por", "hará una oferta por", "hará ninguna oferta por", "hará oferta por", "presentará oferta por",
     "presentará una oferta por", "presentará ninguna oferta por", "se moverá por", "irá a por", "irá por", "va a ir a por", "va a pujar por", "fichará a", "va a fichar a",
@@ -7,7 +7,6 @@ lists:
     "tienen previsto fichar a", "tienen intención de fichar a"]
   partido: ["derrota", "empate", "victoria", "triunfo", "goleada", "partido", "encuentro", "choque", "derbi", "eliminación", "tropiezo", "caída",
     "gol", "doblete", "triplete", "debut", "jugará", "jugar", "jugó", "caer", "perder", "empatar"]
-  cobra: ["cobra", "cobrará", "cobraría", "percibirá", "percibiría", "ingresa", "ingresará", "ingresaría", "se embolsará", "recibirá"]
 qualifiers:
   abstains:
     - "<club> no [paso] .. <person>"
@@ -19,12 +18,3 @@ sidelines:
   ousted:
     - "<person> ,? destituido|cesado|dimite tras .. [partido]"
     - "destituido|cesado <person> tras .. [partido]"
-  paid:
-    - "<club> también? [cobra] .. <money>|<percent>|pellizco|porcentaje"
-    - "pellizco para <club>"
-    - "al|a <club> le corresponde|corresponden|corresponderá|corresponderán"
-  old_rights:
-    - "mecanismo de solidaridad"
-    - "gracias al|a_un porcentaje"
-  buy_backs:
-    - "recompra|recomprar|repesca|repescar|repescarlo|recuperar|recuperarlo|tanteo"

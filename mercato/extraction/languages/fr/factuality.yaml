@@ -17,4 +17,4 @@ limits: ["si", "s'il", "tant que", "avant", "encore", "sans", "sauf", "à moins"
   "pour l'heure", "dans l'immédiat", "seulement", "au-delà", "plus de", "prix", "définitivement", "prêt", "libre", "gratuitement",
   "cet hiver"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["moins", "reverser", "reversé", "reversés", "devra", "ainsi", "en plus", "assorti", "future"]
+deductions: ["compris", "inclus", "moins", "reverser", "reversé", "reversés", "devra", "ainsi", "en plus", "assorti", "future"]

@@ -1,4 +1,4 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
   de: ["de", "d'", "du"]
   geste: ["fera pas d' offre pour", "fera aucune offre pour", "formulera pas d' offre pour", "va pas faire d' offre pour", "bougera pas pour",
@@ -10,7 +10,6 @@ lists:
     "comptent faire d' offre pour", "envisagent de recruter"]
   match: ["défaite", "revers", "nul", "victoire", "succès", "match", "rencontre", "derby", "élimination", "déroute", "claque", "but", "doublé",
     "triplé", "jouera", "joué", "titulaire", "buteur"]
-  touche: ["touche", "touchera", "toucherait", "va toucher", "pourrait toucher", "percevra", "va percevoir", "empoche", "empochera", "va empocher"]
 qualifiers:
   abstains:
     - "<club> ne|n' [geste] .. <person>"
@@ -23,11 +22,3 @@ sidelines:
     - "éliminé|éliminés|tenu_en_échec par <club>"
   ousted:
     - "<person> a_été? limogé|démissionne après .. [match]"
-  paid:
-    - "<club> [touche] .. <money>|<percent>|pourcentage|chèque|pactole|jackpot"
-    - "jackpot|pactole pour <club>"
-  old_rights:
-    - "mécanisme|contribution de solidarité"
-    - "grâce à|au un|son? pourcentage|intéressement"
-  buy_backs:
-    - "rachat|racheter|rapatrier|faire_revenir"

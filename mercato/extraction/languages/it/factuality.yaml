@@ -16,4 +16,4 @@ side_matters: ["numero di maglia", "cifra", "cifre", "durata", "dettagli", "staf
 limits: ["se", "finché", "fino", "prima", "ancora", "senza", "a meno", "per ora", "al momento", "adesso", "ora", "subito", "solo",
   "soltanto", "oltre", "cifre", "prezzo", "definitivo", "prestito", "gratis", "zero", "svincolato"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["meno", "netto", "girare", "girato", "girata", "girarne", "dovrà", "più"]
+deductions: ["compreso", "incluso", "meno", "netto", "girare", "girato", "girata", "girarne", "dovrà", "più"]

@@ -1,6 +1,5 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
-  a: ["a", "al", "alla", "all'", "allo"]
   mossa: ["farà offerte per", "farà un' offerta per", "farà nessuna offerta per", "farà alcuna offerta per", "presenterà offerte per",
     "presenterà un' offerta per", "si muoverà per", "farà un tentativo per", "proverà a prendere", "andrà su", "punterà su", "prenderà", "acquisterà",
     "intende fare offerte per", "intende prendere", "intende acquistare", "ha intenzione di prendere", "ha intenzione di acquistare"]
@@ -8,7 +7,6 @@ lists:
   gara: ["ko", "sconfitta", "pareggio", "pari", "vittoria", "successo", "gara", "partita", "match", "derby", "posticipo", "anticipo",
     "trasferta", "tonfo", "disfatta"]
   gol: ["gol", "doppietta", "tripletta", "esordio", "debutto", "giocherà", "giocato", "campo", "panchina", "tutto", "sfida", "perso"]
-  incassa: ["incassa", "incasserà", "incassano", "incasseranno", "guadagna", "guadagnerà", "riceverà"]
 qualifiers:
   abstains:
     - "<club> non [mossa] .. <person>"
@@ -22,12 +20,3 @@ sidelines:
     - "<person> è_stato? esonerato dopo .. [gara]"
     - "esonerato <person> dopo .. [gara]"
     - "<person> si dimette dopo .. [gara]"
-  paid:
-    - "<club> ,_che? [incassa] .. <money>|<percent>|contributo|percentuale"
-    - "sorride|esulta|gode|incassa anche <club>"
-    - "[a] <club> va|andrà|spetta|spetterà il <percent>|contributo"
-  old_rights:
-    - "contributo|meccanismo di solidarietà"
-    - "grazie alla percentuale|clausola sulla|di futura? rivendita"
-  buy_backs:
-    - "recompra|riacquisto|ricomprare|ricomprarlo|riprendere|riprenderlo|riportare|riportarlo|controriscatto"

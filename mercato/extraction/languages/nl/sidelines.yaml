@@ -1,4 +1,4 @@
-# Clubs that take no part: they stay out of the race, play a match, or only get a share. Written as wordings.yaml.
+# Clubs that take no part: they stay out of the race, or play a match. Written as wordings.yaml.
 lists:
   gaat: ["gaat", "zal", "wil", "gaan", "zullen"]
   duel: ["nederlaag", "verlies", "afgang", "gelijkspel", "zege", "overwinning", "wedstrijd", "thuiswedstrijd", "uitwedstrijd", "duel", "goal", "hattrick", "debuut"]
@@ -14,11 +14,3 @@ sidelines:
     - "nederlaag|afgang|gelijkspel bij <club>"
   ousted:
     - "<person> ontslagen|stapt_op na .. [duel]"
-  paid:
-    - "<club> ontvangt|vangt|krijgt|incasseert .. <money>|<percent>|solidariteitsbijdrage"
-    - "<club> profiteert|verdient mee"
-  old_rights:
-    - "solidariteitsbijdrage"
-    - "dankzij|door een|het doorverkooppercentage|doorverkoopclausule"
-  buy_backs:
-    - "terugkoopoptie|terugkopen|terughalen|terugkeer"

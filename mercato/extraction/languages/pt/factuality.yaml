@@ -18,4 +18,4 @@ limits: ["se", "caso", "até", "antes", "ainda", "sem", "enquanto", "a menos", "
   "neste momento", "agora", "só", "apenas", "mais de", "acima", "preço", "valores", "definitivo", "empréstimo", "custo zero",
   "de graça", "nesta janela"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["menos", "repassar", "entregar", "descontado", "descontados", "terá de", "além", "futura", "mantém", "conservar"]
+deductions: ["incluído", "menos", "repassar", "entregar", "descontado", "descontados", "terá de", "além", "futura", "mantém", "conservar"]

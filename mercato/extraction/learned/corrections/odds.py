@@ -57,6 +57,8 @@ class Odds:
         """For a contract that the networks have overlooked, the date on which it ends."""
         self.disowned: set[tuple[Being, str]] = set()
         """People with the key of a club that is not theirs, though the rules may have put them there."""
+        self.shares: set[Mention] = set()
+        """The sums that a former club gets out of a fee."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF
         self.his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
         for at, candidate in enumerate(candidates.all):
@@ -130,6 +132,13 @@ class Odds:
         """What speaks for one candidate speaks for another, whose club is then not the person's own."""
         self.claimed[right] = float(np.logaddexp(self.claimed[right], self.claimed[wrong]))
         self.claimed[wrong] = self.home[right] = -math.inf
+
+    def disown(self, at: int) -> None:
+        """The club of a move is not his, whatever the rules have guessed; but the register knows better."""
+        being, club = self.candidates.all[at].being, self.candidates.all[at].club
+        if club and not self.trace.resolver.was_at(being, club):
+            self.home[at] = -math.inf
+            self.disowned.add((being, club.key))
 
     def repeat(self, original: int, step: int) -> None:
         """A step is told too, with the stage and the deal of another."""

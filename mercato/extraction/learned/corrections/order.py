@@ -18,6 +18,7 @@ from mercato.extraction.learned.corrections.owners import settle_owners
 from mercato.extraction.learned.corrections.renewals import settle_renewals
 from mercato.extraction.learned.corrections.respective import align_parallels
 from mercato.extraction.learned.corrections.setbacks import settle_setbacks
+from mercato.extraction.learned.corrections.shareholders import settle_shareholders
 from mercato.extraction.learned.corrections.sidelines import settle_sidelines
 from mercato.extraction.learned.corrections.signings import settle_signing
 from mercato.extraction.learned.corrections.tags import settle_tags
@@ -28,6 +29,7 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party need it put right first; terms need all steps."""
     for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves, settle_sidelines):
         settle(odds, wordings)
+    settle_shareholders(odds, wordings)
     settle_tags(odds)
     settle_doubles(odds)
     settle_setbacks(odds, wordings)

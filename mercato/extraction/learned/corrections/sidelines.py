@@ -1,4 +1,4 @@
-"""Clubs that look on: the opponent of a match, and a former club that has a share in the fee.
+"""Clubs that look on: the opponent of a match, and one that stays out of the race.
 
 The networks give a part in the deal to nearly every club of a short text. The words are in `sidelines.yaml`.
 """
@@ -10,7 +10,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from itertools import takewhile
 
-from mercato.extraction.learned.corrections.odds import LIKELY, TOLD, Odds
+from mercato.extraction.learned.corrections.odds import TOLD, Odds
 from mercato.extraction.learned.inputs.wordings import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
@@ -32,10 +32,6 @@ def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
     for abstention in said["abstains"]:
         if any(abstention.start < rival.start < abstention.end for rival in said["rivals"]):
             _abstainer(odds, abstention)
-    for paid in () if said["buy_backs"] else said["paid"]:
-        club = paid.first(ClubName)
-        if club and odds.is_only_in(club, said["paid"]) and not paid.factuality(odds.trace).has_deduction():
-            _shareholder(odds, paid, club, [one for one in said["old_rights"] if one.sentence == paid.sentence])
 
 
 def _opponent(odds: Odds, fixture: Wording, club: ClubName) -> None:
@@ -46,7 +42,7 @@ def _opponent(odds: Odds, fixture: Wording, club: ClubName) -> None:
         if (at := odds.find(being, ClaimKind.MOVE, club)) is None:
             continue
         if named == {club.key} or odds.claimed[at] > odds.home[at]:
-            _disown(odds, at, being, club)
+            odds.disown(at)
         odds.claimed[at] = -math.inf
 
 
@@ -73,30 +69,5 @@ def _abstainer(odds: Odds, abstention: Wording) -> None:
     being, club = abstention.first(Being), abstention.first(ClubName)
     at = odds.find(being, ClaimKind.MOVE, club)
     if being and club and at is not None and not odds.trace.resolver.was_at(being, club):
-        _disown(odds, at, being, club)
+        odds.disown(at)
         odds.claimed[at] = max(odds.claimed[at], TOLD)
-
-
-def _shareholder(odds: Odds, paid: Wording, club: ClubName, rights: Sequence[Wording]) -> None:
-    """Who is paid by an old right neither buys nor sells. Money alone tells nothing: it is had for sales and spent."""
-    moving = [being for being in odds.candidates.people if odds.has_step(being)]
-    if len(moving) != 1 or (at := odds.find(being := moving[0], ClaimKind.MOVE, club)) is None:
-        return
-    has_buyer = any(move != at for move in odds.likely(being, ClaimKind.MOVE))
-    if has_buyer and any(_is_its_right(odds, paid, right, being) for right in rights):
-        odds.claimed[at] = -math.inf
-        _disown(odds, at, being, club)
-
-
-def _is_its_right(odds: Odds, paid: Wording, right: Wording, being: Being) -> bool:
-    """Whether no club but a buyer stands between the two wordings."""
-    between = odds.trace.among(min(paid.end, right.end), max(paid.start, right.start))
-    moves = (odds.find(being, ClaimKind.MOVE, one.value) for one in between if isinstance(one.value, ClubName))
-    return all(at is not None and odds.claimed[at] >= LIKELY for at in moves)
-
-
-def _disown(odds: Odds, at: int, being: Being, club: ClubName) -> None:
-    """It is not his club, whatever the rules have guessed; but the register knows better."""
-    if not odds.trace.resolver.was_at(being, club):
-        odds.home[at] = -math.inf
-        odds.disowned.add((being, club.key))
