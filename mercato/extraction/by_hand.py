@@ -324,7 +324,7 @@ def _check_whole(claim: Claim) -> None:
     told = {ClaimKind.CONTRACT: "until", ClaimKind.PRICE: "fee"}.get(kind, "stage")
     if getattr(claim, told) is None:
         raise Misused(f"A claim of the kind {kind} needs --{told}.")
-    if claim.goal is None and kind not in (ClaimKind.EXIT, ClaimKind.PRICE):
+    if claim.goal is None and kind is ClaimKind.MOVE:
         raise Misused(f"A claim of the kind {kind} needs --{CLUBS_OF[kind][0]}.")
     if claim.stage and kind not in STEP_KINDS:
         raise Misused(f"A claim of the kind {kind} has no stage. See --kind.")

@@ -37,10 +37,11 @@ from mercato.model import (
 from mercato.model.folding import fold
 from mercato.model.reports import Report as RumourReport
 from mercato.register.seasons import order
-from mercato.rumours.clubs import are_alike, at_womens_sides, tells_of_a_woman, with_one_name, with_own_club
+from mercato.rumours.clubs import are_alike, at_womens_sides, tells_of_a_woman, with_one_name
 from mercato.rumours.entries import Entry, EntryMaker, with_id
 from mercato.rumours.moved import without_moved
 from mercato.rumours.names import Names, is_plain
+from mercato.rumours.own_clubs import with_own_club
 from mercato.rumours.placing import Trail, placed_in, trail_of, windows_of
 from mercato.rumours.verdicts import Judged
 
@@ -270,10 +271,12 @@ class ReportBook:
         return [self._with_clubs_of(entry, report) for entry, report in zip(entries, reports, strict=True)]
 
     def with_own_club(self, reports: Sequence[Report]) -> list[Report]:
-        """One person's reports on a window, where a stay that names no club is with his own or left out."""
-        entries = with_own_club([report.entry for report in reports], self._names)
-        placed = map(self._with_clubs_of, entries, reports)
-        return [report for report in placed if report.club or report.kind is not ClaimKind.STAY]
+        """One person's reports, where a stay or a contract without a club is placed or left out as in the rumours."""
+        files: dict[str, list[Entry]] = {}
+        for report in reports:
+            files.setdefault(report.filed_under, []).append(report.entry)
+        placed = ((with_own_club(one.entry, files[one.filed_under], self._names), one) for one in reports)
+        return [self._with_clubs_of(entry, report) for entry, report in placed if entry]
 
     def _with_clubs_of(self, entry: Entry, report: Report) -> Report:
         if entry is report.entry:

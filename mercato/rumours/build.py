@@ -12,7 +12,7 @@ from mercato.model.rumours import Conflict, ConflictValue, Rumour, TimelinePoint
 from mercato.register.seasons import order
 from mercato.rumours import conflicts
 from mercato.rumours.closing import with_one_signing, with_rivals
-from mercato.rumours.clubs import SIGNING, is_short_for, with_one_name, with_own_club, with_womens_sides
+from mercato.rumours.clubs import is_short_for, with_one_name, with_womens_sides
 from mercato.rumours.copies import Copies, traced_with
 from mercato.rumours.directions import with_directions
 from mercato.rumours.entries import Entry, born_about
@@ -20,6 +20,7 @@ from mercato.rumours.ids import merged_keys, rumour_id, with_aliases
 from mercato.rumours.moved import without_moved
 from mercato.rumours.names import Names, name_words
 from mercato.rumours.news import facts_of, is_announced, news_of
+from mercato.rumours.own_clubs import SIGNING, with_own_club
 from mercato.rumours.paths import (
     Sourced,
     lead_of,
@@ -82,7 +83,8 @@ def build_file(
     entries = without_moved(sorted(entries, key=lambda e: e.order), names)
     as_said = {entry.number: entry for entry in entries if not entry.is_borrowed}
     ordered = with_one_name(with_womens_sides(person, list(as_said.values()), lasts, names), lasts, names)
-    ordered = with_own_club(with_directions(ordered, lasts, names), names)
+    ordered = with_directions(ordered, lasts, names)
+    ordered = [placed for entry in ordered if (placed := with_own_club(entry, ordered, names))]
     groups = _by_pair(ordered, names)
     facts = _person_facts(ordered, copies, _last_buyer(lasts, window), names)
     found, merged = [], merged_keys(ordered)

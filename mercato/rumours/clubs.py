@@ -1,21 +1,17 @@
-"""One club under several names, or under none, as far as only a person's other reports can tell."""
+"""One club under several names, as far as only a person's other reports can tell."""
 
 from __future__ import annotations
 
 import re
-from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from datetime import timedelta
 
-from mercato.model import AT_HAND, Claim, ClaimKind, ClubRef, Role
+from mercato.model import Claim, ClubRef, Role
 from mercato.model.rumours import Rumour
 from mercato.register import WOMENS_SIDE
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import PLAIN, Names, club_parts, is_plain, word_rows
 
-SIGNING = timedelta(days=7)
-"""So long before or after a move is at hand, a contract that is signed may be its own."""
 _SECOND_TEAM = re.compile(rf"\b(?:{'|'.join(word for row in word_rows('second_teams.txt') for word in row)})(?!\w)")
 
 
@@ -48,28 +44,6 @@ def with_one_name(entries: Sequence[Entry], earlier: Iterable[Rumour], names: Na
     if not fuller:
         return list(entries)
     return [_renamed(entry, lambda club: fuller.get(names.club_key(club), club), names) for entry in entries]
-
-
-def with_own_club(entries: Sequence[Entry], names: Names) -> list[Entry]:
-    """A person's entries of a window, a stay that names no club ("Dybala renews") with his own, if that is plain."""
-
-    def placed(entry: Entry) -> Entry:
-        home = _own_club(entry, entries) if entry.claim.kind is ClaimKind.STAY and not entry.club else None
-        return _with_claim(entry, replace(entry.claim, club=home), names) if home else entry
-
-    return list(map(placed, entries))
-
-
-def _own_club(stay: Entry, entries: Sequence[Entry]) -> ClubRef | None:
-    """The club that most texts have him at until he is about to move; none for a stay from then on."""
-    moving = (one.when.latest for one in entries if one.claim.kind is ClaimKind.MOVE and one.claim.stage in AT_HAND)
-    moved = min(moving, default=None)
-    if moved and moved - stay.when.latest <= SIGNING:
-        return None
-    placed = [one for one in entries if one.home and (not moved or one.when.latest <= moved)]
-    votes = Counter(home for home, _ in {(one.home, one.source.id) for one in placed})
-    his = next((one.claim for one in placed if 2 * votes[one.home] > votes.total()), None)
-    return (his.from_ or his.club) if his else None
 
 
 def fullest(key: str, others: Iterable[str]) -> str:
@@ -110,10 +84,11 @@ def _clubs(entry: Entry) -> list[ClubRef]:
 
 def _renamed(entry: Entry, meant: Callable[[ClubRef], ClubRef], names: Names) -> Entry:
     to, from_, own = (club and meant(club) for club in (entry.claim.to, entry.claim.from_, entry.claim.club))
-    return _with_claim(entry, replace(entry.claim, to=to, from_=from_, club=own), names)
+    return with_claim(entry, replace(entry.claim, to=to, from_=from_, club=own), names)
 
 
-def _with_claim(entry: Entry, claim: Claim, names: Names) -> Entry:
+def with_claim(entry: Entry, claim: Claim, names: Names) -> Entry:
+    """The entry with a claim that has other clubs."""
     keys = frozenset(names.club_key(club) for club in (claim.to, claim.from_, claim.club) if club)
     club, home = (names.club_key(one) if one else "" for one in (claim.goal, claim.from_ or claim.club))
     return replace(entry, claim=claim, club=club, clubs=keys, home=home)

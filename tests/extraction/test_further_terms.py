@@ -177,6 +177,7 @@ def test_what_is_asked_on_top_is_no_price(language: str, text: str, prices: list
         ("it", "La Roma ha ceduto Tom Harkin al Besiktas per 13 milioni netti.", 13e6),
         ("it", "Il Genoa incasserà 13 milioni netti dalla cessione di Tom Harkin all'Atalanta.", 13e6),
         ("pt", "O Benfica vendeu Tom Harkin ao Burnley por 13 milhões limpos.", 13e6),
+        ("it", "Il Milan vuole Tom Harkin, che alla Juventus incassa 13 milioni netti.", None),
         ("it", "Tom Harkin va all'Al-Qadsiah, dove incasserà 13 milioni netti.", None),
         ("it", "Tom Harkin va all'Al-Qadsiah, dove ricava 13 milioni netti a stagione.", None),
     ],

@@ -33,4 +33,4 @@ def test_who_leaves_leaves_the_only_club(language: str, text: str) -> None:
     ],
 )
 def test_a_suitor_is_not_his_club_for_being_the_only_one(language: str, text: str) -> None:
-    assert told(language, text) - {"exit ?"} == {"move Lille"}
+    assert {one for one in told(language, text) if not one.endswith("?")} == {"move Lille"}

@@ -42,6 +42,7 @@ def test_each_goes_to_his_own_club(language: str, text: str) -> None:
         ("en", "Leeds have signed Harkin and Marsh for 12 and 18 million pounds respectively.", [(12, 12), (18, 18)]),
         ("es", "El Getafe ficha a Soler y Ruiz por 12 y 18 millones, respectivamente.", [(12, 12), (18, 18)]),
         ("fr", "Lille a recruté Doumbé et Nevers pour respectivement 12 et 18 M€.", [(12, 12), (18, 18)]),
+        ("en", "Leeds want Harkin, third and fifth respectively, for between £12 and 18 million.", [(12, 18)]),
         ("fr", "Lille a recruté Doumbé pour un prix entre 12 et 18 M€, respectivement.", [(12, 18)]),
     ],
 )

@@ -17,7 +17,7 @@ def own(language: str, text: str) -> dict[str, str | None]:
 @pytest.mark.parametrize(
     ("language", "text"),
     [
-        ("en", "Tom Harkin signs new contract until 2029"),
+        ("en", "Bukayo Saka signs new contract until 2029"),
         ("it", "Dybala rinnova fino al 2029"),
         ("es", "Lamine Yamal renueva hasta 2029"),
         ("de", "Kimmich verlängert bis 2029"),
@@ -49,10 +49,14 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
     ("language", "text"),
     [
         ("it", "Dybala firma fino al 2027"),
+        ("en", "Harry Kane signs new contract with Skechers"),
+        ("es", "Fernando Alonso renueva hasta 2026"),
+        ("fr", "Hakimi reste sur le banc"),
+        ("pt", "O Benfica quer Tom Harkin em troca de 12 milhões de euros."),
         ("pt", "Otamendi assina até 2026"),
         ("es", "Para renovar una defensa envejecida, el Mallorca piensa en Ousmane Tandia."),
         ("it", "Il Milan dà il benvenuto a Luka Modric. Il croato si è legato al club fino al 30 giugno 2026."),
     ],
 )
-def test_a_signature_alone_is_no_renewal(language: str, text: str) -> None:
+def test_what_may_be_of_a_new_club_or_of_no_club_is_left_out(language: str, text: str) -> None:
     assert own(language, text) == {}

@@ -64,7 +64,9 @@ def test_a_sacking_that_only_tells_whose_post_is_free_is_no_claim(language: str,
     ],
 )
 def test_no_other_club_stands_in_for_a_home_that_is_not_named(language: str, text: str) -> None:
-    assert [(claim.kind, claim.from_) for claim in steps(text, "2024-07-10", language)] == [("move", None)]
+    claims = steps(text, "2024-07-10", language)
+    assert [claim.kind for claim in claims].count("move") == 1
+    assert not any(claim.from_ or claim.club for claim in claims)
 
 
 @pytest.mark.parametrize(

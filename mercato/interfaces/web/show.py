@@ -100,7 +100,8 @@ def claim_words(claim: Mapping[str, Any]) -> str:
     kind = ClaimKind(claim["kind"])
     if kind is ClaimKind.MOVE:
         return f"{claim['from'] or ''} → {claim['to'] or ''}".strip()
-    return f"{_OF_ONE_CLUB[kind]} {claim['club'] or claim['from'] or claim['to'] or ''}"
+    club, words = claim["club"] or claim["from"] or claim["to"], _OF_ONE_CLUB[kind]
+    return f"{words} {club}" if club else words.split()[0]
 
 
 _HEAD = frozenset({"kind", "person", "role", "from", "to", "club", "confidence"})

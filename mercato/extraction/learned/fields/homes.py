@@ -4,19 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.corrections.odds import LIKELY, Odds
 from mercato.extraction.learned.inputs.candidates import Candidate
+from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.learned.votes import voice_in
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ClaimKind, Stage
+from mercato.model import ClaimKind, MoneyKind, Stage
 
 # Log-odds, chosen on texts that the networks have not learned from.
 _AT_HOME = -1.5
 _IMPLIED = -3.0
 _AHEAD = 0.7  # of the next club
 _COURTING = (Stage.INTEREST, Stage.TALKS, Stage.BID)
+_PRICES = (MoneyKind.ASKING_PRICE, MoneyKind.VALUATION, MoneyKind.RELEASE_CLAUSE)
 _NEED_ONE = (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT)
 
 
@@ -56,17 +58,31 @@ def _ruled(being: Being, odds: Odds) -> ClubName | None:
 
 
 def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool:
-    """Whether a contract, a price or a stay stands without a club: the text names none but those that are after him.
+    """Whether a contract, a price or a stay stands without a club: the text names none but those that court him.
 
     Beside another club we have missed whose he is, and mostly more. Where a move is at hand a contract may be the new
-    one, and one that is off may be a misread renewal. A stay takes words of staying, as "signs until 2029" is said of
-    newcomers too; beside a suitor it takes a refusal, or one of the two is misread.
+    one, and one that is off may be a misread renewal. Without any club only the register tells that it is football.
     """
     being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
     courting = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.stage(at) in _COURTING}
-    if odds.candidates.clubs.keys() - courting:
+    if odds.candidates.clubs.keys() - courting or not (suitors or being.people):
         return False
-    if candidate.kind is not ClaimKind.STAY:
-        return True
-    is_worded = any(being in dict(step.people) for step in odds.trace.events if step.frame in STAYING)
-    return is_worded and (not suitors or stage is Stage.REJECTED)
+    if candidate.kind is ClaimKind.STAY:  # beside a suitor, any but a refusal is mostly misread
+        return _renews(being, odds.trace) and (not suitors or stage is Stage.REJECTED)
+    marks = (mark for sentence in odds.trace.sentences for mark in sentence.marks)
+    return candidate.kind is ClaimKind.CONTRACT or any(
+        m.entry.category == "prices" or m.entry.name in _PRICES for m in marks
+    )
+
+
+def _renews(being: Being, trace: Trace) -> bool:
+    """Whether words of renewing are said of him, and name no partner: that is a sponsor, as it is no club.
+
+    "Signs until 2029" is said of newcomers too, and "stays" of who is on the bench.
+    """
+    partner = any_of(frozenset(word for word, role in trace.language.preposition_roles.items() if role == "partner"))
+    for step in (step for step in trace.events if step.frame == "renew" and being in dict(step.people)):
+        behind = partner.finditer(trace.text, step.span[0], trace.sentences[step.sentence].row.end)
+        if not any(trace.text[word.end() + 1 : word.end() + 2].isupper() for word in behind):
+            return True
+    return False
