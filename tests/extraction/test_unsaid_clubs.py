@@ -51,6 +51,7 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
         ("it", "Dybala firma fino al 2027"),
         ("en", "Harry Kane signs new contract with Skechers"),
         ("es", "Fernando Alonso renueva hasta 2026"),
+        ("de", "Kimmich verlängert Werbevertrag bis 2030"),
         ("fr", "Hakimi reste sur le banc"),
         ("pt", "O Benfica quer Tom Harkin em troca de 12 milhões de euros."),
         ("pt", "Otamendi assina até 2026"),
@@ -60,3 +61,27 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
 )
 def test_what_may_be_of_a_new_club_or_of_no_club_is_left_out(language: str, text: str) -> None:
     assert own(language, text) == {}
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Saka signs new deal despite Chelsea interest"),
+        ("en", "Blow for Chelsea as Saka signs new contract"),
+        ("it", "Dybala rinnova nonostante l'interesse del Milan"),
+        ("it", "Dybala rinnova, beffa per il Milan"),
+        ("es", "Pedri renueva pese al interés del Milan"),
+        ("es", "Revés para el Chelsea: Pedri renueva"),
+        ("de", "Kimmich verlängert trotz Angebot von PSG"),
+        ("de", "Rückschlag für PSG: Kimmich verlängert"),
+        ("fr", "Hakimi prolonge malgré l'intérêt du Real Madrid"),
+        ("fr", "Coup dur pour le Real Madrid, Hakimi prolonge"),
+        ("pt", "Otamendi renova apesar do interesse do River Plate"),
+    ],
+)
+def test_nobody_renews_with_a_club_in_spite_of_it(language: str, text: str) -> None:
+    assert own(language, text) == {"stay": None}
+
+
+def test_who_will_not_renew_is_a_blow_to_his_own_club() -> None:
+    assert own("en", "Blow for Fulham as Tom Harkin rejects new contract") == {"stay": "Fulham"}

@@ -176,6 +176,8 @@ MEANINGS = {
     "opponents": Meaning("landmarks"),
     "contests": Meaning("landmarks"),
     "fixtures": Meaning("sidelines"),
+    "outsiders": Meaning("sidelines"),
+    "losers": Meaning("sidelines"),
     "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
     "paid": Meaning("shareholders"),
     "takings": Meaning("shareholders"),

@@ -18,3 +18,8 @@ sidelines:
     - "vor dem duell mit|gegen <club>"
   ousted:
     - "<person> nach .. niederlage|pleite|debakel|remis .. entlassen|beurlaubt|gefeuert"
+  outsiders:
+    - "trotz <club> interesse|angebot|offerte|gerüchten"
+    - "trotz eines|des|einer? interesse|interesses|angebot|angebots|offerte von|vom|des|der <club>"
+  losers:
+    - "rückschlag|dämpfer|korb|abfuhr für <club>"

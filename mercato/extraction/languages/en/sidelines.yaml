@@ -28,3 +28,11 @@ sidelines:
     - "the visit of <club>"
   ousted:
     - "<person> is|has_been? sacked|resigns after|following|despite .. [match]"
+  outsiders:
+    - "despite|amid a|an? <club> interest|offer|offers|bid|links|approach|rumours|speculation"
+    - "despite|amid a|an? interest|offer|offers|bid|approach from <club>"
+    - "despite|amid links with|to <club>"
+    - "fend|ward off <club>"
+    - "<club> target <person>"
+  losers:
+    - "blow|setback for|to <club>"

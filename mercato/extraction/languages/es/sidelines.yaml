@@ -18,3 +18,7 @@ sidelines:
   ousted:
     - "<person> ,? destituido|cesado|dimite tras .. [partido]"
     - "destituido|cesado <person> tras .. [partido]"
+  outsiders:
+    - "pese|pesar a|al|de|del la|las? interés|oferta|ofertas|acoso de|del <club>"
+  losers:
+    - "revés|varapalo|mazazo|golpe|portazo para|al <club>"

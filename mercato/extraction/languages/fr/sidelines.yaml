@@ -22,3 +22,7 @@ sidelines:
     - "éliminé|éliminés|tenu_en_échec par <club>"
   ousted:
     - "<person> a_été? limogé|démissionne après .. [match]"
+  outsiders:
+    - "malgré l'|une|les? intérêt|offre|avances|approche de|du|d' <club>"
+  losers:
+    - "coup_dur|revers|désillusion pour <club>"

@@ -20,3 +20,8 @@ sidelines:
     - "<person> è_stato? esonerato dopo .. [gara]"
     - "esonerato <person> dopo .. [gara]"
     - "<person> si dimette dopo .. [gara]"
+  outsiders:
+    - "nonostante|malgrado l'|il|la|le? interesse|offerta|pressing|corte|sirene di|del|della|dell'|dello <club>"
+  losers:
+    - "beffa|doccia_fredda|smacco per <club>"
+    - "niente <club>"

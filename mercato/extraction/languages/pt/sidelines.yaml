@@ -21,3 +21,7 @@ sidelines:
     - "não vencer <club>"
   ousted:
     - "<person> é? demitido|despedido|demite-se após .. [jogo]"
+  outsiders:
+    - "apesar de|do|da interesse|proposta|assédio de|do|da <club>"
+  losers:
+    - "revés|golpe para <club>"

@@ -57,6 +57,8 @@ class Odds:
         """For a contract that the networks have overlooked, the date on which it ends."""
         self.disowned: set[tuple[Being, str]] = set()
         """People with the key of a club that is not theirs, though the rules may have put them there."""
+        self.outsiders: set[str] = set()
+        """The keys of the clubs in spite of which somebody stays."""
         self.shares: set[Mention] = set()
         """The sums that a former club gets out of a fee."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF

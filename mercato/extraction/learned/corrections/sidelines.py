@@ -14,7 +14,7 @@ from mercato.extraction.learned.corrections.odds import TOLD, Odds
 from mercato.extraction.learned.inputs.wordings import Wording
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
-from mercato.model import ClaimKind, Stage
+from mercato.model import AT_HAND, ClaimKind, Stage
 
 
 def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
@@ -27,11 +27,23 @@ def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
         club = fixture.last(ClubName)
         if club and fixture.sentence not in races and odds.is_only_in(club, said["fixtures"]):
             _opponent(odds, fixture, club)
+    for wording in (*said["outsiders"], *said["losers"]):
+        if (club := wording.first(ClubName)) and odds.is_only_in(club, [wording]):
+            _outsider(odds, club, has_lost=wording.name == "losers")
     for ousted in said["ousted"]:
         _ousted(odds, ousted)
     for abstention in said["abstains"]:
         if any(abstention.start < rival.start < abstention.end for rival in said["rivals"]):
             _abstainer(odds, abstention)
+
+
+def _outsider(odds: Odds, club: ClubName, has_lost: bool) -> None:
+    """Nobody stays with a club in spite of it, or to its dismay. One who won't renew is a blow to his own."""
+    for being in odds.candidates.people:
+        at, stays = odds.find(being, ClaimKind.MOVE, club), odds.likely(being, ClaimKind.STAY)
+        if at is not None and any(not has_lost or odds.stage(stay) in AT_HAND for stay in stays):
+            odds.disown(at)
+            odds.outsiders.add(club.key)
 
 
 def _opponent(odds: Odds, fixture: Wording, club: ClubName) -> None:

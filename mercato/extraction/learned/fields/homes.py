@@ -65,10 +65,12 @@ def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool
     """
     being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
     courting = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.stage(at) in _COURTING}
-    if odds.candidates.clubs.keys() - courting or not (suitors or being.people):
+    if odds.candidates.clubs.keys() - courting - odds.outsiders or not (suitors or being.people):
         return False
-    if candidate.kind is ClaimKind.STAY:  # beside a suitor, any but a refusal is mostly misread
-        return _renews(being, odds.trace) and (not suitors or stage is Stage.REJECTED)
+    if candidate.kind is ClaimKind.STAY:  # beside a suitor that no words keep out, most but a refusal are misread
+        return _renews(being, odds.trace) and (
+            stage is Stage.REJECTED or odds.outsiders >= odds.candidates.clubs.keys()
+        )
     marks = (mark for sentence in odds.trace.sentences for mark in sentence.marks)
     return candidate.kind is ClaimKind.CONTRACT or any(
         m.entry.category == "prices" or m.entry.name in _PRICES for m in marks
