@@ -56,6 +56,10 @@ def test_a_value_is_set_with_its_words(bid, values, field, value, words):
     assert "".join(found.words) == words
 
 
+def test_a_stay_needs_no_club():
+    assert state(None, person="Tom Marsh", kind="stay", stage="talks", words="also like").club is None
+
+
 @pytest.mark.parametrize("values", [{"clear": ("fee", "from")}, {"kind": "stay", "words": "the sea"}])
 def test_a_field_goes_with_its_words(bid, values):
     claim = state(bid, **values)

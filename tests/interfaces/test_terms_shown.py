@@ -26,3 +26,10 @@ def test_a_price_is_shown_with_the_club_that_has_asked_it(at_home):
     asked = Money(4e7, 4e7, "EUR", MoneyKind.ASKING_PRICE)
     at_home.say("2024-07-01", "Marca", move(ADA, None, stage=None, kind=ClaimKind.PRICE, club="Porto", fee=asked))
     assert "Porto" in at_home.run("person", ADA).out.partition("latest prices")[2]
+
+
+def test_a_claim_without_a_club_leaves_no_word_hanging(at_home):
+    text = at_home.say("2024-07-01", "Marca", move(ADA, None, None, "done", kind=ClaimKind.STAY))
+    page = at_home.page(f"/document/{text.id}")
+    assert "stays" in page
+    assert "stays with" not in page

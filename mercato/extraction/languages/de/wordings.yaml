@@ -244,8 +244,6 @@ parts:
     - "<club> .. zu verlassen"
     - "mit <club>|<person> .. über|auf seinen|einen|eine abschied|trennung|abgang"
   no_stays:
-    - "verlängert|verlängerte seinen|ihren|den? werbevertrag|ausrüstervertrag|sponsorenvertrag|sponsoringvertrag"
-    - "werbevertrag|ausrüstervertrag|sponsorenvertrag|sponsoringvertrag .. verlängert|verlängern"
     - "option auf ein weiteres jahr"
     - "option auf eine weitere saison|spielzeit"
     - "option auf verlängerung"
