@@ -36,6 +36,8 @@ def test_a_headline_tells_a_renewal_without_a_club(language: str, text: str) -> 
         ("en", "Liverpool want Tom Harkin, whose contract expires in 2026.", "contract"),
         ("en", "Spurs are keen on signing Tom Harkin, who is valued at around £20m.", "price"),
         ("en", "Tom Harkin will not sign a new contract, and Liverpool are keen.", "stay"),
+        ("en", "Mike Maignan rejects new contract offer", "stay"),
+        ("pt", "André Valadares não vai renovar e o Sporting quer contratá-lo.", "stay"),
         ("it", "Maignan non rinnova, il Chelsea ci pensa", "stay"),
         ("it", "Il Cagliari punta Simone Ardenghi, contratto in scadenza nel 2026.", "contract"),
         ("fr", "L'OM veut Mathis Delorme, en fin de contrat en 2026.", "contract"),
@@ -52,6 +54,9 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
         ("en", "Harry Kane signs new contract with Skechers"),
         ("es", "Fernando Alonso renueva hasta 2026"),
         ("de", "Kimmich verlängert Werbevertrag bis 2030"),
+        ("en", "Newcastle want Tom Harkin, whose contract would run until 2030"),
+        ("de", "Frankfurt will Tom Harkin, der einen Vertrag bis 2030 bekommen soll"),
+        ("pt", "Flamengo quer Tom Harkin, que terá contrato até 2029"),
         ("fr", "Hakimi reste sur le banc"),
         ("pt", "O Benfica quer Tom Harkin em troca de 12 milhões de euros."),
         ("pt", "Otamendi assina até 2026"),
@@ -85,3 +90,9 @@ def test_nobody_renews_with_a_club_in_spite_of_it(language: str, text: str) -> N
 
 def test_who_will_not_renew_is_a_blow_to_his_own_club() -> None:
     assert own("en", "Blow for Fulham as Tom Harkin rejects new contract") == {"stay": "Fulham"}
+
+
+def test_who_talks_with_his_club_about_parting_leaves_it() -> None:
+    text = "Tom Harkin und sein Arbeitgeber RB Leipzig befinden sich im Austausch darüber, "
+    text += "wie man im Guten auseinandergeht."
+    assert [(claim.kind, claim.from_.name) for claim in steps(text, DAY, "de")] == [(ClaimKind.EXIT, "RB Leipzig")]

@@ -1,6 +1,7 @@
 """A sum or a partner that no longer counts is shown as such."""
 
-from mercato.model import ClaimKind, Deal, Money, MoneyKind
+from mercato.interfaces.web.show import claimed
+from mercato.model import Claim, ClaimKind, Deal, Money, MoneyKind, PersonRef
 from tests.rumours.made import move
 
 ADA, BEA = "Ada Novello", "Bea Lindqvist"
@@ -28,8 +29,5 @@ def test_a_price_is_shown_with_the_club_that_has_asked_it(at_home):
     assert "Porto" in at_home.run("person", ADA).out.partition("latest prices")[2]
 
 
-def test_a_claim_without_a_club_leaves_no_word_hanging(at_home):
-    text = at_home.say("2024-07-01", "Marca", move(ADA, None, None, "done", kind=ClaimKind.STAY))
-    page = at_home.page(f"/document/{text.id}")
-    assert "stays" in page
-    assert "stays with" not in page
+def test_a_claim_without_a_club_leaves_no_word_hanging():
+    assert claimed(Claim("c", "d", ClaimKind.STAY, PersonRef(ADA))) == "stays"

@@ -20,6 +20,6 @@ sidelines:
     - "<person> nach .. niederlage|pleite|debakel|remis .. entlassen|beurlaubt|gefeuert"
   outsiders:
     - "trotz <club> interesse|angebot|offerte|gerüchten"
-    - "trotz eines|des|einer? interesse|interesses|angebot|angebots|offerte von|vom|des|der <club>"
+    - "trotz eines|des|einer? interesse|interesses|anfrage|angebot|angebots|offerte von|vom|des|der <club>"
   losers:
     - "rückschlag|dämpfer|korb|abfuhr für <club>"

@@ -413,5 +413,6 @@ terms:
     - "über <date> hinaus"
     - "obwohl der alte|aktuelle|bisherige noch bis"
   offered_ends:
+    - "einen vertrag bis <date> bekommen|erhalten|unterschreiben soll|würde"
     - "bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt"
     - "bietet|bot|bieten <club> .. einen vertrag"

@@ -35,4 +35,4 @@ sidelines:
     - "fend|ward off <club>"
     - "<club> target <person>"
   losers:
-    - "blow|setback for|to <club>"
+    - "blow|setback|bad_news for|to <club>"

@@ -453,6 +453,7 @@ terms:
     - "wait|waiting|postponed|delayed|shelved until <date>|the|next"
     - "on hold|ice until"
   offered_ends:
+    - "contract|deal would run|last"
     - "offered|offer|offering|propose|proposed|proposing .. a contract|deal until|to|through|running"
     - "personal terms .. on|over a contract|deal"
     - "will|would sign a contract|deal"

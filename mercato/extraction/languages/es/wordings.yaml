@@ -471,5 +471,6 @@ terms:
     - "tenía contrato|vínculo|firmado hasta"
     - "estaba ligado|vinculado|atado al|a? club|<club>? hasta"
   offered_ends:
+    - "tendrá|tendría un? contrato"
     - "ofrece|ofrecido|ofreció|propone|propuesto .. un contrato"
     - "firmará|firmaría un? contrato"

@@ -25,4 +25,4 @@ sidelines:
   outsiders:
     - "malgré l'|une|les? intérêt|offre|avances|approche de|du|d' <club>"
   losers:
-    - "coup_dur|revers|désillusion pour <club>"
+    - "coup_dur|mauvaise_nouvelle|revers|désillusion pour <club>"

@@ -422,6 +422,8 @@ terms:
     - "terminava|expirava|acabava|findava"
     - "ia até"
   offered_ends:
+    - "terá|teria um? contrato|vínculo"
+    - "contrato|vínculo iria|seria"
     - "oferece|ofereceu|oferecido|propõe|propôs .. contrato"
     - "assinará|assinaria um? contrato"
     - "desenhar|preparar|prepara|preparou|preparado|separado|acena|acenou com? um novo? contrato|vínculo até"

@@ -47,6 +47,8 @@ def _implied(being: Being, odds: Odds, clubs: Iterable[int]) -> int | None:
 
 def home_by_rules(candidate: Candidate, odds: Odds) -> ClubName | None:
     """His club where the networks know none: that of the rules, else a club's site for the stay in its headline."""
+    if candidate.kind is ClaimKind.EXIT:  # talks on parting look like those on joining
+        return odds.ruled_home(candidate.being)
     is_headlined = candidate.kind is ClaimKind.STAY and odds.candidates.is_named_in(candidate.being, 0)
     return _ruled(candidate.being, odds) or (odds.trace.resolver.publisher if is_headlined else None)
 
@@ -68,9 +70,8 @@ def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool
     if odds.candidates.clubs.keys() - courting - odds.outsiders or not (suitors or being.people):
         return False
     if candidate.kind is ClaimKind.STAY:  # beside a suitor that no words keep out, most but a refusal are misread
-        return _renews(being, odds.trace) and (
-            stage is Stage.REJECTED or odds.outsiders >= odds.candidates.clubs.keys()
-        )
+        is_alone = odds.outsiders >= odds.candidates.clubs.keys()
+        return stage is Stage.REJECTED or (is_alone and _renews(being, odds.trace))
     marks = (mark for sentence in odds.trace.sentences for mark in sentence.marks)
     return candidate.kind is ClaimKind.CONTRACT or any(
         m.entry.category == "prices" or m.entry.name in _PRICES for m in marks
