@@ -57,6 +57,8 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
         ("en", "Newcastle want Tom Harkin, whose contract would run until 2030"),
         ("de", "Frankfurt will Tom Harkin, der einen Vertrag bis 2030 bekommen soll"),
         ("pt", "Flamengo quer Tom Harkin, que terá contrato até 2029"),
+        ("en", "Aston Villa are weighing up a move for Tom Harkin on a contract until 2030."),
+        ("it", "Il Milan vuole prendere Tobias Hollbeck per 25 milioni."),
         ("fr", "Hakimi reste sur le banc"),
         ("pt", "O Benfica quer Tom Harkin em troca de 12 milhões de euros."),
         ("pt", "Otamendi assina até 2026"),

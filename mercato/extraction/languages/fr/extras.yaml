@@ -48,6 +48,8 @@ cost_openers: ["un", "une", "le", "la", "pour", "à", "contre"]
 cost_links: ["ou", "et", "pour", "un", "une", "peut-être", "même", "à", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
 other_sums: ["prime à|de la? signature [of] [about]? <money>", "<money> de|en prime à la signature", "<money> de|en commission|commissions|dettes|budget|pertes|déficit", "commission|commissions|salaire|budget|dette|déficit [of] [about]? <money>", "qui|il gagne|gagnait [about]? <money>", "contrat de [about]? <money>", "déjà dépensé|investi [about]? <money>", "écart|différence|plus-value|économie .. de|d' [about]? <money>", "<money> d' écart|économies", "<money> de plus-value|différence", "<money> séparent|séparaient", "augmenté|augmente|relevé|baissé|baisse .. de <money> son|sa", "<person> , qui touchera|toucherait|gagnera|gagnerait [about]? <money>", "<money> à dépenser", "économise|économiser|économisera [about]? <money>", "clause|option de rachat de|à [about]? <money>", "<money> pour les deux", "<money> pour le duo", "<money> de centimes|dinars", "demande|demandent|réclame|réclament|exige <money> de plus pour"]
+# A contract is his already, and not on offer; asked only where the text names no club of his.
+running_contract: ["fin de contrat", "sous contrat", "expir*", "lié", "liée", "son contrat", "dont le", "dernière année", "son bail", "engagé"]
 wages:
   week: ["<money> nets|bruts par semaine"]
   month: ["<money> nets|bruts par mois", "<money> nets|bruts mensuels", "salaire mensuel [of] [about]? <money>"]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.grammar.word_lists import any_like, any_of
 from mercato.extraction.learned.corrections.odds import LIKELY, Odds
 from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.inputs.trace import Trace
@@ -72,10 +72,10 @@ def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool
     if candidate.kind is ClaimKind.STAY:  # beside a suitor that no words keep out, most but a refusal are misread
         is_alone = odds.outsiders >= odds.candidates.clubs.keys()
         return stage is Stage.REJECTED or (is_alone and _renews(being, odds.trace))
-    marks = (mark for sentence in odds.trace.sentences for mark in sentence.marks)
-    return candidate.kind is ClaimKind.CONTRACT or any(
-        m.entry.category == "prices" or m.entry.name in _PRICES for m in marks
-    )
+    if candidate.kind is ClaimKind.CONTRACT:  # "want him on a contract until 2030" is the suitor's
+        running = odds.trace.language.words.get("running_contract")
+        return bool(running and any_like(running).search(odds.trace.text))
+    return any(mark.entry.name in _PRICES for sentence in odds.trace.sentences for mark in sentence.marks)
 
 
 def _renews(being: Being, trace: Trace) -> bool:
