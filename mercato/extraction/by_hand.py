@@ -325,7 +325,7 @@ def _check_whole(claim: Claim) -> None:
     if getattr(claim, told) is None:
         raise Misused(f"A claim of the kind {kind} needs --{told}.")
     if claim.goal is None and kind is ClaimKind.MOVE:
-        raise Misused(f"A claim of the kind {kind} needs --{CLUBS_OF[kind][0]}.")
+        raise Misused("A claim of the kind move needs --to.")
     if claim.stage and kind not in STEP_KINDS:
         raise Misused(f"A claim of the kind {kind} has no stage. See --kind.")
     if claim.to and claim.to == claim.from_:

@@ -289,10 +289,10 @@ class SumReader:
         """ "£5m and £8m" are two sums, unless something lies "between" them; so are "5 and 8 million respectively"."""
         link, since = (match["link"] or "").strip().lower(), max(match.start() - _OPENER_REACH, 0)
         opener, before = self._between.get(link), match.string[since : match.start()]
-        if (opener and opener in before.lower()) or stands_behind(self._opener, match.string, match.start()):
-            return False
         is_dealt = link in self._adding and self.respectively.search(match.string, since, match.end() + _OPENER_REACH)
-        return bool(is_dealt or (opener and match["mag0"]))
+        if not (is_dealt or (opener and match["mag0"])):
+            return False
+        return not ((opener and opener in before.lower()) or stands_behind(self._opener, match.string, match.start()))
 
     def _is_changed(self, match: re.Match[str]) -> bool:
         """ "cut from £35m to £24m" is no range: the second figure holds."""

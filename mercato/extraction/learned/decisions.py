@@ -243,9 +243,9 @@ class Decisions:
         fee, until = fee_of(sum_, known), str(date.value) if date else ruled
         fee = fee or (known.fee if known and kind is ClaimKind.PRICE else None)
         fee, add_ons = self._with_add_ons(fee, sum_, terms, deal)
-        if (kind in _FACTS and not (fee or until)) or not (
-            home or leaves or needs_no_club(candidate, stage, self._odds)
-        ):
+        if kind in _FACTS and not (fee or until):
+            return None
+        if not (home or leaves or needs_no_club(candidate, stage, self._odds)):
             return None
         grounds = self._grounds(at, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:

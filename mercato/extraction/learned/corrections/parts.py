@@ -7,14 +7,13 @@ The words are `parts` in a language's `wordings.yaml`.
 from __future__ import annotations
 
 import math
-from collections import defaultdict
 from collections.abc import Sequence
 
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.wordings import MEANINGS
 from mercato.extraction.learned.corrections.odds import BEYOND_INTEREST, COURTING, LIKELY, SURE, Odds
 from mercato.extraction.learned.inputs.trace import Mention
-from mercato.extraction.learned.inputs.wordings import Wording, meets
+from mercato.extraction.learned.inputs.wordings import Wording, by_name, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
@@ -31,9 +30,7 @@ class Parts:
 
     def __init__(self, odds: Odds, wordings: Sequence[Wording]) -> None:
         self._odds, self._candidates, self._trace = odds, odds.candidates, odds.candidates.trace
-        self._said: dict[str, list[Wording]] = defaultdict(list)
-        for wording in wordings:
-            self._said[wording.name].append(wording)
+        self._said = by_name(wordings)
         corrections = {
             "former_clubs": self._former_club, "buyers": self._buyer, "newcomers": self._newcomer,
             "no_stays": self._no_stay, "unwanted": self._unwanted, "wanted": self._wanted, "chosen": self._chosen,

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.corrections.odds import COURTING, LIKELY, TOLD, Odds
-from mercato.extraction.learned.inputs.wordings import Wording, meets
+from mercato.extraction.learned.inputs.wordings import Wording, by_name, meets
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.steps.event import Event
@@ -22,9 +22,7 @@ _IN_QUESTION = -2.5  # log-odds of a move that the networks doubt because they h
 
 def settle_shareholders(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds in place. Money alone tells nothing: it is had for sales, and spent."""
-    said: dict[str, list[Wording]] = defaultdict(list)
-    for wording in wordings:
-        said[wording.name].append(wording)
+    said = by_name(wordings)
     if said["buy_backs"] or not (said["stakes"] or said["old_rights"]):
         return
     paid: dict[str, list[Wording]] = defaultdict(list)

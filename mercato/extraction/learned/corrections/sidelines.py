@@ -6,12 +6,11 @@ The networks give a part in the deal to nearly every club of a short text. The w
 from __future__ import annotations
 
 import math
-from collections import defaultdict
 from collections.abc import Sequence
 from itertools import takewhile
 
 from mercato.extraction.learned.corrections.odds import TOLD, Odds
-from mercato.extraction.learned.inputs.wordings import Wording
+from mercato.extraction.learned.inputs.wordings import Wording, by_name
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import AT_HAND, ClaimKind, Stage
@@ -19,9 +18,7 @@ from mercato.model import AT_HAND, ClaimKind, Stage
 
 def settle_sidelines(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Takes their parts from the clubs that are named for nothing else. In place."""
-    said: dict[str, list[Wording]] = defaultdict(list)
-    for wording in wordings:
-        said[wording.name].append(wording)
+    said = by_name(wordings)
     races = {wording.sentence for wording in said["contests"]}
     for fixture in said["fixtures"]:
         club = fixture.last(ClubName)

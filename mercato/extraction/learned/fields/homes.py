@@ -17,7 +17,7 @@ from mercato.model import ClaimKind, MoneyKind, Stage
 _AT_HOME = -1.5
 _IMPLIED = -3.0
 _AHEAD = 0.7  # of the next club
-_COURTING = (Stage.INTEREST, Stage.TALKS, Stage.BID)
+_NOT_AT_HAND = (Stage.INTEREST, Stage.TALKS, Stage.BID)
 _PRICES = (MoneyKind.ASKING_PRICE, MoneyKind.VALUATION, MoneyKind.RELEASE_CLAUSE)
 _NEED_ONE = (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT)
 
@@ -66,7 +66,7 @@ def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool
     one, and one that is off may be a misread renewal. Without any club only the register tells that it is football.
     """
     being, suitors = candidate.being, odds.likely(candidate.being, ClaimKind.MOVE)
-    courting = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.stage(at) in _COURTING}
+    courting = {club.key for at in suitors if (club := odds.his[being][at].club) and odds.stage(at) in _NOT_AT_HAND}
     if odds.candidates.clubs.keys() - courting - odds.outsiders or not (suitors or being.people):
         return False
     if candidate.kind is ClaimKind.STAY:  # beside a suitor that no words keep out, most but a refusal are misread

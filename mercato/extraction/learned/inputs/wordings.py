@@ -68,6 +68,14 @@ def meets(start: int, end: int, wordings: Sequence[Wording]) -> bool:
     return any(one.start < end and start < one.end for one in wordings)
 
 
+def by_name(wordings: Sequence[Wording]) -> dict[str, list[Wording]]:
+    """The wordings of each entry, in their order; an empty list for any other."""
+    found: dict[str, list[Wording]] = defaultdict(list)
+    for wording in wordings:
+        found[wording.name].append(wording)
+    return found
+
+
 def wordings_of(trace: Trace) -> list[Wording]:
     """In the order of the text: the longest at each word, those inside a longer one too; none that is void."""
     if not load_wordings(trace.language.code).all:
