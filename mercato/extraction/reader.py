@@ -31,6 +31,7 @@ from mercato.extraction.mentions.naming import Namer
 from mercato.extraction.mentions.ornaments import without_ornaments
 from mercato.extraction.mentions.sentences import Sentence, fill_items, sentences
 from mercato.extraction.mentions.spelling import with_plain_quotes
+from mercato.extraction.other_sports import of_football
 from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.chunker import Chunker
 from mercato.extraction.phrases.nodes import Node, NodeKind, Row
@@ -94,8 +95,8 @@ class RuleReader:
         apart = [self._apart(one.document) for one in spaced]
         read = self._read_all([one.prose for one in apart])
         return [
-            [text.as_written(claim) for claim in in_known_money(one.with_listed(claims))]
-            for text, one, claims in zip(spaced, apart, read, strict=True)
+            of_football([text.as_written(claim) for claim in in_known_money(one.with_listed(claims))], document)
+            for document, text, one, claims in zip(documents, spaced, apart, read, strict=True)
         ]
 
     def _unglued(self, document: Document) -> Unglued:

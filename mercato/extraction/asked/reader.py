@@ -22,6 +22,7 @@ from mercato.extraction.finishing import with_windows
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned.inputs.trace import Trace
 from mercato.extraction.mentions.capitals import as_written
+from mercato.extraction.other_sports import of_football
 from mercato.extraction.posts import with_posts
 from mercato.extraction.reader import RuleReader
 from mercato.extraction.returns import with_returns
@@ -140,7 +141,7 @@ class ModelReader:
         answers = [answer for part in asked for answer in self._answers(document, part, sentences)]
         with self._turn:
             claims = self._claims(document, trace, answers)
-        return _with_careers(claims, ruled if legible is document else [], document, self.version)
+        return of_football(_with_careers(claims, ruled if legible is document else [], document, self.version), legible)
 
     def close(self) -> None:
         """Put no further question. Where the model was lost, wait for those under way: they are paid for."""
