@@ -82,6 +82,7 @@ _FILES = (
     "setbacks",
     "sidelines",
     "shareholders",
+    "headlines",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -179,6 +180,15 @@ MEANINGS = {
     "outsiders": Meaning("sidelines"),
     "losers": Meaning("sidelines"),
     "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
+    "waiting": Meaning("headlines", Trait.AFFIRMS | Trait.NO_STAY),
+    "updates": Meaning("headlines", Trait.OPENS),
+    "matchdays": Meaning("headlines"),
+    "line_ups": Meaning("headlines"),
+    "markets": Meaning("headlines"),
+    "memories": Meaning("headlines", Trait.OPENS),
+    "recruits": Meaning("headlines"),
+    "performances": Meaning("headlines"),
+    "new_deals": Meaning("headlines", Trait.AFFIRMS),
     "paid": Meaning("shareholders"),
     "takings": Meaning("shareholders"),
     "stakes": Meaning("shareholders"),

@@ -77,6 +77,12 @@ channels: [channel, kanal, canal, canale, chaîne, live]
 owners: [ineos, blueco, clearlake, fsg, kse, enic, pif, qsi, redbird, oaktree, exor, suning]
 # Makers of boots and shirts, with whom players sign as with clubs; likewise none of these.
 outfitters: [nike, adidas, puma, umbro, skechers, castore, kappa, hummel, joma, reebok, mizuno, diadora, uhlsport, reusch, asics, errea]
+# Firms with which clubs sign and renew, or the last word of their names; none that is somebody's name in football.
+sponsors: [airways, airlines, air, telecom, telekom, energy, insurance, seguros, assicurazioni, versicherung, crypto, casino,
+  spotify, rakuten, herbalife, mahou, caixabank, iberdrola, movistar, kutxabank, hyundai, jeep, audi, volkswagen, chevrolet, bmw,
+  allianz, evonik, veltins, rewe, postbank, lbbw, signal iduna, vodafone, indeed, groupama, accor, aushopping, pirelli, betsson,
+  paramount, lenovo, konami, msc, mapei, mediacom, teamviewer, snapdragon, qualcomm, aia, axa, expedia, carlsberg, heineken, etihad, okx,
+  betway, betano, bwin, unibet, winamax, parions, sportingbet, pixbet, superbet, crefisa, sagres, super bock, ziggo, mediamarkt]
 # Prizes that somebody is described by.
 awards: ["ballon d'or", pallone d'oro, balón de oro, bola de ouro, golden boot, golden shoe, golden glove, golden boy, golden ball, scarpa d'oro, bota de oro, soulier d'or, chuteira de ouro]
 # Small words inside the names of clubs, besides the particles.

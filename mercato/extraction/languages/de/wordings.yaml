@@ -308,6 +308,7 @@ terms:
     - "muss .. gekauft|fest_verpflichtet werden"
     - "automatisch .. fest verpflichtet"
   later_purchases:
+    - "darf|dürfen|kann|können .. ihn .. [buy_him]"
     - "darf|dürfen|kann|können .. ihn .. für <money> [buy_him]"
   plain_loans:
     - "ohne|keine|kein|keinerlei anschließende? [purchase]"

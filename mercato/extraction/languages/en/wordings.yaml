@@ -143,6 +143,7 @@ qualifiers:
     - "[offer] .. will|should arrive|land|come"
     - "[offer] .. will|should be made|sent|submitted|lodged"
     - "[offer] .. is on its|the way"
+    - "yet to receive .. [offer]"
     - "[offer] for [who] [aged]? is on its|the way"
     - "[offer] from <club> for [who] [aged]? is due|expected to arrive|land"
     - "are|is putting together a|an .. [offer]"

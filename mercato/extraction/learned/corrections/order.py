@@ -10,6 +10,7 @@ from mercato.extraction.learned.corrections.ellipses import fill_ellipses
 from mercato.extraction.learned.corrections.eves import settle_eves
 from mercato.extraction.learned.corrections.forms import settle_forms
 from mercato.extraction.learned.corrections.free_loans import settle_free_loans
+from mercato.extraction.learned.corrections.headlines import settle_headlines
 from mercato.extraction.learned.corrections.landmarks import settle_landmarks
 from mercato.extraction.learned.corrections.odds import Odds
 from mercato.extraction.learned.corrections.offices import settle_offices
@@ -40,3 +41,4 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     settle_renewals(odds, wordings)
     settle_free_loans(odds, wordings)
     settle_forms(odds, wordings)
+    settle_headlines(odds, wordings)

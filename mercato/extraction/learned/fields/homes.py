@@ -71,7 +71,8 @@ def needs_no_club(candidate: Candidate, stage: Stage | None, odds: Odds) -> bool
         return False
     if candidate.kind is ClaimKind.STAY:  # beside a suitor that no words keep out, most but a refusal are misread
         is_alone = odds.outsiders >= odds.candidates.clubs.keys()
-        return stage is Stage.REJECTED or (is_alone and _renews(being, odds.trace))
+        is_worded = any(wording.name == "new_deals" for wording in odds.candidates.wordings)
+        return stage is Stage.REJECTED or (is_alone and (is_worded or _renews(being, odds.trace)))
     if candidate.kind is ClaimKind.CONTRACT:  # "want him on a contract until 2030" is the suitor's
         running = odds.trace.language.words.get("running_contract")
         return bool(running and any_like(running).search(odds.trace.text))

@@ -1,0 +1,19 @@
+# What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
+headlines:
+  waiting:
+    - "<club> lauert|lauern|in_lauerstellung|in_der_<demonym>_position|in_der_pole-position|in_pole-position|steht_bereit|in_den_startlöchern"
+    - "<club> ist|gilt_als? favorit|hellhörig .|,"
+  updates:
+    - "<club> :|, der|das_ist_der stand"
+    - "gerüchte|gerüchteküche|gerücht|transfergerüchte :|-|–"
+  matchdays:
+    - "kehrt mit <club> nach|zu|zum <club> zurück"
+    - "kehrt als gegner|gast nach|zu|zum <club> zurück"
+  line_ups:
+    - "bleibt im tor|krankenhaus"
+    - "bleibt auf der ersatzbank|tribüne"
+  markets:
+    - "transfer|wechsel|deal|offiziell|fix|perfekt|medizincheck|neuzugang|saison|jahr"
+  memories:
+    - "heute vor <length>|<age>"
+    - "an diesem tag :"

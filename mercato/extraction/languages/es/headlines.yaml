@@ -1,0 +1,31 @@
+# What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
+lists:
+  partido: ["partido", "derbi", "clásico", "duelo", "encuentro", "choque"]
+  tocado: ["lesionado", "sancionado", "tocado", "enfermo"]
+headlines:
+  waiting:
+    - "<club> ,|es|está|sigue|parte_como? el? favorito|mejor_colocado|mejor_posicionado|al_acecho|atento|muy_atento .|,"
+    - "<club> acecha|toma_ventaja|toma_la_delantera .|,"
+  updates:
+    - "<club> :|, lo que se sabe"
+    - "rumores :|-|–"
+  matchdays:
+    - "<person> , [tocado] , no? llega|llegará|apunta a|al <club>"
+    - "fuera de la lista|convocatoria .. para|ante|contra <club>"
+    - "vuelve|regresa a|al <club> tras jugar_con_<country>|el_parón"
+    - "vuelve|regresa a|al <club> como rival|visitante"
+    - "recupera a <person> para el [partido]"
+  line_ups:
+    - "seguirá|sigue|continuará|continúa siendo|como|de titular|suplente"
+    - "seguirá|sigue|continúa|se_queda de_baja|en_la_grada|sin_jugar|en_la_enfermería"
+  markets:
+    - "mercado|fichaje|fichajes|traspaso|operación|nuevo|refuerzo|presentado|firma|reconocimiento|anuncia|hecho|temporada|año"
+  memories:
+    - "tal día como hoy"
+    - "un día como hoy"
+    - "efemérides|efeméride :|,|-|–"
+  recruits:
+    - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> .. ,"
+    - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> por <money> ,"
+  performances:
+    - "lesionado|lesión|decepciona|convence|convencer|brilla|criticado|doblete|pitado|señalado|decisivo|suplente"

@@ -1,0 +1,29 @@
+# What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
+lists:
+  da: ["da", "dal", "dalla", "dallo", "dall'"]
+  gara: ["partita", "gara", "sfida", "match", "derby", "trasferta", "big match"]
+headlines:
+  waiting:
+    - "<club> è|resta|rimane|sempre? in pole|agguato|vantaggio .|,|position|per"
+    - "<club> è|resta|rimane|sempre? alla_finestra|favorita|favorito|osserva|vigile .|,"
+    - "in pole c'_è? <club>"
+  updates:
+    - "<club> ,|: le ultime notizie|news? ."
+    - "<club> ,|: il_punto|la_situazione ."
+  matchdays:
+    - "<person> non_convocato|squalificato|recuperato|recupera|a_disposizione|in_dubbio|out per <club> .|,"
+    - "torna|rientra a|al|alla|allo|all' <club> da avversario"
+    - "torna|rientra a|al|alla|allo|all' <club> dopo la? nazionale|sosta|gli_impegni"
+    - "recupera|ritrova <person> per la|il [gara]"
+  line_ups:
+    - "resta|resterà|rimane|rimarrà titolare|in_tribuna|ai_box|tra_i_pali|negli_spogliatoi"
+  markets:
+    - "mercato|calciomercato|ufficiale|colpo|affare|trattativa|visite|firma|nuovo|annuncio|fatta|acquisto|rinforzo|ecco|benvenuto|stagione|anno"
+  memories:
+    - "accadde oggi"
+    - "anni fa oggi"
+  recruits:
+    - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> .. ,"
+    - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> per <money> ,"
+  performances:
+    - "delude|deluso|flop|decisivo|decisiva|criticato|infortunio|infortunato|convince|convinto|brilla|incanta|doppietta|tripletta|fischiato|bocciato"

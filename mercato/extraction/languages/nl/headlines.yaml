@@ -1,0 +1,19 @@
+# What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
+headlines:
+  waiting:
+    - "<club> ligt|staat? op_de_loer|op_het_vinkentouw|in_poleposition|in_polepositie"
+    - "<club> is? favoriet|loert .|,"
+  updates:
+    - "<club> :|, de stand van zaken"
+    - "geruchten|gerucht|transfergeruchten :|-|–"
+  matchdays:
+    - "keert met <club> terug bij|in <club>"
+    - "keert als tegenstander terug bij|in <club>"
+  line_ups:
+    - "blijft op de bank|tribune"
+    - "blijft in de basis"
+  markets:
+    - "transfer|overstap|deal|officieel|aanwinst|keuring|nieuwe|seizoen"
+  memories:
+    - "op deze dag :|in"
+    - "vandaag precies? <length>|<age> geleden"

@@ -1,0 +1,106 @@
+"""Headlines and teasers that have the words of transfer news and are none, or the other way round."""
+
+import pytest
+
+from tests.extraction.reading import steps
+
+
+def told(language: str, text: str) -> list[str]:
+    """Each claim as "kind club stage", with the club that it is matched by."""
+    claims = steps(text, "2025-07-10", language)
+    clubs = (claim.to or claim.club or claim.from_ for claim in claims)
+    return sorted(f"{one.kind} {club and club.name} {one.stage}" for one, club in zip(claims, clubs, strict=True))
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "club"),
+    [
+        ("en", "Tom Harkin wants out as Liverpool lurk", "Liverpool"),
+        ("en", "Tom Harkin set to leave with Napoli waiting", "Napoli"),
+        ("it", "Lookman vuole andare via, Inter in pole", "Inter Milan"),
+        ("es", "Ceballos quiere salir: el Betis, al acecho", "Real Betis"),
+        ("de", "Woltemade will weg: Bayern lauert", "Bayern Munich"),
+        ("fr", "Stassin sur le départ, le Paris FC en embuscade", "Paris FC"),
+        ("pt", "Yuri Alberto deve sair; Roma é a favorita", "Roma"),
+    ],
+)
+def test_a_club_that_waits_is_a_suitor_and_not_the_one_he_leaves(language: str, text: str, club: str) -> None:
+    assert told(language, text) == [f"move {club} interest"]
+
+
+def test_the_register_knows_better() -> None:
+    assert told("en", "Mohamed Salah wants out as Liverpool lurk") == ["exit Liverpool interest"]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "claims"),
+    [
+        ("en", "Guehi to Liverpool latest", ["move Liverpool interest"]),
+        ("en", "Gossip: Guehi to Liverpool, Mainoo to Napoli", ["move Liverpool interest", "move Napoli interest"]),
+        ("it", "Lookman all'Inter, le ultime", ["move Inter Milan interest"]),
+        ("fr", "Konaté au Real Madrid, le point sur le dossier", ["move Real Madrid interest"]),
+        ("en", "Gossip: Guehi to Liverpool, Arsenal sign Eze", ["move Arsenal done", "move Liverpool interest"]),
+    ],
+)
+def test_the_name_of_a_story_is_no_announcement(language: str, text: str, claims: list[str]) -> None:
+    assert told(language, text) == claims
+
+
+@pytest.mark.parametrize(
+    ("text", "claims"),
+    [
+        ("Saka close to new deal", ["stay None advanced"]),
+        ("Saka close to new deal amid Real Madrid links", ["move Real Madrid interest", "stay None advanced"]),
+        ("Arsenal closing in on new Saka deal", ["stay Arsenal advanced"]),
+        ("Tom Harkin nears new Leeds deal", ["stay Leeds United advanced"]),
+        ("Liverpool closing in on new Saka deal", ["move Liverpool advanced"]),
+    ],
+)
+def test_a_new_deal_is_a_renewal_unless_he_is_known_to_be_elsewhere(text: str, claims: list[str]) -> None:
+    assert told("en", text) == claims
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Martin Odegaard targets Tottenham return after knee injury"),
+        ("en", "Arsenal hopeful of having Saliba back for Liverpool"),
+        ("en", "Kevin De Bruyne returns to Man City with Napoli in Champions League"),
+        ("es", "Lewandowski, lesionado, no llega al Valencia"),
+        ("es", "Oblak seguirá siendo titular en el Atlético"),
+        ("de", "Tah kehrt mit Bayern nach Leverkusen zurück"),
+        ("pt", "Pedro reforça o Flamengo contra o Palmeiras"),
+        ("en", "On this day: Cristiano Ronaldo joins Real Madrid from Manchester United for £80m"),
+        ("it", "Accadde oggi: Higuain passa dal Napoli alla Juventus"),
+        ("pt", "Há 22 anos, Ronaldo trocava o Sporting pelo Manchester United"),
+        ("it", "Juve, Openda delude. Prelevato dal Lipsia in prestito, il belga è finito in panchina."),
+        ("fr", "PSG : Chevalier critiqué. Recruté pour 40 M€ à Lille, le gardien peine à convaincre."),
+        ("es", "El Barça renueva con Spotify hasta 2030"),
+        ("fr", "Le PSG prolonge avec Qatar Airways"),
+    ],
+)
+def test_a_match_a_memory_and_a_sponsor_are_no_news_of_the_market(language: str, text: str) -> None:
+    assert told(language, text) == []
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "claim"),
+    [
+        ("en", "Tom Harkin wants Leeds return on loan after knee injury", "move Leeds United interest"),
+        ("de", "Manuel Neuer bleibt im Tor des FC Bayern - bis 2027", "stay Bayern Munich done"),
+        ("de", "Heute vor einem Jahr kam er, jetzt wechselt Tom Harkin zu Fulham", "move Fulham done"),
+        ("pt", "Contratado ao Palmeiras por 27 milhões, Ríos é apresentado no Benfica.", "move Benfica done"),
+        ("it", "Juve, ecco Openda. Prelevato dal Lipsia in prestito, il belga è a Torino.", "move Juventus done"),
+    ],
+)
+def test_beside_a_word_of_the_market_they_are(language: str, text: str, claim: str) -> None:
+    assert told(language, text) == [claim]
+
+
+def test_an_offer_that_is_yet_to_come_is_no_bid() -> None:
+    assert told("en", "Aston Villa yet to receive Watkins offer from Man Utd") == ["move Manchester United interest"]
+
+
+def test_who_may_buy_a_loanee_has_an_option() -> None:
+    (loan,) = steps("Stuttgart leiht Undav von Brighton aus und kann ihn fest verpflichten", "2023-07-10", "de")
+    assert loan.deal == "loan+option"
