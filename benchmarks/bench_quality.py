@@ -54,6 +54,7 @@ SETS = {
     "held_out/eves": "corpus, eves",
     "held_out/endings": "corpus, endings",
     "held_out/sidelines": "corpus, sidelines",
+    "held_out/general": "corpus, general feeds",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",
