@@ -293,6 +293,12 @@ def test_a_wait_tells_the_window(language: str, text: str, window: str | None) -
         ("en", "2026-01-12", "Leeds want Tom Harkin and are unwilling to wait until the summer.", None),
         ("de", "2025-10-14", "Mainz ist nach der Absage am Deadline Day weiter an Tom Harkin interessiert.", None),
         ("en", "2025-11-18", "Leeds want Tom Harkin, who will leave Hull in the summer.", "2026-summer"),
+        ("nl", "2025-11-20", "Feyenoord wil Tom Harkin begin 2026 overnemen van Heerenveen.", "2026-winter"),
+        ("nl", "2025-11-20", "Ajax wil Tom Harkin halen voor de tweede seizoenshelft.", "2026-winter"),
+        ("nl", "2025-11-20", "PSV wil Tom Harkin halen, maar niet voor de zomer.", "2026-summer"),
+        ("nl", "2025-11-20", "AZ wil Tom Harkin halen wanneer zijn contract afloopt.", "2026-summer"),
+        ("nl", "2025-07-10", "PSV wil Tom Harkin, die medio 2023 overkwam van AZ.", None),
+        ("nl", "2025-11-20", "Ajax huurt Tom Harkin tot medio 2026 van AZ.", None),
     ],
 )
 def test_everyday_words_for_a_time(language: str, day: str, text: str, window: str | None) -> None:

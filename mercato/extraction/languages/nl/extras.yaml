@@ -4,7 +4,7 @@ when:
   summer_coming: ["in de zomer", "deze transferzomer", "na het seizoen"]
   summer_next: ["volgende zomer"]
   summer_last: ["vorige zomer", "afgelopen zomer"]
-  winter_coming: ["deze winter", "in de winterstop", "in januari", "komende winter"]
+  winter_coming: ["deze winter", "in de winterstop", "in januari", "komende winter", "in de winter", "in|tijdens de wintermercato|winterse_transferperiode"]
   winter_last: ["vorige winter", "afgelopen winter"]
   season_end: ["aan het einde van het seizoen", "na dit seizoen", "op het einde van het seizoen"]
   season_next: ["volgend seizoen", "komend seizoen"]
@@ -14,6 +14,14 @@ when:
   month_next: ["volgende maand"]
   winter_next: ["begin volgend jaar"]
   window_next: ["volgende|komende transferperiode|transferwindow"]
+  window_last: ["vorige|afgelopen transferperiode|transferwindow|mercato"]
+  winter_closed: ["vorige|afgelopen winterse transferperiode|transferwindow", "vorige|afgelopen wintermercato|winterwindow"]
+  winter_ahead: ["voor de tweede seizoenshelft", "voor de terugronde", "in het nieuwe jaar", "komende|aanstaande wintermercato|winterwindow|winterstop"]
+  deadline: ["op deadline day", "op de laatste_dag|slotdag van de transferperiode|transferwindow"]
+  month_last: ["vorige|afgelopen maand"]
+  start_of: ["begin <date>"]
+  middle_of: ["medio <date>"]
+  end_of: ["na het seizoen <date>", "aan|op het einde|eind van het seizoen <date>"]
   hence: ["pas over <length>"]
   ago: ["<length> geleden"]
 summers: ["de zomer van", "zomer van"]
@@ -38,6 +46,8 @@ cost_openers: ["een", "de", "voor", "tegen"]
 cost_links: ["of", "en", "voor", "een", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
 other_sums: ["tekengeld|commissie|salaris|jaarsalaris|budget|schuld [of] [about]? <money>", "<money> aan? tekengeld|commissie|salaris", "hij verdient|verdiende <money>"]
+# A contract is his already, and not on offer; asked only where the text names no club of his.
+running_contract: ["contract loopt", "verbintenis loopt", "loopt af", "loopt nog", "loopt door", "loopt tot", "loopt medio", "afloopt", "aflopend*", "eindigt", "staat onder contract", "onder contract staat", "nog onder contract", "vastligt", "ligt nog", "nog tot", "wiens", "zijn contract", "haar contract", "zijn verbintenis", "nog een contract", "nog een verbintenis", "heeft een contract", "beschikt over een contract", "beschikt over een verbintenis", "contractjaar"]
 wages:
   week: ["<money> per week"]
   month: ["<money> per maand"]
@@ -53,8 +63,32 @@ reporting: ["naar verluidt", "volgens", "vermoedelijk"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
 hindsight: ["was", "waren", "had", "hadden", "wilde"]
 no_hindsight: ["is", "zijn", "heeft", "gaat", "kan", "wil"]
+# Behind a comma it opens a clause with a time of its own: "Harkin, die medio 2023 overkwam". Elsewhere it is an article.
+apposing: ["die"]
+# The time beside one of these is no move's.
+birthdays: ["verjaardag", "jarig"]
 pre_contract: ["voorcontract"]
 bounding: ["sinds"]
+# Beside these, "komt in juli over" is not the time of the move that is told.
+no_arrival: ["huurbasis", "verhuurd", "gehuurd", "uitgeleend", "terug", "trainingskamp", "eerste elftal", "broer", "tekent", "per direct", "aanvankelijk", "oorspronkelijk", "eigenlijk"]
+# All that may stand beside names there, and before "komt niet": any other word may be the real subject.
+of_a_move: ["aan", "club", "daarna", "dan", "deal", "er", "hij", "officieel", "overstap", "pas", "per", "transfer", "transfervrij", "zal", "ze", "zich", "zij"]
+# A pre-contract that is settled "met het oog op januari" is for a move in January.
+ahead_of: ["met het oog op"]
+# Behind a bare negation or one of `not_happening`, the move is for the summer.
+before_summer: ["voor de zomer", "vóór de zomer", "voor het einde van het seizoen", "vóór het einde van het seizoen", "voor juli", "vóór juli"]
+not_happening: ["komt niet", "komt er niet", "vertrekt niet", "geen transfer", "geen overstap", "geen bod"]
+meant_for: ["voor"]
+at_expiry: ["na afloop van zijn contract", "na afloop van haar contract", "aan het einde van zijn contract", "als zijn contract afloopt", "wanneer zijn contract afloopt", "voorcontract"]
+waiting: ["wacht tot", "wachten tot"]
+not_then: ["niet", "niet pas", "in plaats van"]
+# In the autumn "heeft in de zomer geprobeerd" looks back.
+perfect: ["heeft", "hebben"]
+attempted: ["geprobeerd", "geboden", "geïnformeerd", "aangeklopt", "gepolst", "onderhandeld"]
+# Behind these a time is a contract's, though no phrase for a contract stands there.
+expiring: ["loopt", "verloopt", "eindigt"]
+# In a condition these tell an offer that nobody has made.
+first_offers: ["biedt", "bieden"]
 upon: ["wanneer", "zodra"]
 # Each of these turns a condition round: "if they fail to sign him".
 failing: ["niet", "geen", "tenzij", "mislukt", "afketst", "afhaakt", "misloopt"]
@@ -107,6 +141,7 @@ unexpired: ["zou", "tot", "als", "zodra"]
 arrivals: ["kwam", "overkwam", "overgekomen", "haalde", "gehaald", "overgenomen", "kocht", "gekocht", "kostte", "betaalde"]
 refusals: ["afgewezen", "wees", "geweigerd", "weigerde"]
 durations:
+  for_now: ["per direct", "onmiddellijk", "voorlopig", "vooralsnog", "deze maand", "tussentijds", "tussentijdse"]
   ending: ["afl*", "loopt", "eindig*", "rest", "terug*"]
   lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]
 # Words and labels that are an outlet's name too; behind a word of citing they are that outlet.

@@ -123,6 +123,9 @@ qualifiers:
     - "maar .. tweede|derde .. geaccepteerd|aanvaard ."
     - "maar accepteerde|aanvaardde het tweede|derde|verbeterde"
     - "[nu] alsnog akkoord"
+    - "zegt|zei ja tegen <club>"
+    - "ja gezegd tegen <club>"
+    - "zegt|zei ja tegen het|een? [bod] van <club>"
   put_off:
     - "niet voor|vóór de zomer halen|kopen|vastleggen"
   recalled:
@@ -318,3 +321,5 @@ terms:
   offered_ends:
     - "biedt|bood|bieden .. een contract|verbintenis"
     - "kan .. een contract tot <date> tekenen"
+    - "een contract|verbintenis tot medio? <date> kan|gaat|zal|zou tekenen|krijgen"
+    - "contract|verbintenis tot medio? <date> klaar|klaarligt|zou_lopen"
