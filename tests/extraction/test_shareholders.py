@@ -28,6 +28,7 @@ def deals(language: str, text: str) -> list[tuple[str | None, str | None, float 
         ("es", "El Arsenal va a por Tom Harkin, del Fulham, y el Getafe se llevaría el 50% de la venta"),
         ("de", "Nachschlag für Bochum: Arsenal will Tom Harkin vom FC Fulham"),
         ("fr", "Nice attend un bonus à la revente : Arsenal fonce sur Tom Harkin (Fulham)"),
+        ("nl", "Arsenal wil Tom Harkin van Fulham. Vitesse heeft recht op een deel van de transfersom."),
         (
             "pt",
             "O Santos pode lucrar com Tom Harkin. O Arsenal negocia com o Fulham. O Santos tem direito a 4% do valor.",
@@ -48,6 +49,7 @@ def test_who_is_paid_beside_a_buyer_and_a_seller_is_no_suitor(language: str, tex
         ("de", "Tom Harkin wechselt zu Arsenal. Bochum kassiert 300.000 Euro über den Solidaritätsmechanismus."),
         ("fr", "Guingamp va toucher 2 M€ sur le transfert de son ancien joueur Tom Harkin à Arsenal"),
         ("pt", "Ponte Preta vai lucrar com ida de ex-jogador Tom Harkin para o Arsenal"),
+        ("nl", "Vitesse verdient 2 miljoen euro aan de transfer van oud-speler Tom Harkin naar Arsenal"),
     ],
 )
 def test_who_is_paid_by_an_old_right_is_not_the_seller_nor_his_sum_the_fee(language: str, text: str) -> None:
@@ -60,6 +62,7 @@ def test_who_is_paid_by_an_old_right_is_not_the_seller_nor_his_sum_the_fee(langu
         ("en", "Hull set for £9m windfall as Tom Harkin agrees to join Arsenal", "Hull City"),
         ("en", "Hull to receive £9m and sell-on bonus as Tom Harkin joins Arsenal", "Hull City"),
         ("en", "Hull will bank £9m when Tom Harkin joins Arsenal. Exeter hold a 15% sell-on clause.", "Hull City"),
+        ("nl", "Tom Harkin tekent bij Arsenal. Genk vangt 9 miljoen euro, inclusief solidariteitsbijdrage.", "Genk"),
         ("it", "Tom Harkin all'Arsenal: il Torino incasserà 9 milioni compreso il contributo di solidarietà", "Torino"),
         (
             "es",

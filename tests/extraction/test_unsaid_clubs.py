@@ -23,6 +23,7 @@ def own(language: str, text: str) -> dict[str, str | None]:
         ("de", "Kimmich verlängert bis 2029"),
         ("fr", "Achraf Hakimi prolonge jusqu'en 2029"),
         ("pt", "Otamendi renova até 2029"),
+        ("nl", "Denzel Dumfries verlengt contract tot medio 2029"),
     ],
 )
 def test_a_headline_tells_a_renewal_without_a_club(language: str, text: str) -> None:
@@ -41,6 +42,9 @@ def test_a_headline_tells_a_renewal_without_a_club(language: str, text: str) -> 
         ("it", "Maignan non rinnova, il Chelsea ci pensa", "stay"),
         ("it", "Il Cagliari punta Simone Ardenghi, contratto in scadenza nel 2026.", "contract"),
         ("fr", "L'OM veut Mathis Delorme, en fin de contrat en 2026.", "contract"),
+        ("nl", "Ajax wil Tom Harkin, wiens contract in 2026 afloopt.", "contract"),
+        ("nl", "PSV wil Tom Harkin, die nog tot 2027 onder contract staat.", "contract"),
+        ("nl", "Virgil van Dijk weigert nieuw contract", "stay"),
     ],
 )
 def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: str, text: str, kind: str) -> None:
@@ -62,6 +66,9 @@ def test_what_is_told_beside_a_suitor_is_kept_and_is_not_the_suitors(language: s
         ("fr", "Hakimi reste sur le banc"),
         ("pt", "O Benfica quer Tom Harkin em troca de 12 milhões de euros."),
         ("pt", "Otamendi assina até 2026"),
+        ("nl", "Ajax wil Tom Harkin tot 2030 onder contract nemen."),
+        ("nl", "Ajax wil Tom Harkin, wiens contract tot 2030 zou lopen."),
+        ("nl", "Kimmich verlengt sponsorcontract tot 2030"),
         ("es", "Para renovar una defensa envejecida, el Mallorca piensa en Ousmane Tandia."),
         ("it", "Il Milan dà il benvenuto a Luka Modric. Il croato si è legato al club fino al 30 giugno 2026."),
     ],
@@ -84,6 +91,8 @@ def test_what_may_be_of_a_new_club_or_of_no_club_is_left_out(language: str, text
         ("fr", "Hakimi prolonge malgré l'intérêt du Real Madrid"),
         ("fr", "Coup dur pour le Real Madrid, Hakimi prolonge"),
         ("pt", "Otamendi renova apesar do interesse do River Plate"),
+        ("nl", "Dumfries verlengt ondanks interesse van Barcelona"),
+        ("nl", "Domper voor Chelsea: Saka verlengt contract"),
     ],
 )
 def test_nobody_renews_with_a_club_in_spite_of_it(language: str, text: str) -> None:

@@ -14,4 +14,4 @@ side_matters: ["rugnummer", "looptijd", "contractduur", "details", "technische s
 limits: ["als", "tenzij", "zolang", "voordat", "tot", "nog", "zonder", "voorlopig", "vooralsnog", "momenteel", "nu", "pas",
   "alleen", "meer dan", "prijs", "definitief", "huur", "deze winter"]
 # Money that a seller passes on, or will get besides the fee.
-deductions: ["min", "minus", "afstaan", "afdragen", "moet", "plus"]
+deductions: ["min", "minus", "afstaan", "afdragen", "moet", "plus", "inclusief"]

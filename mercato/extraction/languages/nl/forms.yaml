@@ -37,6 +37,9 @@ forms:
     - "de [gratis] .. vertrokken .. <person>"
     - "de voor [circa]? <money> .. vertrokken|verkochte .. <person>"
     - "na het transfervrije vertrek van <person>"
+  shares:
+    - "van <club> naar <club> :|, <club> ontvangt|vangt|krijgt|incasseert [circa]? <money>"
+    - "<club> ontvangt|vangt|krijgt|incasseert|verdient [circa]? <money> aan|door|dankzij|bij .. <person> van <club> naar <club>"
 terms:
   no_deals:
     # The form is left open.
