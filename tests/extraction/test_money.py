@@ -223,6 +223,13 @@ def test_a_fee_is_not_named_after_the_words_beside_it(language: str, text: str) 
         ("pt", "entre os 40 e os 50 milhões de euros", 40, 50, "EUR"),
         ("fr", "offre cent vingt millions d'euros", 120, 120, "EUR"),
         ("fr", "a offert 8 M€ + 4 M€ pour Clauss", 8, 12, "EUR"),
+        ("it", "offre centoquindici milioni", 115, 115, "EUR"),
+        ("en", "for 50 million Czech crowns", 50, 50, "CZK"),
+        ("nl", "biedt honderdtwintig miljoen euro", 120, 120, "EUR"),
+        ("nl", "biedt tweeëntwintig miljoen euro", 22, 22, "EUR"),
+        ("nl", "biedt een kwart miljoen euro", 0.25, 0.25, "EUR"),
+        ("nl", "biedt drie kwart miljoen euro", 0.75, 0.75, "EUR"),
+        ("nl", "biedt 3 miljoen Zwitserse frank", 3, 3, "CHF"),
     ],
 )
 def test_more_ways_to_write_a_sum(language: str, text: str, low: float, high: float, currency: str) -> None:

@@ -11,6 +11,7 @@ currencies:
   BRL: ["r$", "reais"]
   CHF: ["chf", "swiss francs"]
   TRY: ["lira"]
+  CZK: ["czech crowns", "czech koruna", "czk"]
   DKK: ["danish kroner", "dkk"]
   SEK: ["swedish kronor", "kronor", "sek"]
   NOK: ["norwegian kroner", "nok"]

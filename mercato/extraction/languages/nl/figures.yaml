@@ -6,6 +6,15 @@ currencies:
   EUR: ["€", "eur", "euro", "euro's"]
   GBP: ["£", "gbp", "pond"]
   USD: ["$", "usd", "dollar"]
+  CHF: ["chf", "zwitserse frank", "zwitserse franken"]
+  BRL: ["r$", "braziliaanse real", "reais"]
+  TRY: ["turkse lira"]
+  SAR: ["riyal"]
+  CZK: ["tsjechische kronen"]
+  PLN: ["zloty"]
+  JPY: ["yen"]
+  CNY: ["yuan"]
+  RUB: ["roebel"]
   DKK: ["deense kronen"]
   SEK: ["zweedse kronen"]
   NOK: ["noorse kronen"]
@@ -15,20 +24,31 @@ magnitudes:
   100000: ["ton"]
   1000000: ["mln.", "mln", "miljoen", "m"]
   1000000000: ["miljard"]
-number_words: {een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8, negen: 9, tien: 10, elf: 11, twaalf: 12, vijftien: 15, achttien: 18, twintig: 20, vijfentwintig: 25, dertig: 30, vijfendertig: 35, veertig: 40, vijftig: 50, zestig: 60, zeventig: 70, tachtig: 80, honderd: 100, half: 0.5, anderhalf: 1.5, dertien: 13, veertien: 14, zestien: 16, zeventien: 17, negentien: 19, negentig: 90}
-compound_numbers: "{unit}en{tens}"
+number_words: {een: 1, één: 1, twee: 2, drie: 3, vier: 4, vijf: 5, zes: 6, zeven: 7, acht: 8, negen: 9, tien: 10, elf: 11, twaalf: 12, vijftien: 15, achttien: 18, twintig: 20, vijfentwintig: 25, dertig: 30, vijfendertig: 35, veertig: 40, vijftig: 50, zestig: 60, zeventig: 70, tachtig: 80, honderd: 100, half: 0.5, anderhalf: 1.5, dertien: 13, veertien: 14, zestien: 16, zeventien: 17, negentien: 19, negentig: 90, tweehonderd: 200, driehonderd: 300, vierhonderd: 400, vijfhonderd: 500, tweeënhalf: 2.5, drieënhalf: 3.5, vierenhalf: 4.5, vijfenhalf: 5.5, zesenhalf: 6.5, zevenenhalf: 7.5}
+compound_numbers: "{unit}en{tens}|{unit}ën{tens}"
+compound_hundreds: "{hundreds}{rest}"
 range_words: ["tot", "en", "à", "of"]
 # The first of some people has the first of some clubs or sums, and so on.
 respectively: ["respectievelijk"]
 or_words: ["of"]
+set_sums: {"kwart miljoen": 250000, "driekwart miljoen": 750000, "drie kwart miljoen": 750000, "miljoen": 1000000}
+# The bare word for a million is a sum behind these alone.
+roughly: ["klein|kleine|krap"]
+between: ["tussen"]
 range_openers: {"en": "tussen"}
 # A bare number before one of these is no fee.
 counted: ["uur", "minuten", "goals", "doelpunten", "treffers", "assists", "wedstrijden", "duels", "punten", "termijnen", "spelers", "clubs", "dagen", "weken", "keer", "procent"]
 numbered: ["nummer|rugnummer|onder|ligue"]
 crowds: ["volgers", "fans", "supporters", "toeschouwers", "kijkers", "mensen", "inwoners"]
+changes: ["verhoogt|verhoogde|verhoogd|opgetrokken|verlaagt|verlaagde|verlaagd .. van"]
+change_links: ["naar"]
 plus_words: ["plus", "+"]
 add_on_links: ["plus", "+", "en", "met daarbovenop", "met nog eens", "exclusief"]
 add_ons_within: ["waarvan", "inclusief"]
+add_on_fillers: ["aan", "in", "mogelijke", "eventuele"]
+# Add-ons that are named before their sum; the longer of two phrases comes first.
+add_on_heads: ["een bonus van maximaal", "bonussen van maximaal", "een bonus van", "bonussen van|tot"]
+fixed_words: ["gegarandeerd", "vast"]
 add_on_words: ["bonussen", "aan bonussen", "bonus", "aan mogelijke bonussen", "aan variabelen", "in bonussen"]
 fee_words: ["transfersom", "vast", "gegarandeerd", "vaste transfersom"]
 rising_words: ["dat door bonussen nog kan oplopen tot", "dat kan oplopen tot", "een bedrag dat door bonussen nog kan oplopen tot", "een bedrag dat kan oplopen tot", "wat kan oplopen tot", "dat via bonussen kan oplopen tot", "dat nog kan oplopen tot", "met bonussen tot", "een bedrag dat via bonussen kan oplopen tot", "oplopend tot", "wat met bonussen kan oplopen tot", "dat met bonussen kan oplopen tot"]
@@ -53,6 +73,7 @@ loose:
   links: ["of", "tot"]
   before_months: ["en"]
   between: ["extra"]
+  units: ["seizoen", "voetbaljaar", "voetbaljaren"]
   years: {"anderhalf jaar": 1.5, "een half jaar": 0.5, "tweeënhalf jaar": 2.5, "drieënhalf jaar": 3.5, "vierenhalf jaar": 4.5, "eenjarige": 1, "tweejarige": 2, "driejarige": 3, "vierjarige": 4, "vijfjarige": 5}
   shares: {"een tiende": 10, "een vijfde": 20, "een kwart": 25, "de helft": 50}
   no_pay: ["tekengeld", "commissie", "zaakwaarnemer", "budget", "schuld"]
@@ -77,3 +98,5 @@ times:
   past: ["vorige zomer", "afgelopen zomer", "vorig jaar", "vorig seizoen", "afgelopen seizoen", "een jaar geleden", "destijds", "jaren geleden"]
 # Months that are a first name before a word with a capital.
 months_as_names: ["Jan"]
+# Shortly behind these a year may have two digits.
+before_short_years: ["tot"]
