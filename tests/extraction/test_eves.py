@@ -15,6 +15,7 @@ CLAUSES = [
     ("de", "Arsenal aktiviert die Ausstiegsklausel von Tom Ashby."),
     ("fr", "Arsenal a activé la clause libératoire de Tom Ashby."),
     ("pt", "O Arsenal acionou a cláusula de rescisão de Tom Ashby, do Benfica."),
+    ("nl", "De afkoopclausule van Tom Ashby is geactiveerd door Arsenal."),
 ]
 RACES = [
     ("en", "The battle for Tom Ashby has been won by Arsenal."),
@@ -23,6 +24,7 @@ RACES = [
     ("de", "Arsenal hat das Rennen um Tom Ashby gewonnen."),
     ("fr", "Arsenal a remporté la bataille pour Tom Ashby."),
     ("pt", "Arsenal ganha corrida por Tom Ashby"),
+    ("nl", "De strijd om Tom Ashby is gewonnen door Arsenal."),
 ]
 FAREWELLS = [
     ("en", "Tom Ashby has said goodbye to his Leeds team-mates ahead of a move to Arsenal."),

@@ -63,6 +63,7 @@ def test_who_is_named_for_himself_or_spoken_for_keeps_his_step(language: str, te
         ("es", "Un rival del Betis ficha a Tom Harkin."),
         ("fr", "Un concurrent de l'OM recrute Tom Harkin."),
         ("it", "L'avversaria del Genoa prende Tom Harkin."),
+        ("de", "Gegner von Borussia Dortmund holt Tom Harkin"),
     ],
 )
 def test_what_a_rival_does_is_not_done_by_the_club(language: str, text: str) -> None:

@@ -31,10 +31,13 @@ TOLD = [
     ("es", "El Getafe nombra a Tom Ashby entrenador de forma interina.", "caretaker"),
     ("de", "Werder Bremen hat Tom Ashby als Co-Trainer verpflichtet.", "assistant"),
     ("de", "Werder Bremen hat Tom Ashby als U23-Trainer verpflichtet.", "youth coach"),
+    ("de", "Mainz holt Trainer Tom Ashby als rechte Hand von Bo Henriksen.", "assistant"),
     ("de", "Interimstrainer Tom Ashby bleibt dauerhaft bei Werder Bremen und verlängert bis 2028.", "coach"),
     ("fr", "Le FC Nantes a nommé Tom Ashby entraîneur par intérim.", "caretaker"),
     ("pt", "O Braga contratou Tom Ashby como treinador adjunto.", "assistant"),
     ("nl", "Ajax heeft Tom Ashby aangesteld als technisch directeur.", "director"),
+    ("nl", "PSV stelt Tom Ashby aan als trainer van de Onder 19.", "youth coach"),
+    ("nl", "Genk benoemt Tom Ashby tot vrouwentrainer.", "women's coach"),
 ]
 UNTOLD = [
     ("en", "Leeds have appointed Tom Ashby as their new manager."),

@@ -11,5 +11,7 @@ landmarks:
   stand_ins:
     - "<person> - backup|back-up|klon|double"
     - "neue|neuen|nächste|nächsten <person> .|,|:|\"|“"
+  opponents:
+    - "gegner|erzrivale|erzrivalen von|vom|des <club>"
   contests:
     - "poker|transferpoker|rennen|werben|tauziehen|wettbieten"

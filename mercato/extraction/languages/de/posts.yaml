@@ -10,6 +10,7 @@ titles:
   plain: ["[coach]"]
   caretaker: ["interimstrainer|interimstrainerin|interimscoach|interims-coach|interims-trainer|interimschef|übergangstrainer"]
   assistant: ["co-trainer|co-trainerin|co-trainers|cotrainer|assistent|assistenten|assistentin|assistenztrainer|assistenzcoach"]
+  deputy: ["rechte hand"]
   specialist: ["torwarttrainer|torwart-trainer|torwarttrainers|torhütertrainer|goalietrainer|athletiktrainer|fitnesstrainer|fitnesscoach|konditionstrainer|standardtrainer|videoanalyst|spielanalyst"]
   youth: ["jugendtrainer|nachwuchstrainer|nachwuchscoach|jugendcoach", "u [age] - [coach]", "[coach] u [age]", "[coach] [young]"]
   women: ["frauentrainer|frauen-trainer|frauen-trainerin|frauen-coach", "[coach] frauen|frauenmannschaft|fußballerinnen", "[coach] <club> - frauen"]

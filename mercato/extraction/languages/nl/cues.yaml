@@ -17,6 +17,12 @@ towns:
   Brussels: ["brusselse"]
   Antwerp: ["antwerpse"]
   London: ["londense"]
+  Madrid: ["madrileense"]
+  Barcelona: ["catalaanse"]
+  Turin: ["turijnse"]
+  Milan: ["milanese"]
+  Rome: ["romeinse"]
+  Paris: ["parijse"]
 conditions:
   strong: ["als", "indien", "mits", "tenzij", "op voorwaarde dat", "wanneer", "in het geval dat", "bij een vertrek van", "in geval van", "enkel als", "alleen als", "pas als"]
   inverted: ["mocht", "mochten"]

@@ -204,6 +204,12 @@
   bare: interest
   preps: {source: player, of: player}
   patterns: ["{willen} af van", "{zetten} in de etalage"]
+- name: listen
+  frame: sell
+  core: interest
+  bare: interest
+  preps: {about: player, for: player, source: player, of: player}
+  patterns: ["luistert|luisteren naar biedingen|aanbiedingen", "luistert|luisteren naar biedingen|aanbiedingen op|voor"]
 - name: lend
   frame: sell
   core: done

@@ -11,12 +11,17 @@ eves:
     - "<club> [licht] .. [clausule]"
     - "<club> heeft|hebben .. [clausule] .. [gelicht]"
     - "<club> heeft|hebben .. [clausule] van_<money>? van|voor|in_het_contract_van .. <person> .. [gelicht]"
+  clauses_met_by:
+    - "[clausule] van? <person> is|werd|wordt? [gelicht] door <club>"
+    - "[clausule] van? <person> is|werd|wordt? door <club> [gelicht]"
   other_clauses:
     - "minder_dan|onder de [clausule]"
     - "terugkoopclausule|terugkoopoptie|koopoptie|aankoopoptie"
   races_won:
     - "<club> wint|won de? [strijd] [om] <club>? [position]? <person>"
     - "<club> heeft|hebben de [strijd] [om] .. <person> gewonnen"
+  races_won_by:
+    - "[strijd] [om] .. <person> is|werd? gewonnen door <club>"
   races_lost:
     - "<club> verliest|verloor de? [strijd] [om] <club>? [position]? <person>"
     - "<club> heeft|hebben de [strijd] [om] .. <person> verloren"
