@@ -17,6 +17,7 @@ def told(language: str, text: str) -> list[str]:
     [
         ("en", "Tom Harkin wants out as Liverpool lurk", "Liverpool"),
         ("en", "Tom Harkin set to leave with Napoli waiting", "Napoli"),
+        ("en", "Tom Harkin hands in transfer request amid Liverpool links", "Liverpool"),
         ("it", "Lookman vuole andare via, Inter in pole", "Inter Milan"),
         ("es", "Ceballos quiere salir: el Betis, al acecho", "Real Betis"),
         ("de", "Woltemade will weg: Bayern lauert", "Bayern Munich"),
@@ -104,3 +105,31 @@ def test_an_offer_that_is_yet_to_come_is_no_bid() -> None:
 def test_who_may_buy_a_loanee_has_an_option() -> None:
     (loan,) = steps("Stuttgart leiht Undav von Brighton aus und kann ihn fest verpflichten", "2023-07-10", "de")
     assert loan.deal == "loan+option"
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "claims"),
+    [
+        ("en", "Leeds want £40m-rated Tom Harkin", ["move Leeds United interest"]),
+        ("en", "Leeds want £40m Fulham star Tom Harkin", ["move Leeds United interest", "price Fulham None"]),
+        ("en", "Leeds want £40m for Tom Harkin", ["price Leeds United None"]),
+        ("en", "Arsenal fail with Tyrese Oldacre bid", ["move Arsenal rejected"]),
+        ("en", "Maresca rules himself out of Everton job", ["move Everton rejected"]),
+        ("en", "Arsenal have no plans to sign Eberechi Eze", ["move Arsenal denied"]),
+        ("en", "Everton name Tom Harkin as new head coach", ["move Everton done"]),
+        ("en", "Done deal: Noni Madueke to Arsenal", ["move Arsenal done"]),
+        ("en", "Bowen commits future to West Ham", ["stay West Ham United done"]),
+        ("it", "Napoli, Luca Tervisi in arrivo dal Bologna", ["move Napoli advanced"]),
+        ("it", "Napoli, si guarda in casa Bologna: piace Luca Tervisi", ["move Napoli interest"]),
+        ("it", "Napoli, Sam Beukema per il dopo Matteo Scarlini", ["move Napoli interest"]),
+        ("it", "Torino, Paolo Vanoli confermato in panchina", ["stay Torino advanced"]),
+        ("it", "Napoli, traballa la panchina di Luca Tervisi", ["exit Napoli interest"]),
+        ("de", "Marco Rose bei Leipzig vor dem Aus", ["exit RB Leipzig interest"]),
+        ("de", "Finn Oberkamp Trainerkandidat bei Leverkusen", ["move Bayer Leverkusen interest"]),
+        ("fr", "Hütter confirmé sur le banc de Monaco", ["stay Monaco advanced"]),
+        ("pt", "Benfica mantém Bruno Lage no cargo", ["stay Benfica advanced"]),
+        ("pt", "Rafael Moutelo chega para assinar com o Flamengo", ["move Flamengo agreed"]),
+    ],
+)
+def test_the_formulas_of_headlines(language: str, text: str, claims: list[str]) -> None:
+    assert told(language, text) == claims

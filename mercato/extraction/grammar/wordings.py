@@ -91,6 +91,7 @@ _TURN = Trait.HAPPENS | Trait.OVERTAKES
 _AHEAD = Trait.AFFIRMS | Trait.CAVEAT
 _FORETOLD = Trait.AFFIRMS | Trait.HAPPENS | Trait.OPENS
 _EVE = Meaning("eves", Trait.HAPPENS | Trait.AFFIRMS)
+_SUIT = Meaning("headlines", Trait.HAPPENS | Trait.AFFIRMS)
 _ALIVE = Meaning("setbacks", Trait.HAPPENS | Trait.AFFIRMS)
 
 MEANINGS = {
@@ -108,6 +109,7 @@ MEANINGS = {
     "refused_before": _qualifying(_MOVES, (_S.INTEREST,), (_S.REJECTED,), Trait.OVERTAKES),
     "given_up": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.WITHDRAWN,), _TURN | Trait.ANY_SUITOR),
     "denied": _qualifying(_MOVES, (_S.INTEREST,), (_S.DENIED,), _TURN),
+    "unplanned": _qualifying(_MOVES, (_S.INTEREST, _S.WITHDRAWN), (_S.DENIED,), Trait.HAPPENS | Trait.OPENS),
     "abstains": _qualifying(_MOVES, _OPEN[:2], (_S.DENIED, _S.WITHDRAWN), _TURN | Trait.EACH_CLUB),
     "step_denied": _qualifying(_MOVES, (*LADDER, _S.REJECTED), (_S.DENIED,), Trait.HAPPENS | Trait.AFFIRMS),
     "gainsaid": _qualifying(_MOVES, _OPEN[1:], (_S.DENIED,), _TURN),
@@ -128,6 +130,7 @@ MEANINGS = {
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "exit_off": _at_home(ClaimKind.EXIT, _S.WITHDRAWN),
     "exit_refused": _at_home(ClaimKind.EXIT, _S.REJECTED),
+    "kept_on": _at_home(ClaimKind.STAY, _S.ADVANCED),
     "signed_on": _at_home(ClaimKind.STAY, _S.DONE),
     "sporting": Meaning("parts"),
     "former_clubs": Meaning("parts"),
@@ -181,6 +184,9 @@ MEANINGS = {
     "losers": Meaning("sidelines"),
     "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
     "waiting": Meaning("headlines", Trait.AFFIRMS | Trait.NO_STAY),
+    "wishes": _SUIT,
+    "comers": _SUIT,
+    "refusals": _SUIT,
     "updates": Meaning("headlines", Trait.OPENS),
     "matchdays": Meaning("headlines"),
     "line_ups": Meaning("headlines"),

@@ -17,3 +17,10 @@ headlines:
   memories:
     - "heute vor <length>|<age>"
     - "an diesem tag :"
+qualifiers:
+  mooted:
+    - "<person> bei|beim|in <club> vor dem aus ."
+    - "<person> ist? trainerkandidat|trainer-kandidat|kandidat|topkandidat bei|beim|in|für <club>"
+parts:
+  signed_on:
+    - "<person> unterschreibt|unterzeichnet|erhält seinen? ersten profivertrag bei|beim <club>"

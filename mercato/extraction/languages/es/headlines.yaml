@@ -7,6 +7,7 @@ headlines:
     - "<club> ,|es|está|sigue|parte_como? el? favorito|mejor_colocado|mejor_posicionado|al_acecho|atento|muy_atento .|,"
     - "<club> acecha|toma_ventaja|toma_la_delantera .|,"
   updates:
+    - "<club> se adelanta a|al <club> por <person> ."
     - "<club> :|, lo que se sabe"
     - "rumores :|-|–"
   matchdays:
@@ -29,3 +30,6 @@ headlines:
     - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> por <money> ,"
   performances:
     - "lesionado|lesión|decepciona|convence|convencer|brilla|criticado|doblete|pitado|señalado|decisivo|suplente"
+parts:
+  kept_on:
+    - "<club> ratifica a <person> .|en"

@@ -26,3 +26,6 @@ headlines:
     - "prêté cet_été|cet_hiver? par <club> ,"
   performances:
     - "critiqué|déçoit|convaincre|convainc|brille|revit|blessé|blessure|doublé|triplé|décisif|sifflé|flop"
+parts:
+  kept_on:
+    - "<person> est? confirmé|maintenu|conforté sur_le_banc|à_son_poste|dans_ses_fonctions"

@@ -3,11 +3,17 @@ lists:
   da: ["da", "dal", "dalla", "dallo", "dall'"]
   gara: ["partita", "gara", "sfida", "match", "derby", "trasferta", "big match"]
 headlines:
+  wishes:
+    - "<club> ,|: si? guarda|pesca in casa <club> : piace|idea|obiettivo <person>"
+    - "<club> ,|: <person> per il dopo <person>"
+  comers:
+    - "<club> ,|: <person> è? in arrivo [da] <club>"
   waiting:
     - "<club> è|resta|rimane|sempre? in pole|agguato|vantaggio .|,|position|per"
     - "<club> è|resta|rimane|sempre? alla_finestra|favorita|favorito|osserva|vigile .|,"
     - "in pole c'_è? <club>"
   updates:
+    - "sorpasso del|della|dell' <club> sul|sulla|sull' <club> ."
     - "<club> ,|: le ultime notizie|news? ."
     - "<club> ,|: il_punto|la_situazione ."
   matchdays:
@@ -27,3 +33,10 @@ headlines:
     - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> per <money> ,"
   performances:
     - "delude|deluso|flop|decisivo|decisiva|criticato|infortunio|infortunato|convince|convinto|brilla|incanta|doppietta|tripletta|fischiato|bocciato"
+qualifiers:
+  mooted:
+    - "traballa la panchina di <person>"
+    - "<person> traballa"
+parts:
+  kept_on:
+    - "<person> confermato in|sulla panchina"

@@ -17,3 +17,6 @@ headlines:
   memories:
     - "op deze dag :|in"
     - "vandaag precies? <length>|<age> geleden"
+parts:
+  kept_on:
+    - "<person> mag aanblijven"

@@ -28,3 +28,11 @@ headlines:
     - "contratado|comprado|adquirido no_verão|em_janeiro? ao|à|do|da|junto_ao|junto_do <club> por <money> ,"
   performances:
     - "convence|convenceu|convencer|desilude|desiludiu|decepciona|brilha|lesionado|lesão|bisa|criticado|vaiado|assobiado|decisivo"
+qualifiers:
+  to_come:
+    - "<person> chega .. para assinar"
+  mooted:
+    - "<club> só vende|liberta|libera|negocia <person> por"
+parts:
+  kept_on:
+    - "<club> mantém|banca <person> no cargo|comando"

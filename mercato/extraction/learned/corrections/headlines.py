@@ -17,6 +17,7 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Money, Stage
 
 _TEASER = 3  # sentences of a headline with its teaser
+_SUITS = {"wishes": Stage.INTEREST, "comers": Stage.ADVANCED, "refusals": Stage.REJECTED}
 _OF_THE_MARKET = frozenset({"acquire", "bid", "offer_contract", "sell", "renew", "talks", "offered", "put_up", "swap"})
 
 
@@ -27,6 +28,8 @@ def settle_headlines(odds: Odds, wordings: Sequence[Wording]) -> None:
     said = by_name(wordings)
     for wording in said["waiting"]:
         _waiting(odds, wording)
+    for wording in (one for one in wordings if one.name in _SUITS):
+        _suit(odds, wording, _SUITS[wording.name])
     for wording in said["new_deals"]:
         _new_deal(odds, wording, said["outsiders"])
     if said["updates"]:
@@ -44,12 +47,26 @@ def _waiting(odds: Odds, wording: Wording) -> None:
     """ "X wants out as Leeds lurk": with no other club, the networks take Leeds for the one that he leaves."""
     club, being = wording.first(ClubName), odds.subject(wording)
     move, exits = odds.find(being, ClaimKind.MOVE, club), odds.likely(being, ClaimKind.EXIT)
-    if not (being and club and exits) or move is None or move in odds.likely(being, ClaimKind.MOVE):
+    if not (being and club and exits) or move is None or odds.claimed[move] >= TOLD:
         return
     is_open = odds.stage(exits[0]) not in SETTLED
     if is_open and odds.is_only_in(club, [wording]) and not odds.trace.resolver.was_at(being, club):
         odds.disown(move)
         odds.claimed[move], odds.ruled_out[move] = max(odds.claimed[exits[0]], TOLD), BEYOND_INTEREST
+
+
+def _suit(odds: Odds, wording: Wording, stage: Stage) -> None:
+    """The first club is after him, and a second is his: "Leeds want £9m Hull star X" tells no price that Leeds ask."""
+    being, clubs = wording.first(Being), wording.every(ClubName)
+    move, *others = [odds.find(being, ClaimKind.MOVE, club) for club in clubs] or [None]
+    if being is None or move is None or odds.trace.resolver.was_at(being, clubs[0]):
+        return
+    if odds.claimed[move] < TOLD and odds.is_only_in(being, [wording]):
+        _drop(odds, odds.likely(being, ClaimKind.EXIT))
+        odds.claimed[move], odds.ruled_out[move] = SURE, set(Stage) - {stage}
+    odds.disown(move)
+    for own in (at for at in others if at is not None and at != move):
+        odds.claimed[own], odds.home[own] = -math.inf, math.inf
 
 
 def _new_deal(odds: Odds, wording: Wording, outsiders: Sequence[Wording]) -> None:
