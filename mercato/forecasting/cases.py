@@ -244,7 +244,7 @@ class CaseMaker:
         for report in sorted(talk, key=_in_order):
             ahead = order(report.filed_under) - order(window)
             (reports if ahead == 0 or (ahead > 0 and report.published > began) else older).append(report)
-        if not (reports := self.world.reports.with_own_club(reports)):
+        if not (reports := self.world.reports.with_own_club(reports, older)):
             return None
         arrivals = arrivals_among(reports, business_begins(self.world.calendar.window(window)))
         person, reports = self._person(key, [*older, *reports]), [one for one in reports if one not in arrivals]

@@ -22,6 +22,7 @@ from mercato.forecasting.versions import History, corrections, first_told, out_b
 from mercato.ledger import DocumentHead, StoredClaim
 from mercato.model import (
     AT_HAND,
+    SETTLED,
     Certainty,
     Claim,
     ClaimKind,
@@ -270,12 +271,13 @@ class ReportBook:
         entries = with_one_name([report.entry for report in reports], (), self._names)
         return [self._with_clubs_of(entry, report) for entry, report in zip(entries, reports, strict=True)]
 
-    def with_own_club(self, reports: Sequence[Report]) -> list[Report]:
-        """One person's reports, where a stay or a contract without a club is placed or left out as in the rumours."""
+    def with_own_club(self, reports: Sequence[Report], older: Sequence[Report]) -> list[Report]:
+        """One person's reports, where those without a club are placed or left out as in the rumours."""
+        moved = [one.entry.when.latest for one in older if one.kind is ClaimKind.MOVE and one.stage in SETTLED]
         files: dict[str, list[Entry]] = {}
         for report in reports:
             files.setdefault(report.filed_under, []).append(report.entry)
-        placed = ((with_own_club(one.entry, files[one.filed_under], self._names), one) for one in reports)
+        placed = ((with_own_club(one.entry, files[one.filed_under], moved, self._names), one) for one in reports)
         return [self._with_clubs_of(entry, report) for entry, report in placed if entry]
 
     def _with_clubs_of(self, entry: Entry, report: Report) -> Report:

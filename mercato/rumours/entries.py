@@ -47,7 +47,7 @@ class Entry:
     since: Since | None = None
     """Of a claim of an edited article."""
     club_read: str = ""
-    """What `club` was before the player was known to be a woman."""
+    """What `club` was before the player was known to be a woman; empty where only other texts tell it."""
     former_keys: tuple[str, ...] = ()
     """What `node` was before each merge."""
 

@@ -94,7 +94,7 @@ def _arrival(before: Sequence[Rumour], window: Sequence[Rumour], after: Sequence
 
 def _telling(rumour: Rumour) -> list[Report]:
     """The reports that name his club themselves."""
-    return [r for r in rumour.reports if rumour.kind is not ClaimKind.MOVE or from_fact(rumour.home) in r.facts]
+    return [r for r in rumour.reports if rumour.kind is ClaimKind.STAY or from_fact(rumour.home) in r.facts]
 
 
 def _is_there_anyway(club: str, before: Sequence[Rumour], window: Sequence[Rumour], after: Sequence[Rumour]) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 
 from mercato.model import AT_HAND, ENDS, LADDER, LOANS, Certainty, Claim, Deal, Money, MoneyKind, Post, Stage, rung
@@ -65,7 +65,8 @@ class Heard:
 def facts_of(report: Sourced, also: Iterable[Claim], names: Names) -> frozenset[str]:
     """What a report states besides the stage, each as one comparable line; `also` are its facts about the person."""
     found: set[str] = set()
-    for claim in (*(entry.claim for entry in report.entries), *also):
+    said = (entry.claim if entry.club_read else replace(entry.claim, from_=None) for entry in report.entries)
+    for claim in (*said, *also):
         found.update(_facts(claim, names))
     return frozenset(found)
 

@@ -1,30 +1,36 @@
-"""A renewal or a contract whose text names no club ("Dybala renews") is with the one that other texts have him at."""
+"""A renewal, a contract or an exit that names no club ("Dybala renews") is of the one that other texts have him at."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from mercato.model import ENDS, SETTLED, Certainty, ClaimKind, ClubRef, Stage
+from mercato.model import AT_HAND, ENDS, SETTLED, Certainty, ClaimKind, ClubRef, Stage
 from mercato.rumours.clubs import with_claim
 from mercato.rumours.entries import Entry
 from mercato.rumours.names import Names
 
 SIGNING = timedelta(days=7)
 """So long before or after the word of a move, a contract that is signed may be that with his new club."""
+_FAREWELLS = timedelta(days=30)
+"""So long after a move of an earlier window, that he leaves may still be said of the club that he has left."""
 
 
-def with_own_club(entry: Entry, entries: Sequence[Entry], names: Names) -> Entry | None:
+def with_own_club(entry: Entry, entries: Sequence[Entry], moved: Iterable[datetime], names: Names) -> Entry | None:
     """One of a person's `entries` of a window, with his club if it lacks one.
 
     None where the contract may be that with a new club, and of a stay that is only asked about or can't be placed.
+    `moved` has when his moves of earlier windows were told as agreed or done.
     """
     claim = entry.claim
-    if entry.club or claim.kind not in (ClaimKind.STAY, ClaimKind.CONTRACT):
+    if entry.club or claim.kind not in (ClaimKind.EXIT, ClaimKind.STAY, ClaimKind.CONTRACT):
         return entry
     moves = [one for one in entries if one.claim.kind is ClaimKind.MOVE]
+    if claim.kind is ClaimKind.EXIT:
+        left = _club_left(entry, entries, moves, moved)
+        return with_claim(entry, replace(claim, from_=left), names) if left else entry
     if claim.certainty is Certainty.ASKED or any(_may_sign(move, entry.when.latest, moves) for move in moves):
         return None
     if home := _home(entries, moves):
@@ -38,7 +44,25 @@ def _may_sign(move: Entry, moment: datetime, moves: Sequence[Entry]) -> bool:
     is_close = stage is Stage.ADVANCED and moment - SIGNING <= told <= moment
     if not (is_close or (stage in SETTLED and told <= moment + SIGNING)):
         return False
-    return not any(m.club == move.club and m.claim.stage in ENDS and told < m.when.latest <= moment for m in moves)
+    return not _is_off(move, moment, moves)
+
+
+def _is_off(move: Entry, moment: datetime, moves: Sequence[Entry]) -> bool:
+    ends = (one for one in moves if one.club == move.club and one.claim.stage in ENDS)
+    return any(move.when.latest < end.when.latest <= moment for end in ends)
+
+
+def _club_left(
+    exit_: Entry, entries: Sequence[Entry], moves: Sequence[Entry], moved: Iterable[datetime]
+) -> ClubRef | None:
+    """None where he has just changed clubs, so that either may be meant."""
+    moment = exit_.when.latest
+    signed = (one for one in moves if one.claim.stage is Stage.DONE and not _is_off(one, moment, moves))
+    if any(moment - one.when.latest > SIGNING for one in signed) or any(moment - at <= _FAREWELLS for at in moved):
+        return None
+    if exit_.claim.stage in AT_HAND:  # later texts may have him at his next club, though none tells of the move
+        entries = [one for one in entries if one.when.latest <= moment + (SIGNING if one.claim.from_ else timedelta())]
+    return _home(entries, moves)
 
 
 def _home(entries: Sequence[Entry], moves: Sequence[Entry]) -> ClubRef | None:

@@ -238,3 +238,12 @@ def test_a_renewal_that_names_no_club_is_with_his_own_unless_he_is_about_to_move
     case = CaseMaker(known).case("p:Ann Other", "2021-summer", date(2021, 7, 9))
     assert [report.club for report in case.reports if report.kind is ClaimKind.STAY] == clubs
     assert (case.destinations[0].overtaken_by is not None) is bool(clubs)
+
+
+@pytest.mark.parametrize(("day", "left"), [(date(2021, 11, 4), club("Bexley")), (date(2021, 9, 20), None)])
+def test_an_exit_that_names_no_club_is_from_his_own_unless_he_has_just_come(day, left):
+    came = said("Ann Other", "Bexley", date(2021, 8, 30), Stage.DONE)
+    wanted = said("Ann Other", "Fleet", day, from_="Bexley")
+    leaves = said("Ann Other", None, day, from_=None, kind=ClaimKind.EXIT)
+    case = CaseMaker(world([came, wanted, leaves], [])).case("p:Ann Other", "2022-winter", day)
+    assert [report.from_ for report in case.reports if report.kind is ClaimKind.EXIT] == [left]
