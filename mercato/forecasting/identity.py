@@ -72,6 +72,10 @@ def people_by_day(entries: Iterable[tuple[date, Entry]], judged: Judged, names: 
 def _take(mentions: dict[str, Mention], entry: Entry) -> bool:
     """Take an entry into its block; whether it told anything new of its node."""
     mention = mentions.setdefault(entry.node, Mention(entry.node, pinned=entry.pinned))
-    before = (len(mention.names), len(mention.clubs), len(mention.homes), mention.first)
+    before = _extent(mention)
     add_mention(mention, entry.claim.person.name, entry.clubs, first_seen(entry), entry.home)
-    return (len(mention.names), len(mention.clubs), len(mention.homes), mention.first) != before
+    return _extent(mention) != before
+
+
+def _extent(mention: Mention) -> tuple[object, ...]:
+    return len(mention.names), len(mention.clubs), len(mention.homes), len(mention.years), mention.first

@@ -16,6 +16,7 @@ from mercato.model.reports import TimeRange
 from mercato.register.seasons import is_name, order
 from mercato.rumours.edits import Since
 from mercato.rumours.names import Names, block_of, is_plain, name_words, person_plain
+from mercato.rumours.surnames import node_of
 from mercato.rumours.verdicts import Judged
 
 _FAILED = (Stage.REJECTED, Stage.WITHDRAWN)
@@ -157,6 +158,7 @@ class EntryMaker:
         window = self.window(claim, day)
         own = claim.from_ or claim.club
         home, runs_to = self.names.club_key(own) if own else "", self._runs_to(claim, club, day, window)
+        node = node_of(claim, node, day, self.names, self.judged)
         block, pinned = block_of(claim.person.name), self.is_pinned(node)
         return Entry(
             number, claim, source, node, block, club, window, clubs, home, runs_to,

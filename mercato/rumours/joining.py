@@ -68,6 +68,7 @@ def add_mention(mention: Mention, name: str, clubs: Iterable[str], first: str, h
     mention.names.add(fold(name))
     mention.clubs.update(clubs)
     mention.homes.update({home} - {""})
+    mention.years.add(int(first[:4]))
     mention.first = min(mention.first or first, first)
 
 

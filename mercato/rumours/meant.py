@@ -57,7 +57,7 @@ def other_names(book: RumourBook, name: str) -> tuple[list[str], Callable[[Store
     names = {key for key in keys if not is_plain(key, register)}.union(*(_names_of(key, register) for key in keys))
     # Who asks for some words finds all names that hold them.
     further = [one for one in names if not any(f" {part} " in f" {one} " for part in names - {one} | {fold(name)})]
-    return sorted({*further} - {name, ""}), lambda stored: maker.entry(0, stored.claim, stored.source).node in nodes
+    return sorted({*further} - {name, ""}), lambda stored: known.key(maker.node(stored.claim)) in nodes
 
 
 def _keys_called(name: str, register: Register, known: Judged) -> list[str]:

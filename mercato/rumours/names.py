@@ -11,7 +11,8 @@ from urllib.parse import urlsplit
 from mercato.errors import Misused
 from mercato.model import ClubRef, Link, LinkKind, PersonRef, Post
 from mercato.model.folding import NAME_SUFFIXES, fold
-from mercato.register import WOMENS_SIDE, Club, OutletKind, Register
+from mercato.register import WOMENS_SIDE, Club, OutletKind, Person, Register
+from mercato.register.index import fold_name
 from mercato.register.titles import title_words
 
 PLAIN = "n:"
@@ -119,6 +120,10 @@ class Names:
             return frozenset()
         return frozenset([person.club_id, *(self._club_now(spell.club_id) for spell in person.spells)]) - {""}
 
+    def bearers(self, surname: str) -> list[Person]:
+        """All of the register whose name ends in a word, imported ones too."""
+        return self._bearers.get(fold_name(surname.rpartition(" ")[2]), [])
+
     def person_now(self, key: str) -> str:
         """The register's one person whom a name's key, or the former id of a corrected row, means.
 
@@ -210,6 +215,13 @@ class Names:
             known = known or (None if is_placed else self._titles.get(title_words(name)))
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
+
+    @cached_property
+    def _bearers(self) -> dict[bytes, list[Person]]:
+        found: dict[bytes, list[Person]] = {}
+        for person in self.register.people.values():
+            found.setdefault(fold_name(person.name.rpartition(" ")[2]), []).append(person)
+        return found
 
     @cached_property
     def _people_before(self) -> dict[str, list[str]]:

@@ -14,6 +14,7 @@ from itertools import combinations, permutations
 
 from mercato.model.folding import fold
 from mercato.rumours.names import PLAIN, name_words, word_rows
+from mercato.rumours.surnames import Guess, guess_of
 
 _TYPED = re.compile("(?<=d)j|(?<=a)a|(?<=[aou])e")  # the second letter of đ, å, ä, ö, ø and ü
 _GIVEN = word_rows("given_names.txt")
@@ -25,7 +26,7 @@ class Mention:
     """A person as claims name them: key, folded names, the clubs in their claims, when first known.
 
     `pinned` marks a key of the register, or one that a verdict has set for several names. `homes` are the clubs that
-    he is said to be at.
+    he is said to be at, `years` those in which he is told of.
     """
 
     node: str
@@ -34,6 +35,7 @@ class Mention:
     first: str = ""
     pinned: bool = False
     homes: set[str] = field(default_factory=set)
+    years: set[int] = field(default_factory=set)
 
     def may_be(self, other: Mention) -> bool:
         """Whether their clubs speak for one person: one is in common, and not just a suitor of two clubs' players."""
@@ -101,7 +103,24 @@ def _any_match(members: Iterable[Mention], key: str) -> bool:
 
 def settle(mentions: Iterable[Mention], apart: Iterable[tuple[str, str]] = ()) -> dict[str, str]:
     """For each node of a block, the key of its person; `apart` are pairs of keys that are not one person."""
-    ordered = sorted(mentions, key=lambda m: m.node)
+    guesses = [(mention, guess_of(mention.node)) for mention in sorted(mentions, key=lambda m: m.node)]
+    named = [mention for mention, guess in guesses if guess is None]
+    people = _settled(named, apart)
+    for bare, guess in guesses:
+        if guess:
+            is_unsure = any(people[one.node] != guess.person and _may_be_meant(one, bare, guess) for one in named)
+            people[bare.node] = bare.node if is_unsure else guess.person
+    return people
+
+
+def _may_be_meant(other: Mention, bare: Mention, guess: Guess) -> bool:
+    """Whether somebody has that surname, a given name or a club, and is told of in its year or the one before."""
+    is_called_so = any(name_words(name)[-1:] == name_words(surname) for name in other.names for surname in bare.names)
+    is_somebody = bool(other.homes) or _words(other) > 1
+    return is_called_so and is_somebody and not other.years.isdisjoint((guess.year - 1, guess.year))
+
+
+def _settled(ordered: Sequence[Mention], apart: Iterable[tuple[str, str]]) -> dict[str, str]:
     if len(ordered) == 1:
         return {ordered[0].node: ordered[0].node}
     groups = _Groups(ordered, apart)

@@ -49,14 +49,16 @@ class Taking:
         """Join anew whom other verdicts concern than `before`: their own names, and those that sound like these."""
         keys = self._judged.changed_since(before)
         names = {key.removeprefix(PLAIN).partition("@")[0] for key in keys if key.startswith(PLAIN)}
-        blocks = {block_of(name) for name in names} | self._blocks_with(keys)
+        known = {self._maker.names.person_name(key, "") for key in keys} - {""}
+        blocks = {block_of(name) for name in names | known} | self._blocks_with(keys)
         touched: set[tuple[str, str, str]] = set()
         for part in parts(sorted(blocks)):
-            sql = f"SELECT claim, block, node, name, window_label FROM rumour_entry WHERE block IN ({marks(part)})"
+            sql = "SELECT claim, block, node, name, window_label, clubs FROM rumour_entry"
+            rows = self._database.execute(f"{sql} WHERE block IN ({marks(part)})", part)
             held = {
                 int(str(claim)): (str(block), str(node), str(window))
-                for claim, block, node, name, window in self._database.execute(sql, part)
-                if name in names or node in keys
+                for claim, block, node, name, window, clubs in rows
+                if name in names or node in keys or not clubs  # a bare surname hangs on who else is called so
             }
             moved = []
             for entry in (self._maker.entry(*row) for row in claims_numbered(self._database, sorted(held))):
