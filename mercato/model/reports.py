@@ -44,6 +44,7 @@ class Newness(StrEnum):
     NEW_FACT = "new fact"
     NEW_STAGE = "new stage"
     NEW_ORIGIN = "new origin"
+    REOPENED = "reopened"
     DRIFT = "drift"
     REPETITION = "repetition"
     RECYCLED = "recycled"
@@ -52,7 +53,7 @@ class Newness(StrEnum):
     @property
     def is_news(self) -> bool:
         """Whether the reader learns something; wording that only grew along the chain is none."""
-        return self in (Newness.NEW_FACT, Newness.NEW_STAGE, Newness.NEW_ORIGIN)
+        return self in (Newness.NEW_FACT, Newness.NEW_STAGE, Newness.NEW_ORIGIN, Newness.REOPENED)
 
     @property
     def meaning(self) -> str:
@@ -64,6 +65,7 @@ _NEWNESS_MEANINGS = {
     Newness.NEW_FACT: "A term, club, condition or price that no earlier report had.",
     Newness.NEW_STAGE: "The transfer has come further, or has fallen back.",
     Newness.NEW_ORIGIN: "A source that had not been heard in this rumour, or not for the step that it stands at.",
+    Newness.REOPENED: "Tells again what a new contract, a decision to stay or another's appointment had ended.",
     Newness.DRIFT: "The wording is stronger than that of the source it rests on.",
     Newness.REPETITION: "Nothing that was not said before.",
     Newness.RECYCLED: "The same story as in an earlier window, with no new fact.",

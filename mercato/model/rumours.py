@@ -7,7 +7,7 @@ from datetime import date, datetime
 from enum import StrEnum
 
 from mercato.model.claims import LOANS, ClaimKind, ClubRef, Deal, MoneyKind, PersonRef, Stage, Wage
-from mercato.model.reports import Lead, OriginNode, Report, ReportRole, TimeRange
+from mercato.model.reports import Lead, Newness, OriginNode, Report, ReportRole, TimeRange
 
 SURELY_READ = 0.7
 """The reader's confidence from which a claim is believed to be what its text says, with no other to bear it out."""
@@ -303,8 +303,8 @@ class Rumour:
 
     @property
     def last_news(self) -> Report:
-        """The last report that brought something new."""
-        news = [report for report in self.reports if report.is_news]
+        """The last report that brought something new. Not one that only reopens it: lists are kept in this order."""
+        news = [report for report in self.reports if report.is_news and Newness.REOPENED not in report.new]
         return (news or list(self.reports))[-1]
 
     @property

@@ -127,6 +127,7 @@ class RumourBook:
         stored = self.moment is None and self._is_stored()
         some = self._sieve.candidates(self._store, asked) if stored else self._all()
         found = self._settled(rumour for rumour in some if self._sieve.fits(rumour, asked))
+        found = (r for r in found if not asked.changed_since or r.changed_at >= asked.changed_since)
         return islice((r for r in found if not asked.statuses or status_of(r, day) in asked.statuses), asked.limit)
 
     def _settled(self, rumours: Iterable[Rumour]) -> Iterator[Rumour]:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from bisect import bisect_left
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from mercato.model import AT_HAND, SETTLED, Certainty, ClaimKind, Deal, Stage
+from mercato.model import AT_HAND, ENDS, SETTLED, Certainty, ClaimKind, Deal, Stage
 from mercato.model.reports import Newness, Report
 from mercato.model.rumours import Conflict, ConflictValue, Rival, Rumour
 from mercato.register.seasons import order
@@ -89,7 +90,7 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
     left = (other for other in earlier if other.is_reported_done and _is_warmed_up(rumour, other))
     closing += sorted((other for other in left if settles(other, rumour)), key=lambda other: other.id)
     closing = [other for other in closing if rumour.kind is not ClaimKind.MOVE or not _is_back(other, loans)]
-    return replace(
+    rumour = replace(
         rumour,
         rivals=tuple(Rival(other.id, other.kind, other.club_name, other.stage) for other in others),
         elsewhere=min(closing, key=lambda other: other.turned_at).id if closing else None,
@@ -97,6 +98,25 @@ def with_rivals(rumour: Rumour, window: Sequence[Rumour], earlier: Sequence[Rumo
         renewed=next((other.id for other in (*done, *sooner) if _binds(other, rumour)), None),
         called_off_by=next((other.id for other in others if word_to_stay(other, rumour, others)), None),
     )
+    stays = [other for other in others if other.kind is ClaimKind.STAY]
+    renewals = [other for other in (*done, *earlier) if other.kind is ClaimKind.STAY and other.is_reported_done]
+
+    def is_ended(talk: Rumour) -> bool:
+        return any(_binds(one, talk) for one in renewals) or any(word_to_stay(one, talk, others) for one in stays)
+
+    return _with_reopening(rumour, is_ended) if stays or renewals else rumour
+
+
+def _with_reopening(rumour: Rumour, is_ended: Callable[[Rumour], bool]) -> Rumour:
+    """An open rumour with the report marked until which another had ended it, if that is no news anyway."""
+    reports, is_over = rumour.reports, rumour.elsewhere or rumour.renewed or rumour.called_off_by
+    if is_over or rumour.stage in ENDS or all(report.is_news for report in reports):
+        return rumour
+    counts = range(1, len(reports) + 1)
+    at = bisect_left(counts, True, key=lambda count: not is_ended(replace(rumour, reports=reports[:count])))
+    if not 0 < at < len(reports) or reports[at].is_news or reports[at].stage in ENDS:
+        return rumour
+    return replace(rumour, reports=(*reports[:at], replace(reports[at], new=(Newness.REOPENED,)), *reports[at + 1 :]))
 
 
 def is_candidate(rumour: Rumour) -> bool:
@@ -106,10 +126,20 @@ def is_candidate(rumour: Rumour) -> bool:
 
 def with_appointments(candidate: Rumour, appointments: Iterable[Rumour]) -> Rumour:
     """A candidate's rumour with that appointment, of those of its club around its window, which has ended it."""
+    filling = [one for one in appointments if fills(one.post, candidate.post)]
+    if first := min(_ending(candidate, filling), key=lambda one: (one.signed_at, one.id), default=None):
+        return replace(candidate, taken=first.id)
+    return _with_reopening(candidate, lambda talk: bool(_ending(talk, filling))) if filling else candidate
+
+
+def _ending(candidate: Rumour, appointments: Iterable[Rumour]) -> list[Rumour]:
     near = (one for one in appointments if one.window == candidate.window or _is_across_the_deadline(candidate, one))
-    ending = (one for one in near if fills(one.post, candidate.post) and _is_overtaken(candidate, one))
-    first = min(ending, key=lambda one: (one.signed_at, one.id), default=None)
-    return replace(candidate, taken=first.id) if first else candidate
+    return [one for one in near if _is_overtaken(candidate, one)]
+
+
+def may_have_changed_at(rumour: Rumour) -> datetime:
+    """No news of it is later. Any report may reopen a candidate's, which is not kept: it hangs on others' rumours."""
+    return max(report.known_at for report in rumour.reports) if is_candidate(rumour) else rumour.changed_at
 
 
 def _is_across_the_deadline(candidate: Rumour, appointment: Rumour) -> bool:

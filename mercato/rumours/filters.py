@@ -14,6 +14,7 @@ from mercato.model.folding import fold
 from mercato.model.rumours import Rumour, RumourStatus
 from mercato.register import Register
 from mercato.register.seasons import order
+from mercato.rumours.closing import may_have_changed_at
 from mercato.rumours.finding import (
     CONDITIONAL,
     club_key_of,
@@ -119,7 +120,7 @@ class Sieve:
         return has_words((fold(club.name) for club in self._register.clubs.values()), name)
 
     def fits(self, rumour: Rumour, asked: RumourFilter) -> bool:
-        """Whether a filter lets a rumour through; its status, which depends on the day, is not looked at."""
+        """Whether a filter lets a rumour through; its status, and whether it was indeed reopened, is not looked at."""
         goal, source = [(rumour.club, rumour.club_name)], list(zip(rumour.from_keys, rumour.from_names, strict=True))
         if rumour.kind is ClaimKind.EXIT:
             goal, source = [], [*goal, *source]
@@ -137,7 +138,7 @@ class Sieve:
             (asked.kinds, lambda: rumour.kind in asked.kinds),
             (asked.stages, lambda: rumour.stage in asked.stages),
             (asked.min_origins, lambda: len(rumour.independent_origins) >= asked.min_origins),
-            (asked.changed_since, lambda: rumour.changed_at >= (asked.changed_since or rumour.changed_at)),
+            (asked.changed_since, lambda: may_have_changed_at(rumour) >= (asked.changed_since or rumour.changed_at)),
         )
         return all(fits() for value, fits in checks if value)
 

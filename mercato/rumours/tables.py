@@ -7,6 +7,7 @@ import msgspec
 from mercato.model.folding import fold
 from mercato.model.rumours import Rumour
 from mercato.register.seasons import order
+from mercato.rumours.closing import may_have_changed_at
 from mercato.rumours.entries import Entry
 from mercato.rumours.finding import words_of
 from mercato.rumours.joining import first_seen
@@ -77,7 +78,7 @@ def rumour_row(rumour: Rumour) -> tuple[object, ...]:
         rumour.club,
         rumour.stage.value if rumour.stage else None,
         len(rumour.independent_origins),
-        rumour.changed_at.isoformat(),
+        may_have_changed_at(rumour).isoformat(),
         rumour.last_news.when.latest.isoformat(),
         f" {' '.join(words_of(rumour))} ",
         msgspec.json.encode(rumour).decode(),

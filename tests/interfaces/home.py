@@ -18,9 +18,9 @@ class Home:
     def __init__(self, folder, capsys):
         self._ledger, self._capsys = folder / "ledger.sqlite", capsys
 
-    def say(self, day, outlet, *claims):
+    def say(self, day, outlet, *claims, text=""):
         with Ledger.open(self._ledger) as ledger:
-            say(ledger, day, outlet, *claims)
+            say(ledger, day, outlet, *claims, text=text)
 
     def run(self, *arguments, code=0):
         assert main(list(arguments)) == code

@@ -192,7 +192,8 @@ def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> li
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report, text: str) -> bool:
     """Whether a report is no news and its outlet had the same text before: an article whose address has changed."""
     before = (one for one in rumour.reports[: rumour.reports.index(report)] if one.outlet == report.outlet)
-    return not report.is_news and any(book.view.document(one.document_id).document.text == text for one in before)
+    is_old = not report.is_news or Newness.REOPENED in report.new
+    return is_old and any(book.view.document(one.document_id).document.text == text for one in before)
 
 
 def _is_only_origin(rule: Rule, rumour: Rumour, report: Report) -> bool:

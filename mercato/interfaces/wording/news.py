@@ -49,6 +49,7 @@ def news_line(rumour: Rumour, report: Report) -> str:
         report.stage.value if report.stage else "",
         report.certainty.value if report.certainty in (Certainty.SPECULATED, Certainty.ASKED) else "",
         "one more source" if agrees else "",
+        Newness.REOPENED.value if Newness.REOPENED in report.new else "",
         "may be misread" if rumour.may_be_misread else "",
     )
     return _line(rumour, report, ", ".join(filter(None, notes)))
