@@ -113,7 +113,7 @@ def test_a_wrong_date_is_taken_back_and_the_right_one_given(at_home: Home, tmp_p
     (row,) = at_home.rows("amend", one, "--not-seen", "2015-06-09")
     assert (row["document"]["key"], row["not_seen"]) == (one, "2015-06-09")
     assert first_seen() == ["2015-06-09", row["seen_at"][:10]]
-    assert "first came with stays" in at_home.run("amend", one, "--not-seen", "2015-06-09", code=1).err
+    assert "came with stays: --strike" in at_home.run("amend", one, "--not-seen", "2015-06-09", code=1).err
     assert f"now seen {today[1]}" in at_home.run("amend", "--not-seen", "2015-06-09").out
     assert first_seen() == today
     assert "No text was moved back" in at_home.run("amend", "--not-seen", "2015-06-09", code=1).err

@@ -123,7 +123,11 @@ def _not_seen(ledger: Ledger, what: str | None, on: date, author: str, as_json: 
         raise NotFound(f"No text was moved back to {on} (UTC). Give one of them, and its days are named.")
     if not moved and text:
         days = ", ".join(days_seen_earlier(ledger.database, text))
-        advice = f"but to {days}" if days else "nor to another day. The moment that a text first came with stays"
+        stays = (
+            "nor to another day. The moment that a text first came with stays: "
+            "--strike its claims, and read a copy under another path or id with the right --date"
+        )
+        advice = f"but to {days}" if days else stays
         raise NotFound(f"{what!r} was not moved back to {on} (UTC), {advice}.")
     for stored in map(ledger.document, moved):
         document = stored.document
