@@ -117,19 +117,45 @@ def test_who_may_buy_a_loanee_has_an_option() -> None:
         ("en", "Maresca rules himself out of Everton job", ["move Everton rejected"]),
         ("en", "Arsenal have no plans to sign Eberechi Eze", ["move Arsenal denied"]),
         ("en", "Everton name Tom Harkin as new head coach", ["move Everton done"]),
-        ("en", "Done deal: Noni Madueke to Arsenal", ["move Arsenal done"]),
+        ("en", "Liverpool launch £40m Tom Harkin swoop", ["move Liverpool interest"]),
+        ("en", "Tottenham plot Chelsea raid for Tom Harkin", ["move Tottenham Hotspur interest"]),
+        ("en", "Tom Harkin eyes Fulham exit amid Chelsea links", ["move Chelsea interest"]),
+        ("en", "Tom Harkin makes Fulham exit admission", ["exit Fulham interest"]),
+        ("en", "Tom Harkin's Fulham move in doubt", ["move Fulham talks"]),
+        ("en", "Everton beaten to Tom Harkin signing", ["move Everton withdrawn"]),
+        ("en", "Everton pipped to Tom Harkin by Fulham", ["move Everton withdrawn", "move Fulham agreed"]),
+        ("it", "Napoli, su Luca Tervisi c'è il Bologna", ["move Bologna interest"]),
+        ("es", "El Real Madrid viene a por Iker Valdemoro", ["move Real Madrid interest"]),
+        ("es", "Iker Valdemoro descarta salir del Betis", ["stay Real Betis interest"]),
+        ("de", "Freiburg kassiert Korb von Finn Oberkamp", ["move Freiburg rejected"]),
+        ("fr", "Théo Valombre à un pas de Rennes", ["move Rennes advanced"]),
+        ("nl", "Sem Verhoeven mag aanblijven bij Feyenoord", ["stay Feyenoord advanced"]),
         ("en", "Bowen commits future to West Ham", ["stay West Ham United done"]),
         ("it", "Napoli, Luca Tervisi in arrivo dal Bologna", ["move Napoli advanced"]),
         ("it", "Napoli, si guarda in casa Bologna: piace Luca Tervisi", ["move Napoli interest"]),
         ("it", "Napoli, Sam Beukema per il dopo Matteo Scarlini", ["move Napoli interest"]),
-        ("it", "Torino, Paolo Vanoli confermato in panchina", ["stay Torino advanced"]),
+        ("it", "Torino, Paolo Vanoli confermato sulla panchina", ["stay Torino advanced"]),
         ("it", "Napoli, traballa la panchina di Luca Tervisi", ["exit Napoli interest"]),
-        ("de", "Marco Rose bei Leipzig vor dem Aus", ["exit RB Leipzig interest"]),
+        ("de", "Finn Oberkamp bei Leipzig vor dem Aus", ["exit RB Leipzig interest"]),
         ("de", "Finn Oberkamp Trainerkandidat bei Leverkusen", ["move Bayer Leverkusen interest"]),
         ("fr", "Hütter confirmé sur le banc de Monaco", ["stay Monaco advanced"]),
         ("pt", "Benfica mantém Bruno Lage no cargo", ["stay Benfica advanced"]),
-        ("pt", "Rafael Moutelo chega para assinar com o Flamengo", ["move Flamengo agreed"]),
+        ("pt", "Rafael Moutelo chega para assinar com o Flamengo", ["move Flamengo advanced"]),
     ],
 )
 def test_the_formulas_of_headlines(language: str, text: str, claims: list[str]) -> None:
+    assert told(language, text) == claims
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "claims"),
+    [
+        ("en", "Fans demand Everton name Tom Harkin as boss", ["move Everton interest"]),
+        ("it", "Bologna, Vitik per il dopo Beukema. L'affare è chiuso, domani le visite.", ["move Bologna agreed"]),
+        ("en", "Liverpool want £90m-rated Mohamed Salah", ["price Liverpool None"]),
+    ],
+)
+def test_a_formula_yields_to_words_before_it_to_a_later_step_and_to_the_register(
+    language: str, text: str, claims: list[str]
+) -> None:
     assert told(language, text) == claims

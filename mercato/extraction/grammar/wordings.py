@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from enum import Flag, auto
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import load_language, load_table
@@ -46,6 +46,17 @@ class Qualifier(NamedTuple):
     right: tuple[Stage, ...]
 
 
+Part = Literal["buyer", "own", "loser"]
+
+
+class Formula(NamedTuple):
+    """What a set form of headlines tells of its first person; `clubs` has the part of each that it names."""
+
+    kind: ClaimKind
+    stage: Stage
+    clubs: tuple[Part, ...]
+
+
 class Meaning(NamedTuple):
     """What an entry of `wordings.yaml` is to the reader; docs/add-a-language.md has examples of each."""
 
@@ -54,6 +65,7 @@ class Meaning(NamedTuple):
     qualifier: Qualifier | None = None
     at_home: tuple[ClaimKind, Stage] | None = None
     """What the words tell of somebody and his own club."""
+    formula: Formula | None = None
 
 
 def _qualifying(
@@ -64,6 +76,10 @@ def _qualifying(
 
 def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
     return Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS, at_home=(kind, stage))
+
+
+def _formula(kind: ClaimKind, stage: Stage, *clubs: Part) -> Meaning:
+    return Meaning("formulas", Trait.HAPPENS | Trait.OPENS, formula=Formula(kind, stage, clubs))
 
 
 _FILES = (
@@ -91,7 +107,6 @@ _TURN = Trait.HAPPENS | Trait.OVERTAKES
 _AHEAD = Trait.AFFIRMS | Trait.CAVEAT
 _FORETOLD = Trait.AFFIRMS | Trait.HAPPENS | Trait.OPENS
 _EVE = Meaning("eves", Trait.HAPPENS | Trait.AFFIRMS)
-_SUIT = Meaning("headlines", Trait.HAPPENS | Trait.AFFIRMS)
 _ALIVE = Meaning("setbacks", Trait.HAPPENS | Trait.AFFIRMS)
 
 MEANINGS = {
@@ -109,7 +124,6 @@ MEANINGS = {
     "refused_before": _qualifying(_MOVES, (_S.INTEREST,), (_S.REJECTED,), Trait.OVERTAKES),
     "given_up": _qualifying(_MOVES, (*_OPEN, _S.DENIED), (_S.WITHDRAWN,), _TURN | Trait.ANY_SUITOR),
     "denied": _qualifying(_MOVES, (_S.INTEREST,), (_S.DENIED,), _TURN),
-    "unplanned": _qualifying(_MOVES, (_S.INTEREST, _S.WITHDRAWN), (_S.DENIED,), Trait.HAPPENS | Trait.OPENS),
     "abstains": _qualifying(_MOVES, _OPEN[:2], (_S.DENIED, _S.WITHDRAWN), _TURN | Trait.EACH_CLUB),
     "step_denied": _qualifying(_MOVES, (*LADDER, _S.REJECTED), (_S.DENIED,), Trait.HAPPENS | Trait.AFFIRMS),
     "gainsaid": _qualifying(_MOVES, _OPEN[1:], (_S.DENIED,), _TURN),
@@ -130,7 +144,6 @@ MEANINGS = {
     "chosen": Meaning("parts", Trait.HAPPENS | Trait.AFFIRMS),
     "exit_off": _at_home(ClaimKind.EXIT, _S.WITHDRAWN),
     "exit_refused": _at_home(ClaimKind.EXIT, _S.REJECTED),
-    "kept_on": _at_home(ClaimKind.STAY, _S.ADVANCED),
     "signed_on": _at_home(ClaimKind.STAY, _S.DONE),
     "sporting": Meaning("parts"),
     "former_clubs": Meaning("parts"),
@@ -184,17 +197,28 @@ MEANINGS = {
     "losers": Meaning("sidelines"),
     "ousted": Meaning("sidelines", Trait.HAPPENS | Trait.AFFIRMS | Trait.OPENS),
     "waiting": Meaning("headlines", Trait.AFFIRMS | Trait.NO_STAY),
-    "wishes": _SUIT,
-    "comers": _SUIT,
-    "refusals": _SUIT,
     "updates": Meaning("headlines", Trait.OPENS),
+    "announcements": Meaning("headlines"),
     "matchdays": Meaning("headlines"),
     "line_ups": Meaning("headlines"),
     "markets": Meaning("headlines"),
     "memories": Meaning("headlines", Trait.OPENS),
     "recruits": Meaning("headlines"),
     "performances": Meaning("headlines"),
-    "new_deals": Meaning("headlines", Trait.AFFIRMS),
+    "new_deals": Meaning("headlines", Trait.OPENS),
+    "wishes": _formula(ClaimKind.MOVE, _S.INTEREST, "buyer", "own"),
+    "wished_from": _formula(ClaimKind.MOVE, _S.INTEREST, "own", "buyer"),
+    "in_doubt": _formula(ClaimKind.MOVE, _S.TALKS, "buyer"),
+    "comers": _formula(ClaimKind.MOVE, _S.ADVANCED, "buyer", "own"),
+    "come": _formula(ClaimKind.MOVE, _S.DONE, "buyer", "own"),
+    "outrun": _formula(ClaimKind.MOVE, _S.AGREED, "loser", "buyer"),
+    "refusals": _formula(ClaimKind.MOVE, _S.REJECTED, "buyer"),
+    "losses": _formula(ClaimKind.MOVE, _S.WITHDRAWN, "buyer"),
+    "unplanned": _formula(ClaimKind.MOVE, _S.DENIED, "buyer"),
+    "leavers": _formula(ClaimKind.EXIT, _S.INTEREST, "own"),
+    "stayers": _formula(ClaimKind.STAY, _S.INTEREST, "own"),
+    "kept_on": _formula(ClaimKind.STAY, _S.ADVANCED, "own"),
+    "committed": _formula(ClaimKind.STAY, _S.DONE, "own"),
     "paid": Meaning("shareholders"),
     "takings": Meaning("shareholders"),
     "stakes": Meaning("shareholders"),

@@ -1,5 +1,7 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
+  announcements:
+    - "offiziell|fix|perfekt"
   waiting:
     - "<club> lauert|lauern|in_lauerstellung|in_der_<demonym>_position|in_der_pole-position|in_pole-position|steht_bereit|in_den_startlöchern"
     - "<club> ist|gilt_als? favorit|hellhörig .|,"
@@ -17,10 +19,18 @@ headlines:
   memories:
     - "heute vor <length>|<age>"
     - "an diesem tag :"
-qualifiers:
-  mooted:
+formulas:
+  wishes:
+    - "<person> ist? trainerkandidat|trainer-kandidat|kandidat|topkandidat bei|beim|in <club> ."
+  comers:
+    - "<person> entscheidet sich für <club> ."
+  come:
+    - "<club> schlägt bei <person> zu ."
+  refusals:
+    - "<club> kassiert|bekommt|erhält einen|eine? korb|absage von <person> ."
+  leavers:
+    - "<person> ist|gilt bei|beim <club> als? verkaufskandidat ."
     - "<person> bei|beim|in <club> vor dem aus ."
-    - "<person> ist? trainerkandidat|trainer-kandidat|kandidat|topkandidat bei|beim|in|für <club>"
-parts:
-  signed_on:
-    - "<person> unterschreibt|unterzeichnet|erhält seinen? ersten profivertrag bei|beim <club>"
+    - "<club> mustert <person> aus ."
+  committed:
+    - "<person> unterschreibt|unterzeichnet|erhält seinen? ersten profivertrag bei|beim <club> ."

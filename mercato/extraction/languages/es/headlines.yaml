@@ -3,6 +3,8 @@ lists:
   partido: ["partido", "derbi", "clásico", "duelo", "encuentro", "choque"]
   tocado: ["lesionado", "sancionado", "tocado", "enfermo"]
 headlines:
+  announcements:
+    - "oficial|hecho|cerrado"
   waiting:
     - "<club> ,|es|está|sigue|parte_como? el? favorito|mejor_colocado|mejor_posicionado|al_acecho|atento|muy_atento .|,"
     - "<club> acecha|toma_ventaja|toma_la_delantera .|,"
@@ -30,6 +32,16 @@ headlines:
     - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> por <money> ,"
   performances:
     - "lesionado|lesión|decepciona|convence|convencer|brilla|criticado|doblete|pitado|señalado|decisivo|suplente"
-parts:
+formulas:
+  wishes:
+    - "<club> viene|va a por <person> ."
+    - "colocan|sitúan a <person> en <club> ."
+    - "<person> abre la puerta a|al <club> ."
+  leavers:
+    - "<person> ,|está? sentenciado en <club> ."
+    - "<person> hace las maletas en <club> ."
+  stayers:
+    - "<person> descarta salir|irse|marcharse de|del <club> ."
+    - "<club> mueve ficha para renovar|retener a <person> ."
   kept_on:
-    - "<club> ratifica a <person> .|en"
+    - "<club> ratifica a <person> .|en_el_cargo|en_su_cargo|en_el_banquillo"

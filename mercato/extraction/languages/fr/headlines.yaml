@@ -1,11 +1,13 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
+  announcements:
+    - "officiel|fait|bouclé|imminent|imminente"
   waiting:
     - "<club> est|reste|toujours? en pole|embuscade"
     - "<club> est|reste|toujours? à l' affût"
     - "<club> est? favori|aux_aguets|guette|tient_la_corde .|,"
   updates:
-    - "<club> ,|: le point sur"
+    - "<club> ,|: le point sur le dossier"
     - "<club> ,|: où en est"
     - "mercato en direct : <person> vers <club> .|,"
     - "rumeurs|rumeur :|-|–"
@@ -26,6 +28,14 @@ headlines:
     - "prêté cet_été|cet_hiver? par <club> ,"
   performances:
     - "critiqué|déçoit|convaincre|convainc|brille|revit|blessé|blessure|doublé|triplé|décisif|sifflé|flop"
-parts:
+formulas:
+  wishes:
+    - "<person> ouvre la porte à|au <club> ."
+    - "<club> part|passe? à l' assaut de|d' <person> ."
+    - "<club> craque pour <person> ."
+    - "<person> envoyé à|au <club> par la presse"
+  comers:
+    - "<person> est|,? à un pas de|du|d' <club> ."
   kept_on:
-    - "<person> est? confirmé|maintenu|conforté sur_le_banc|à_son_poste|dans_ses_fonctions"
+    - "<person> est? confirmé|maintenu|conforté sur le banc de|du|d' <club> ."
+    - "<person> est? confirmé|maintenu|conforté à_son_poste|dans_ses_fonctions à|au <club> ."

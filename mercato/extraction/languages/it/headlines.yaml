@@ -3,17 +3,13 @@ lists:
   da: ["da", "dal", "dalla", "dallo", "dall'"]
   gara: ["partita", "gara", "sfida", "match", "derby", "trasferta", "big match"]
 headlines:
-  wishes:
-    - "<club> ,|: si? guarda|pesca in casa <club> : piace|idea|obiettivo <person>"
-    - "<club> ,|: <person> per il dopo <person>"
-  comers:
-    - "<club> ,|: <person> è? in arrivo [da] <club>"
+  announcements:
+    - "ufficiale|fatta|colpo|ecco|verso|sì"
   waiting:
     - "<club> è|resta|rimane|sempre? in pole|agguato|vantaggio .|,|position|per"
     - "<club> è|resta|rimane|sempre? alla_finestra|favorita|favorito|osserva|vigile .|,"
     - "in pole c'_è? <club>"
   updates:
-    - "sorpasso del|della|dell' <club> sul|sulla|sull' <club> ."
     - "<club> ,|: le ultime notizie|news? ."
     - "<club> ,|: il_punto|la_situazione ."
   matchdays:
@@ -33,10 +29,23 @@ headlines:
     - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> per <money> ,"
   performances:
     - "delude|deluso|flop|decisivo|decisiva|criticato|infortunio|infortunato|convince|convinto|brilla|incanta|doppietta|tripletta|fischiato|bocciato"
+formulas:
+  come:
+    - "<club> , <person> è tuo .|!"
+  wishes:
+    - "<club> ,|: si? guarda|pesca in casa <club> : piace|idea|obiettivo <person>"
+    - "<club> ,|: <person> per il dopo <person> ."
+    - "<person> , <club> ci prova ."
+  wished_from:
+    - "<club> ,|: su|per <person> c'_è|ci_sono|piomba anche? <club> .|,|e"
+    - "<club> ,|: su <person> anche <club> ."
+  comers:
+    - "<club> ,|: <person> è? in arrivo [da] <club>"
+  leavers:
+    - "<club> scarica <person> ."
+    - "<club> ,|: traballa la panchina di <person> ."
+  kept_on:
+    - "<club> ,|: <person> confermato sulla panchina ."
 qualifiers:
   mooted:
-    - "traballa la panchina di <person>"
-    - "<person> traballa"
-parts:
-  kept_on:
-    - "<person> confermato in|sulla panchina"
+    - "<person> sempre_più? lontano [da] <club> ."

@@ -1,5 +1,7 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
+  announcements:
+    - "officieel|rond"
   waiting:
     - "<club> ligt|staat? op_de_loer|op_het_vinkentouw|in_poleposition|in_polepositie"
     - "<club> is? favoriet|loert .|,"
@@ -17,6 +19,10 @@ headlines:
   memories:
     - "op deze dag :|in"
     - "vandaag precies? <length>|<age> geleden"
-parts:
+formulas:
+  wishes:
+    - "<person> zet de? deur open voor <club> ."
+  leavers:
+    - "<person> wankelt bij <club> ."
   kept_on:
-    - "<person> mag aanblijven"
+    - "<person> mag aanblijven bij <club> ."

@@ -2,6 +2,8 @@
 lists:
   jogo: ["jogo", "clássico", "dérbi", "duelo", "confronto", "partida"]
 headlines:
+  announcements:
+    - "oficial|fechado"
   waiting:
     - "<club> está|fica|segue|continua? à_espreita|atento|atenta|de_olho|na_frente|na_pole_position .|,"
     - "<club> é|surge_como? o|a? favorito|favorita .|,"
@@ -28,11 +30,15 @@ headlines:
     - "contratado|comprado|adquirido no_verão|em_janeiro? ao|à|do|da|junto_ao|junto_do <club> por <money> ,"
   performances:
     - "convence|convenceu|convencer|desilude|desiludiu|decepciona|brilha|lesionado|lesão|bisa|criticado|vaiado|assobiado|decisivo"
-qualifiers:
-  to_come:
-    - "<person> chega .. para assinar"
-  mooted:
-    - "<club> só vende|liberta|libera|negocia <person> por"
-parts:
+formulas:
+  wishes:
+    - "<person> abre a porta ao|à <club> ."
+  comers:
+    - "<person> chega para assinar com|pelo|pela <club> ."
+  stayers:
+    - "<person> descarta saída|sair do|da <club> ."
   kept_on:
-    - "<club> mantém|banca <person> no cargo|comando"
+    - "<club> mantém|banca <person> no cargo|comando .|após|apesar"
+qualifiers:
+  mooted:
+    - "<club> só vende|liberta|libera|negocia <person> por <money> ."

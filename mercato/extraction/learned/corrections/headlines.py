@@ -9,6 +9,7 @@ import math
 from collections.abc import Iterable, Sequence
 
 from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.learned.corrections.formulas import settle_formulas
 from mercato.extraction.learned.corrections.odds import BEYOND_INTEREST, SURE, TOLD, Odds
 from mercato.extraction.learned.inputs.factuality import cues_of
 from mercato.extraction.learned.inputs.wordings import Wording, by_name, meets
@@ -17,7 +18,6 @@ from mercato.extraction.mentions.names import ClubName
 from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Money, Stage
 
 _TEASER = 3  # sentences of a headline with its teaser
-_SUITS = {"wishes": Stage.INTEREST, "comers": Stage.ADVANCED, "refusals": Stage.REJECTED}
 _OF_THE_MARKET = frozenset({"acquire", "bid", "offer_contract", "sell", "renew", "talks", "offered", "put_up", "swap"})
 
 
@@ -25,14 +25,13 @@ def settle_headlines(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds of a headline, with or without a teaser. In place."""
     if len(odds.trace.sentences) > _TEASER:
         return
+    settle_formulas(odds, wordings)
     said = by_name(wordings)
     for wording in said["waiting"]:
         _waiting(odds, wording)
-    for wording in (one for one in wordings if one.name in _SUITS):
-        _suit(odds, wording, _SUITS[wording.name])
     for wording in said["new_deals"]:
         _new_deal(odds, wording, said["outsiders"])
-    if said["updates"]:
+    if said["updates"] and not (said["announcements"] or _has_sum(odds)):
         _update(odds)
     if (said["matchdays"] or said["line_ups"]) and not (said["markets"] or _tells_of_the_market(odds)):
         _matchday(odds, said["matchdays"], said["line_ups"])
@@ -55,20 +54,6 @@ def _waiting(odds: Odds, wording: Wording) -> None:
         odds.claimed[move], odds.ruled_out[move] = max(odds.claimed[exits[0]], TOLD), BEYOND_INTEREST
 
 
-def _suit(odds: Odds, wording: Wording, stage: Stage) -> None:
-    """The first club is after him, and a second is his: "Leeds want £9m Hull star X" tells no price that Leeds ask."""
-    being, clubs = wording.first(Being), wording.every(ClubName)
-    move, *others = [odds.find(being, ClaimKind.MOVE, club) for club in clubs] or [None]
-    if being is None or move is None or odds.trace.resolver.was_at(being, clubs[0]):
-        return
-    if odds.claimed[move] < TOLD and odds.is_only_in(being, [wording]):
-        _drop(odds, odds.likely(being, ClaimKind.EXIT))
-        odds.claimed[move], odds.ruled_out[move] = SURE, set(Stage) - {stage}
-    odds.disown(move)
-    for own in (at for at in others if at is not None and at != move):
-        odds.claimed[own], odds.home[own] = -math.inf, math.inf
-
-
 def _new_deal(odds: Odds, wording: Wording, outsiders: Sequence[Wording]) -> None:
     """ "Leeds close to new X deal" is a renewal, where the only other clubs are those in spite of which he stays."""
     being = wording.first(Being) or odds.subject(wording)
@@ -77,7 +62,7 @@ def _new_deal(odds: Odds, wording: Wording, outsiders: Sequence[Wording]) -> Non
     own = [at for at in clubs if at not in rivals]
     if being is None or stay is None or len(own) > 1 or odds.likely(being, ClaimKind.STAY):
         return
-    is_off = any(event.stage in ENDS for event in odds.trace.events)
+    is_off = any(event.stage in ENDS for event in odds.trace.events) or not wording.opens(odds.trace.sentences[0])
     if is_off or any(odds.is_new_to(being, clubs[at]) for at in own) or odds.likely(being, ClaimKind.EXIT):
         return
     odds.claimed[stay], odds.ruled_out[stay] = SURE, set(Stage) - {Stage.ADVANCED}
@@ -102,8 +87,11 @@ def _tells_of_the_market(odds: Odds) -> bool:
     """Whether a text has a sum, a term of a deal, or a step that no match has."""
     trace = odds.trace
     has_terms = any(mark.entry.category in ("deal", "contracts") for one in trace.sentences for mark in one.marks)
-    has_sum = any(isinstance(mention.value, Money) for mention in trace.mentions)
-    return has_terms or has_sum or any(event.frame in _OF_THE_MARKET for event in trace.events)
+    return has_terms or _has_sum(odds) or any(event.frame in _OF_THE_MARKET for event in trace.events)
+
+
+def _has_sum(odds: Odds) -> bool:
+    return any(isinstance(mention.value, Money) for mention in odds.trace.mentions)
 
 
 def _matchday(odds: Odds, matchdays: Sequence[Wording], line_ups: Sequence[Wording]) -> None:

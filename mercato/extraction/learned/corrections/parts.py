@@ -140,7 +140,7 @@ class Parts:
 
     def _at_home(self, wording: Wording, kind: ClaimKind, stage: Stage) -> None:
         """A step between somebody and the only club of a brief text, which the words name as his."""
-        being = wording.sole_player(self._candidates, self._odds.has_step) or wording.first(Being)
+        being = wording.sole_player(self._candidates, self._odds.has_step)
         own, told = self._only_club(being, wording), self._odds.find(being, kind)
         if own is None or told is None or not self._is_all_the_news(wording):
             return

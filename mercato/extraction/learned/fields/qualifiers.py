@@ -180,19 +180,13 @@ def _foretells(wording: Wording, sentence: Reading, candidate: Candidate, stage:
     if any(node.kind is NodeKind.EVENT for node in rest):
         return False  # "to be announced after signing", "verso il Genoa: è ufficiale"
     is_of_club = any(one.start == wording.start and isinstance(one.value, ClubName) for one in wording.named)
-    if (is_way or is_of_club) and not _opens(wording, sentence):
+    if (is_way or is_of_club) and not wording.opens(sentence):
         return False  # "Officiel : X vers Rennes", "the decision by Leeds to sack X"
     object_ = next((node.kind for node in behind if node.kind is not NodeKind.PHRASE), None)
     is_his = object_ is NodeKind.PERSON or candidate.being in wording.every(Being)
     if wording.name == "to_come" and candidate.kind is ClaimKind.EXIT and not is_his:
         return False  # "to announce a successor to X"
     return not any(event.stage is stage and event.span[1] <= wording.start for event in sentence.events)
-
-
-def _opens(wording: Wording, sentence: Reading) -> bool:
-    """Whether no more than a club and marks stand before the words."""
-    before = (node for node in sentence.nodes if node.end <= wording.start)
-    return all(node.kind in (NodeKind.CLUB, NodeKind.MARK) for node in before)
 
 
 def _ends_at(stage: Stage, told: Reading) -> bool:

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, NamedTuple, TypeVar
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.wordings import MEANINGS, Trait, load_wordings
 from mercato.extraction.learned.inputs.factuality import Factuality
-from mercato.extraction.learned.inputs.trace import Mention, Trace
+from mercato.extraction.learned.inputs.trace import Mention, Reading, Trace
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.phrases.nodes import NodeKind
 
 if TYPE_CHECKING:
     from mercato.extraction.learned.inputs.candidates import Candidates
@@ -48,6 +49,11 @@ class Wording(NamedTuple):
     def last(self, sort: type[_Value]) -> _Value | None:
         """The last club, person or source that it names: the one that it is about."""
         return next(reversed(self.every(sort)), None)
+
+    def opens(self, sentence: Reading) -> bool:
+        """Whether no more than a club and marks stand before it in its sentence."""
+        before = (node for node in sentence.nodes if node.end <= self.start)
+        return all(node.kind in (NodeKind.CLUB, NodeKind.MARK) for node in before)
 
     def factuality(self, trace: Trace) -> Factuality:
         """What the words around it make of it."""
