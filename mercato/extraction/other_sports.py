@@ -55,8 +55,9 @@ def sport_words(code: str) -> SportWords:
             place = f"extraction/languages/{code}/sports.yaml, entry {name!r}"
             raise DataFileError(f'{place}: write it as a list of words in quotes, such as ["rugby", "cricket*"]')
     shared = load_yaml(files("mercato.extraction").joinpath("lists", "sports.yaml"))
-    lists = ((*own.get(name, ()), *shared.get(name, ())) for name in SportWords._fields)
-    return SportWords(*(any_like(frozenset((*words, *map(fold, words)))) for words in lists))  # as addresses have them
+    lists = {name: frozenset((*own.get(name, ()), *shared.get(name, ()))) for name in SportWords._fields}
+    lists["sections"] |= set(map(fold, lists["sections"] | lists["sports"]))  # as addresses have them
+    return SportWords(*map(any_like, lists.values()))
 
 
 def of_football(claims: list[Claim], document: Document) -> list[Claim]:

@@ -36,6 +36,7 @@ def test_a_label_settles_it(language: str, label: str, text: str) -> None:
     [
         ("https://example.org/baloncesto/acb/2025/07/10/fichaje.html", False),
         ("https://example.org/futbol/futbol_sala/fichaje-n/", False),
+        ("https://example.org/basquet/fichaje.html", False),
         ("https://example.org/motor/futbol/fichaje.html", True),
         ("https://example.org/futbol/primera/fichaje.html", True),
         ("https://example.org/noticias/baloncesto", True),
@@ -69,6 +70,8 @@ def test_else_the_words_tell(language: str, text: str, ours: str, theirs: str) -
         ("en", "Leeds sign Tom Harkin, who played rugby as a boy"),
         ("en", "Leeds sign striker Tom Harkin after NBA-like trade talks"),
         ("en", "Liverpool want Alexander Isak, says NBA star"),
+        ("es", "El Alavés ficha al pivote Iker Soldevila"),
+        ("en", "Leeds batter Hull and then sign Tom Harkin"),
         ("es", "El Burgos ficha a Iker Soldevila, criado en el balonmano"),
         ("es", "El Barça ficha a Iker Soldevila, del Espanyol, y lo presenta en un partido de baloncesto"),
         ("fr", "Lens recrute Mathis Rouleur"),

@@ -21,6 +21,7 @@ headlines:
     - "an diesem tag :"
 formulas:
   wishes:
+    - "<club> ist? heiß|scharf auf <person> ."
     - "<person> ist? trainerkandidat|trainer-kandidat|kandidat|topkandidat bei|beim|in <club> ."
   comers:
     - "<person> entscheidet sich für <club> ."

@@ -37,9 +37,12 @@ headlines:
     - "ago today|this_week :|,"
     - "<person> reveals|admits|recalls how|why? he almost|nearly joined|signed_for <club> ."
 formulas:
+  comers:
+    - "<club> one|a step away from <money>? <person> .|after|signing|deal"
   outrun:
     - "<club> beaten|pipped to <person> signing|signature? by <club> ."
   wishes:
+    - "<club> mull|mulling|ponder|weigh_up <money>? <person> bid|offer ."
     - "<person> goes on strike to force <club> move|transfer ."
     - "<club> want|wants <money> -_rated? <club>|<demonym>|<country>? [man]? <person> .|,|as|after|but|ahead|to_replace"
     - "<club> launch|plot|plan|eye <money>? <person> swoop|raid .|,|as|amid|after|despite"
@@ -60,7 +63,6 @@ formulas:
   unplanned:
     - "<club> have|has no plans to sign|move_for|bid_for <person> ."
   leavers:
-    - "<person> has played his|her last|final game|match for <club> ."
     - "<person> wants|eyes|seeks|considering|considers|pushing_for|pushes_for <club> exit .|,|as|amid|after|despite"
     - "<person> makes|drops <club> exit admission|bombshell|hint .|,|as|amid|after|despite"
     - "<person> 's <club> days are? numbered .|,|as|amid|after|despite"
@@ -69,3 +71,6 @@ formulas:
     - "<club> in a? race against time to tie down <person> ."
   committed:
     - "<person> commits his|her? long-term? future to <club> ."
+qualifiers:
+  mooted:
+    - "<person> has played his|her last|final game|match for <club> ."

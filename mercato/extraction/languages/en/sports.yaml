@@ -5,13 +5,13 @@ sports: ["cricket", "netball", "formula one", "f1", "speedway", "american footba
 sections: ["golf", "cycling", "motorsport", "darts", "snooker", "athletics", "horse racing", "gaa", "afl"]
 # Words that no report on football has: positions, competitions, play. It takes more signs than words of `football`.
 signs: ["fly-half", "scrum-half", "flanker", "loosehead", "tighthead", "back-row*", "second-row*", "prop forward", "six nations", "all blacks",
-  "springbok*", "wallabies", "nrl", "gallagher premiership", "united rugby championship", "cricketer*", "batter", "batsman", "fast bowler",
-  "pace bowler", "seamer", "wicket*", "t20", "county championship", "ipl", "point guard", "shooting guard", "power forward", "small forward",
-  "all-star guard", "three-pointer*", "wide receiver", "running back", "linebacker", "cornerback", "tight end", "touchdown*", "pitcher", "shortstop",
-  "outfielder", "home runs", "goaltender", "defenseman", "defenceman", "netminder", "handball club", "handball team", "grand prix", "team principal",
-  "peloton", "pass rusher"]
+  "springbok*", "wallabies", "nrl", "gallagher premiership", "united rugby championship", "cricketer*", "batsman", "fast bowler", "pace bowler",
+  "seamer", "wicket*", "t20", "county championship", "ipl", "point guard", "shooting guard", "power forward", "small forward", "all-star guard",
+  "three-pointer*", "wide receiver", "running back", "linebacker", "cornerback", "tight end", "touchdown*", "pitcher", "shortstop", "outfielder",
+  "home runs", "goaltender", "defenseman", "defenceman", "netminder", "handball club", "handball team", "grand prix", "team principal", "peloton",
+  "pass rusher"]
 # Words that football has too, now and then: two of them make a sign.
-hints: ["rebounds", "spinner", "half-back", "hooker"]
+hints: ["rebounds", "spinner", "half-back", "hooker", "batter"]
 football: ["football", "soccer", "footballer*", "striker*", "midfield*", "defender*", "goalkeeper*", "keeper", "centre-back*", "left-back*", "right-back*",
   "attacker*", "league one", "league two", "serie a", "bundesliga", "champions league", "fa cup", "efl", "transfer window", "clean sheet*"]
 # Shortly before a sign, or behind it: it is said of somebody else, of another time, or is a likeness.

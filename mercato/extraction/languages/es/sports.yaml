@@ -2,8 +2,8 @@
 sports: ["baloncesto", "basket", "básquet", "básquetbol", "balonmano", "fútbol sala", "voleibol", "vóley", "waterpolo", "béisbol", "fórmula 1", "f1",
   "ciclismo", "fútbol americano", "acb", "liga endesa", "euroliga", "asobal", "lnfs", "ok liga"]
 sections: ["motor", "motociclismo", "tenis", "pádel", "golf", "atletismo", "boxeo"]
-signs: ["pívot*", "ala-pívot*", "ala-cierre", "el base", "al base", "un base", "primera feb", "escudería*", "palau blaugrana", "mariscal de campo",
-  "medio melé", "canastas", "la canasta", "al alero", "del alero", "un alero", "aleros", "al escolta", "un escolta"]
+signs: ["ala-pívot*", "ala-cierre", "el base", "al base", "un base", "primera feb", "escudería*", "palau blaugrana", "mariscal de campo",
+  "medio melé", "canastas", "la canasta", "al alero", "del alero", "un alero", "aleros", "al escolta", "un escolta", "pívot", "pívots"]
 football: ["fútbol", "futbol", "futbolista*", "delanter*", "centrocampista*", "mediocentro*", "mediocampista*", "mediapunta*", "ariete", "zaguero*", "atacante*",
   "carrilero*", "serie a", "premier", "hypermotion", "rfef", "libertadores"]
 before_aside: ["como", "estilo", "padre", "madre", "hijo de", "hijo del", "herman*", "dueño*", "propietari*", "accionista*", "inversor*", "leyenda",
