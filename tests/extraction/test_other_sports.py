@@ -96,4 +96,4 @@ def test_a_headlines_label_holds_until_that_of_football() -> None:
 def test_a_wrong_table_is_told_with_its_place(table: dict[str, object], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(other_sports, "load_table", lambda *_, **__: table)
     with pytest.raises(DataFileError, match=r"xx/sports\.yaml, entry"):
-        other_sports.sport_words("xx")
+        other_sports.sport_words.__wrapped__("xx")

@@ -137,3 +137,7 @@ durations:
   for_now: ["sofort", "sofortigen", "sofortige", "vorzeitig", "vorzeitigen", "vorerst"]
   ending: ["ende*", "läuft", "lauf*", "ausläuft", "auslauf*", "abläuft", "ablauf*", "rest*", "zurück*", "rückkehr*", "gültig*", "datiert*", "befristet*", "leihende"]
   lending: ["*leih*", "*lieh*", "*borg*", "*park*", "spielpraxis"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["transfer", "wechsel", "deal", "offiziell", "fix", "perfekt", "medizincheck", "neuzugang", "saison", "jahr"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["offiziell", "fix", "perfekt"]

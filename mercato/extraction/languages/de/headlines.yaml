@@ -1,7 +1,5 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
-  announcements:
-    - "offiziell|fix|perfekt"
   waiting:
     - "<club> lauert|lauern|in_lauerstellung|in_der_<demonym>_position|in_der_pole-position|in_pole-position|steht_bereit|in_den_startlöchern"
     - "<club> ist|gilt_als? favorit|hellhörig .|,"
@@ -14,8 +12,6 @@ headlines:
   line_ups:
     - "bleibt im tor|krankenhaus"
     - "bleibt auf der ersatzbank|tribüne"
-  markets:
-    - "transfer|wechsel|deal|offiziell|fix|perfekt|medizincheck|neuzugang|saison|jahr"
   memories:
     - "heute vor <length>|<age>"
     - "an diesem tag :"

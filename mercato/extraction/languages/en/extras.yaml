@@ -177,3 +177,7 @@ durations:
   lending: ["loan*", "lend*", "lent", "borrow*", "temporar*", "spend*", "spent", "park*", "farm*", "parent", "experience"]
   # Right before a time these are as good as "until".
   up_to: ["to", "to the", "to summer", "to the summer of"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["transfer", "move", "signing", "deal", "medical", "official", "window", "deadline", "announce", "announced", "new", "season", "summer"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["official", "confirmed", "done", "announced", "imminent", "sealed", "all but"]

@@ -4,8 +4,6 @@ lists:
   knock: ["injury", "surgery", "illness", "ban", "suspension", "lay-off", "layoff", "concussion"]
   near: ["close to", "closer to", "near", "nears", "nearing", "closing in on", "close in on", "closes in on", "on the verge of", "on the brink of", "edging towards"]
 headlines:
-  announcements:
-    - "official|confirmed|done|announced|imminent|sealed|all_but"
   new_deals:
     - "<club> are? [near] a? new long-term? <person> deal|contract .|,|amid|despite|as"
     - "<person> is? [near] a? new long-term? <club> deal|contract .|,|amid|despite|as|after"
@@ -30,8 +28,6 @@ headlines:
   line_ups:
     - "stay|stays|remain|remains on the bench|sidelines"
     - "stay|stays|remain|remains in goal|the_line-up|the_starting_line-up|the_starting_xi|hospital"
-  markets:
-    - "transfer|move|signing|deal|medical|official|window|deadline|announce|announced|new|season|summer"
   memories:
     - "on this day :|in|-|–|,"
     - "ago today|this_week :|,"

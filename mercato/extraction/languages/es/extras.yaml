@@ -148,3 +148,11 @@ durations:
   ending: ["acab*", "termin*", "finali*", "venc*", "expir*", "caduc*", "conclu*", "extin*", "rest*", "qued*", "volver*", "vuel*", "regres*", "retorn*", "de aquí a"]
   lending: ["ced*", "cesi*", "prest*", "présta*", "alquil*"]
   starting: ["desde"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["mercado", "fichaje", "fichajes", "traspaso", "operación", "nuevo", "refuerzo", "presentado", "firma", "reconocimiento", "anuncia",
+  "hecho", "temporada", "año"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["oficial", "hecho", "cerrado"]
+# In a headline, they make it one on somebody's form.
+form_words: ["lesionado", "lesión", "decepciona", "convence", "convencer", "brilla", "criticado", "doblete", "pitado", "señalado", "decisivo",
+  "suplente"]

@@ -3,8 +3,6 @@ lists:
   partido: ["partido", "derbi", "clásico", "duelo", "encuentro", "choque"]
   tocado: ["lesionado", "sancionado", "tocado", "enfermo"]
 headlines:
-  announcements:
-    - "oficial|hecho|cerrado"
   waiting:
     - "<club> ,|es|está|sigue|parte_como? el? favorito|mejor_colocado|mejor_posicionado|al_acecho|atento|muy_atento .|,"
     - "<club> acecha|toma_ventaja|toma_la_delantera .|,"
@@ -21,8 +19,6 @@ headlines:
   line_ups:
     - "seguirá|sigue|continuará|continúa siendo|como|de titular|suplente"
     - "seguirá|sigue|continúa|se_queda de_baja|en_la_grada|sin_jugar|en_la_enfermería"
-  markets:
-    - "mercado|fichaje|fichajes|traspaso|operación|nuevo|refuerzo|presentado|firma|reconocimiento|anuncia|hecho|temporada|año"
   memories:
     - "tal día como hoy"
     - "un día como hoy"
@@ -30,8 +26,6 @@ headlines:
   recruits:
     - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> .. ,"
     - "fichado|llegado este_verano|en_verano|en_enero? de|del|desde|procedente_del <club> por <money> ,"
-  performances:
-    - "lesionado|lesión|decepciona|convence|convencer|brilla|criticado|doblete|pitado|señalado|decisivo|suplente"
 formulas:
   wishes:
     - "<club> viene|va a por <person> ."

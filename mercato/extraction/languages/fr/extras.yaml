@@ -145,3 +145,10 @@ durations:
   for_now: ["ce mois-ci", "immédiat", "immédiate", "tout de suite", "pour l'instant"]
   ending: ["fin", "fini*", "expir*", "termin*", "achèv*", "achev*", "échéance", "court", "courant", "rest*", "retour*", "revien*"]
   lending: ["*prêt*", "disposition"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["mercato", "transfert", "officiel", "recrue", "nouveau", "nouvelle", "visite", "signe", "signature", "renfort", "bouclé", "présenté",
+  "saison"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["officiel", "fait", "bouclé", "imminent", "imminente"]
+# In a headline, they make it one on somebody's form.
+form_words: ["critiqué", "déçoit", "convaincre", "convainc", "brille", "revit", "blessé", "blessure", "doublé", "triplé", "décisif", "sifflé", "flop"]

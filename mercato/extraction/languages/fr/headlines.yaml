@@ -1,7 +1,5 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
-  announcements:
-    - "officiel|fait|bouclé|imminent|imminente"
   waiting:
     - "<club> est|reste|toujours? en pole|embuscade"
     - "<club> est|reste|toujours? à l' affût"
@@ -17,8 +15,6 @@ headlines:
     - "revient|retourne|de_retour à|au <club> après la trêve"
   line_ups:
     - "reste|restera|rester titulaire|remplaçant|à_l'_infirmerie|dans_les_buts|en_tribune"
-  markets:
-    - "mercato|transfert|officiel|recrue|nouveau|nouvelle|visite|signe|signature|renfort|bouclé|présenté|saison"
   memories:
     - "il y a <length>|<age> jour pour jour ,"
     - "ce jour-là :|,"
@@ -26,8 +22,6 @@ headlines:
   recruits:
     - "recruté|acheté|arrivé cet_été|cet_hiver? pour_<money>? à|au|de|du|d'|en_provenance_de|en_provenance_du <club> .. ,"
     - "prêté cet_été|cet_hiver? par <club> ,"
-  performances:
-    - "critiqué|déçoit|convaincre|convainc|brille|revit|blessé|blessure|doublé|triplé|décisif|sifflé|flop"
 formulas:
   wishes:
     - "<person> ouvre la porte à|au <club> ."

@@ -148,3 +148,11 @@ durations:
   lending: ["prestit*", "presta*", "preste*", "temporane*", "parchegg*", "gira*", "riscatt*"]
   starting: ["da", "dal", "dall'"]
   up_to: ["al"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["mercato", "calciomercato", "ufficiale", "colpo", "affare", "trattativa", "visite", "firma", "nuovo", "annuncio", "fatta", "acquisto",
+  "rinforzo", "ecco", "benvenuto", "stagione", "anno"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["ufficiale", "fatta", "colpo", "ecco", "verso", "sì"]
+# In a headline, they make it one on somebody's form.
+form_words: ["delude", "deluso", "flop", "decisivo", "decisiva", "criticato", "infortunio", "infortunato", "convince", "convinto", "brilla",
+  "incanta", "doppietta", "tripletta", "fischiato", "bocciato"]

@@ -3,8 +3,6 @@ lists:
   da: ["da", "dal", "dalla", "dallo", "dall'"]
   gara: ["partita", "gara", "sfida", "match", "derby", "trasferta", "big match"]
 headlines:
-  announcements:
-    - "ufficiale|fatta|colpo|ecco|verso|sì"
   waiting:
     - "<club> è|resta|rimane|sempre? in pole|agguato|vantaggio .|,|position|per"
     - "<club> è|resta|rimane|sempre? alla_finestra|favorita|favorito|osserva|vigile .|,"
@@ -19,16 +17,12 @@ headlines:
     - "recupera|ritrova <person> per la|il [gara]"
   line_ups:
     - "resta|resterà|rimane|rimarrà titolare|in_tribuna|ai_box|tra_i_pali|negli_spogliatoi"
-  markets:
-    - "mercato|calciomercato|ufficiale|colpo|affare|trattativa|visite|firma|nuovo|annuncio|fatta|acquisto|rinforzo|ecco|benvenuto|stagione|anno"
   memories:
     - "accadde oggi"
     - "anni fa oggi"
   recruits:
     - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> .. ,"
     - "arrivato|prelevato|acquistato|preso in_estate|a_gennaio? [da] <club> per <money> ,"
-  performances:
-    - "delude|deluso|flop|decisivo|decisiva|criticato|infortunio|infortunato|convince|convinto|brilla|incanta|doppietta|tripletta|fischiato|bocciato"
 formulas:
   come:
     - "<club> , <person> è tuo .|!"

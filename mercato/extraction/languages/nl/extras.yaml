@@ -146,3 +146,7 @@ durations:
   lending: ["*huur*", "*huren*", "*leen*", "*lenen*", "*stal*"]
 # Words and labels that are an outlet's name too; behind a word of citing they are that outlet.
 no_outlets: ["correctie", "rectificatie", "analyse", "column", "overzicht", "samenvatting", "opstelling", "dezelfde krant"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["transfer", "overstap", "deal", "officieel", "aanwinst", "keuring", "nieuwe", "seizoen"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["officieel", "rond"]

@@ -1,7 +1,5 @@
 # What a headline and its teaser tell in the words of transfer news, and is none; the English table has the same entries.
 headlines:
-  announcements:
-    - "officieel|rond"
   waiting:
     - "<club> ligt|staat? op_de_loer|op_het_vinkentouw|in_poleposition|in_polepositie"
     - "<club> is? favoriet|loert .|,"
@@ -14,8 +12,6 @@ headlines:
   line_ups:
     - "blijft op de bank|tribune"
     - "blijft in de basis"
-  markets:
-    - "transfer|overstap|deal|officieel|aanwinst|keuring|nieuwe|seizoen"
   memories:
     - "op deze dag :|in"
     - "vandaag precies? <length>|<age> geleden"

@@ -147,3 +147,11 @@ durations:
   for_now: ["este mês", "nesta janela", "neste mercado", "para já", "imediato", "imediata"]
   ending: ["acab*", "termin*", "término", "venc*", "expir*", "caduc*", "find*", "encerr*", "rest*", "volt*", "regress*", "retorn*", "válid*"]
   lending: ["emprest*", "emprést*", "ced*", "cessão", "rodar"]
+# Words of the market: beside one, a headline is not taken for team news or a piece on form.
+market_words: ["mercado", "transferência", "contratação", "oficial", "novo", "apresentado", "anuncia", "exames", "assina", "negócio", "época",
+  "temporada"]
+# Beside one of these, "X to Leeds latest" may tell more than interest.
+announcement_words: ["oficial", "fechado"]
+# In a headline, they make it one on somebody's form.
+form_words: ["convence", "convenceu", "convencer", "desilude", "desiludiu", "decepciona", "brilha", "lesionado", "lesão", "bisa", "criticado",
+  "vaiado", "assobiado", "decisivo"]

@@ -2,8 +2,6 @@
 lists:
   jogo: ["jogo", "clássico", "dérbi", "duelo", "confronto", "partida"]
 headlines:
-  announcements:
-    - "oficial|fechado"
   waiting:
     - "<club> está|fica|segue|continua? à_espreita|atento|atenta|de_olho|na_frente|na_pole_position .|,"
     - "<club> é|surge_como? o|a? favorito|favorita .|,"
@@ -19,8 +17,6 @@ headlines:
     - "volta|regressa|retorna ao|à <club> após a? data fifa"
   line_ups:
     - "continuar|continua|segue|seguirá|fica a|como|de titular|reserva|suplente"
-  markets:
-    - "mercado|transferência|contratação|oficial|novo|apresentado|anuncia|exames|assina|negócio|época|temporada"
   memories:
     - "neste dia :|,"
     - "há <age>|<length> , <person> trocava|chegava|assinava|deixava|rumava"
@@ -28,8 +24,6 @@ headlines:
   recruits:
     - "contratado|comprado|adquirido no_verão|em_janeiro? ao|à|do|da|junto_ao|junto_do <club> .. ,"
     - "contratado|comprado|adquirido no_verão|em_janeiro? ao|à|do|da|junto_ao|junto_do <club> por <money> ,"
-  performances:
-    - "convence|convenceu|convencer|desilude|desiludiu|decepciona|brilha|lesionado|lesão|bisa|criticado|vaiado|assobiado|decisivo"
 formulas:
   wishes:
     - "<person> abre a porta ao|à <club> ."

@@ -9,6 +9,7 @@ import math
 from collections.abc import Iterable, Sequence
 
 from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.corrections.formulas import settle_formulas
 from mercato.extraction.learned.corrections.odds import BEYOND_INTEREST, SURE, TOLD, Odds
 from mercato.extraction.learned.inputs.factuality import cues_of
@@ -31,15 +32,20 @@ def settle_headlines(odds: Odds, wordings: Sequence[Wording]) -> None:
         _waiting(odds, wording)
     for wording in said["new_deals"]:
         _new_deal(odds, wording, said["outsiders"])
-    if said["updates"] and not (said["announcements"] or _has_sum(odds)):
+    if said["updates"] and not (_has(odds, "announcement_words") or _has_sum(odds)):
         _update(odds)
-    if (said["matchdays"] or said["line_ups"]) and not (said["markets"] or _tells_of_the_market(odds)):
+    if (said["matchdays"] or said["line_ups"]) and not _tells_of_the_market(odds):
         _matchday(odds, said["matchdays"], said["line_ups"])
     if any(_is_all_past(odds, memory) for memory in said["memories"]):
         _drop(odds, (at for being in odds.candidates.people for at in odds.steps(being)))
-    is_on_form = any(wording.sentence == 0 for wording in said["performances"]) and not said["markets"]
-    for wording in said["recruits"] if is_on_form else ():
-        _recruit(odds, wording)
+    for wording in said["recruits"]:
+        if _has(odds, "form_words", odds.trace.sentences[0].row.end) and not _has(odds, "market_words"):
+            _recruit(odds, wording)
+
+
+def _has(odds: Odds, words: str, end: int | None = None) -> bool:
+    """Whether the text has one of a list of the language, before the character `end`."""
+    return any_of(odds.trace.language.words.get(words, frozenset())).search(odds.trace.text[:end]) is not None
 
 
 def _waiting(odds: Odds, wording: Wording) -> None:
@@ -84,10 +90,11 @@ def _update(odds: Odds) -> None:
 
 
 def _tells_of_the_market(odds: Odds) -> bool:
-    """Whether a text has a sum, a term of a deal, or a step that no match has."""
+    """Whether a text has a sum, a term of a deal, or a step or a word that no match has."""
     trace = odds.trace
     has_terms = any(mark.entry.category in ("deal", "contracts") for one in trace.sentences for mark in one.marks)
-    return has_terms or _has_sum(odds) or any(event.frame in _OF_THE_MARKET for event in trace.events)
+    has_step = any(event.frame in _OF_THE_MARKET for event in trace.events)
+    return has_terms or has_step or _has_sum(odds) or _has(odds, "market_words")
 
 
 def _has_sum(odds: Odds) -> bool:
