@@ -109,7 +109,8 @@ class _Run:
         records: Iterator[Any] | None = None
         while True:
             try:
-                records = records or iter(ArchiveIterator(watched, parse_http=True))
+                # Bodies stay as they were sent: their length is checked, and `decoded` bounds what they unpack to.
+                records = records or iter(ArchiveIterator(watched, parse_http=True, auto_decode="none"))
                 record = next(records, None)
                 raw = None if record is None else self._taken(record)
             except KeyboardInterrupt:
