@@ -64,7 +64,7 @@ def read_head(tree: Any, address: str | None) -> PageHead:
     found = extract_metadata(tree, address, dict(DATE_OPTIONS))
     own = [node for kind in _OWN_TYPES for node in nodes if kind.search(str(node.get("@type")))]
     outlet = _outlet(tree, own, nodes, found.hostname)
-    title = _without_site(_clean(found.title), _site_name(_clean(found.sitename), found.hostname))
+    title = _without_site(_uncut(_clean(found.title), tree), _site_name(_clean(found.sitename), found.hostname))
     published = _published(tree, own)
     return PageHead(
         title=_as_shown(_without_site(title, outlet), tree),
@@ -102,6 +102,12 @@ def _drop_other_addresses(tree: Any, address: str | None) -> None:
         shared = meta.get("content")
         if host_of(canonical) == host_of(shared) and not leads_away(shared, canonical):
             meta.set("content", canonical)
+
+
+def _uncut(title: str | None, tree: Any) -> str | None:
+    """Open Graph's title, where the library has cut it to the headline: a source or a club may be in the rest."""
+    declared = _clean(tree.xpath("string(//meta[@property='og:title']/@content)")[:_LONGEST_TITLE])
+    return declared if title and declared and title in declared else title
 
 
 def _without_site(title: str | None, site: str | None) -> str | None:
