@@ -17,6 +17,7 @@ from mercato.sources import open_source
 from mercato.sources.dial import checked_addresses
 from mercato.sources.fetch import Known, ask, fetch, make_client
 from mercato.sources.skips import Reason
+from tests.sources.dialling import dialled, named
 
 PAGE = (Path(__file__).parent / "pages" / "article_en.html").read_bytes()
 ADDRESS = "https://desk.example/perin"
@@ -158,42 +159,24 @@ def test_a_redirect_to_a_refused_address_is_refused(target: str) -> None:
     assert asked == [ADDRESS]
 
 
-def resolving_to(*addresses: str) -> Callable[..., list[tuple[object, ...]]]:
-    def resolve(host: str, port: int, **_: object) -> list[tuple[object, ...]]:
-        return [(socket.AF_INET, socket.SOCK_STREAM, 6, "", (address, port)) for address in addresses]
-
-    return resolve
-
-
 @pytest.mark.parametrize(
     "addresses", [("127.0.0.1",), ("10.0.0.8",), ("169.254.169.254",), ("93.184.216.34", "192.168.0.1"), ("::1",)]
 )
 def test_a_name_with_any_address_inside_is_refused_at_the_dial(
     addresses: tuple[str, ...], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(socket, "getaddrinfo", resolving_to(*addresses))
-
-    def connect(*_: object, **__: object) -> None:
-        raise AssertionError("a connection was opened")
-
-    monkeypatch.setattr(socket, "create_connection", connect)
+    named(monkeypatch, addresses)
+    dialled(monkeypatch, lambda _: pytest.fail("a connection was opened"))
     with pytest.raises(SourceUnusable, match="not on the open internet"):
         list(open_source("http://desk.example/"))
 
 
 def test_what_was_checked_is_what_is_dialled(monkeypatch: pytest.MonkeyPatch) -> None:
-    answers = iter([("93.184.216.34",), ("127.0.0.1",)])
-    monkeypatch.setattr(socket, "getaddrinfo", lambda *a, **k: resolving_to(*next(answers))(*a, **k))
-    dialled: list[str] = []
-
-    def connect(address: tuple[str, int], *_: object, **__: object) -> None:
-        dialled.append(address[0])
-        raise ConnectionRefusedError(111, "refused")
-
-    monkeypatch.setattr(socket, "create_connection", connect)
+    named(monkeypatch, ("93.184.216.34",), ("127.0.0.1",))
+    addresses = dialled(monkeypatch)
     with pytest.raises(SourceUnusable, match="can't be reached"):
         list(open_source("http://desk.example/"))
-    assert dialled == ["93.184.216.34"]
+    assert addresses == ["93.184.216.34"]
 
 
 def test_a_name_nobody_knows(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -17,6 +17,7 @@ from mercato.errors import DocumentSkipped, MercatoError, SourceUnusable
 from mercato.sources.dial import is_open_internet
 from mercato.sources.fetch import ask, fetch
 from mercato.sources.worker import ParserWorker
+from tests.sources.dialling import dialled, named
 
 Answer = Callable[[bytes, socket.socket], None]
 LIMIT = 100_000
@@ -95,7 +96,7 @@ def test_metadata_of_clouds_site_local_addresses_and_tunnels_are_refused(
     address: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """As the address itself, and behind a name; nothing is dialled that could tell."""
-    monkeypatch.setattr(socket, "create_connection", lambda *_, **__: pytest.fail("dialled"))
+    dialled(monkeypatch, lambda _: pytest.fail("dialled"))
     literal = f"[{address}]" if ":" in address else address
     with pytest.raises(SourceUnusable, match="not on the open internet"):
         ask(f"http://{literal}/", LIMIT)
@@ -143,20 +144,6 @@ def test_no_trick_of_writing_an_address_reaches_inside(
     assert canary.connections == 0
 
 
-def named(monkeypatch: pytest.MonkeyPatch, *looks: tuple[str, ...]) -> list[str]:
-    """Have desk.example resolve to these addresses, look by look; the names asked for are given back."""
-    asked: list[str] = []
-    remaining = list(looks)
-
-    def resolve(host: str, port: int, *_: object, **__: object) -> list[tuple[object, ...]]:
-        asked.append(host)
-        addresses = remaining.pop(0) if len(remaining) > 1 else remaining[0]
-        return [(socket.AF_INET, socket.SOCK_STREAM, 6, "", (address, port)) for address in addresses]
-
-    monkeypatch.setattr(socket, "getaddrinfo", resolve)
-    return asked
-
-
 @pytest.mark.parametrize(
     "addresses", [("127.0.0.1",), ("93.184.216.34", "127.0.0.1"), ("127.0.0.1", "93.184.216.34"), ("::ffff:127.0.0.1",)]
 )
@@ -189,18 +176,11 @@ def test_a_name_that_leads_elsewhere_at_the_second_look_is_refused(
     door.answer = lambda _, connection: connection.sendall(
         b"HTTP/1.1 302 Found\r\nLocation: /again\r\nContent-Length: 0\r\n\r\n"
     )
-    dialled: list[str] = []
-    connect = socket.create_connection
-
-    def outside_is_the_door(address: tuple[str, int], *rest: object, **named: object) -> socket.socket:
-        dialled.append(address[0])
-        return connect(("127.0.0.1", door.port) if address[0] == "93.184.216.34" else address, 5)
-
-    monkeypatch.setattr(socket, "create_connection", outside_is_the_door)
+    addresses = dialled(monkeypatch, lambda to: ("127.0.0.1", door.port) if to[0] == "93.184.216.34" else to)
     named(monkeypatch, ("93.184.216.34",), ("127.0.0.1",))
     with pytest.raises(SourceUnusable, match="not on the open internet"):
         ask(f"http://desk.example:{canary.port}/", LIMIT)
-    assert dialled == ["93.184.216.34"]
+    assert addresses == ["93.184.216.34"]
     assert canary.connections == 0
     door.close()
 
