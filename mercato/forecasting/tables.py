@@ -6,7 +6,7 @@ import os
 from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
-from typing import Protocol
+from typing import Any, Protocol
 
 import apsw
 import msgspec
@@ -161,7 +161,7 @@ class _InFile:
                 return []
             raise LedgerError(f"{self._path} can't be read: {error}. Move it away and restore a backup.") from None
 
-    def append(self, table: str, rows: Sequence[Row]) -> int:
+    def append(self, table: str, rows: Sequence[Sequence[Any]]) -> int:
         if self._read_only:
             raise NoRight(f"{self._path}: no right to write to it or its folder. Change the rights.")
         connection = self._connected()

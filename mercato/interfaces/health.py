@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import platform
 import shutil
-import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing
 from dataclasses import dataclass
@@ -25,7 +24,6 @@ from mercato.version import __version__
 if TYPE_CHECKING:
     from mercato.ledger import Ledger
 
-OLDEST_PYTHON = (3, 11)
 LOW_DISK = 100_000_000
 """Bytes below which a run may not fit; an article of 2,000 characters with four claims takes some 9,400."""
 
@@ -92,10 +90,7 @@ def _guarded(section: str, name: str, look: Callable[[], Iterator[Finding]]) -> 
 
 def _versions() -> Iterator[Finding]:
     yield Finding("versions", "mercato", __version__)
-    found = ".".join(map(str, sys.version_info[:3]))
-    oldest = ".".join(map(str, OLDEST_PYTHON))
-    advice = "" if sys.version_info >= OLDEST_PYTHON else f"mercato needs Python {oldest} or newer."
-    yield Finding("versions", "Python", f"{found} on {platform.platform()}", advice)
+    yield Finding("versions", "Python", f"{platform.python_version()} on {platform.platform()}")
     yield from _guarded("versions", "SQLite", _sqlite)
     for name in _libraries():
         try:

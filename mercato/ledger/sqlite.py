@@ -7,6 +7,7 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Any
 from urllib.parse import quote
 
 import apsw
@@ -131,7 +132,7 @@ class Sqlite(Database):
     def after_copy(self, table: str) -> None:
         """Nothing: SQLite counts on behind the highest number by itself."""
 
-    def execute(self, sql: str, parameters: Sequence[object] = ()) -> list[Row]:
+    def execute(self, sql: str, parameters: Sequence[Any] = ()) -> list[Row]:
         """Run one statement and return its rows."""
         try:
             rows: list[Row] = list(self._connection.execute(sql, tuple(parameters)))
@@ -143,7 +144,7 @@ class Sqlite(Database):
             raise LedgerError(f"{self.place} changed while it was being read. Run the same command again.")
         return rows
 
-    def execute_many(self, sql: str, rows: Sequence[Sequence[object]]) -> None:
+    def execute_many(self, sql: str, rows: Sequence[Sequence[Any]]) -> None:
         """Run one statement for each row of parameters."""
         try:
             self._connection.executemany(sql, [tuple(row) for row in rows])

@@ -292,7 +292,7 @@ class RegisterStore:
         except (msgspec.MsgspecError, UnicodeDecodeError) as fault:
             raise DataFileError(f"{self.path}: a stored record can't be read ({fault}). {_AGAIN}") from None
 
-    def _rows(self, sql: str, parameters: tuple[object, ...] = ()) -> list[tuple[Any, ...]]:
+    def _rows(self, sql: str, parameters: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
         with self._explained():
             return self._db.execute(sql, parameters).fetchall()
 
@@ -344,7 +344,7 @@ def _packed(record: Person | Club | Window) -> bytes:
     return msgspec.json.encode({**filled, "shipped": False})
 
 
-def _values(source: Source) -> tuple[object, ...]:
+def _values(source: Source) -> tuple[Any, ...]:
     return tuple(asdict(source).values())
 
 

@@ -70,7 +70,7 @@ class Suspects:
             for sets, marks in zip(self._named, self._marks, strict=True)
         )
         weight = np.minimum(self._weights, self._weights[place]) - core
-        total, parts = 2 * (shared - core) / weight.clip(1) + 1, 3
+        total, parts = 2 * (shared - core) / weight.clip(1) + 1, np.full(len(weight), 3)
         for sets in self._told:
             fewer = np.minimum(sets.sizes, sets.sizes[place])
             total, parts = total + sets.shared(place) / fewer.clip(1), parts + (fewer > 0)

@@ -173,7 +173,8 @@ def test_a_pipe_that_closes_before_the_last_flush_is_quiet() -> None:
 def test_ctrl_c_from_outside() -> None:
     # A shell's background job, as the tests may be, hands down that the signal is ignored.
     heeded = "import signal; signal.signal(signal.SIGINT, signal.default_int_handler)"
-    code = _PROBE.format(body=f'{heeded}; print("on", flush=True); time.sleep(30)')
+    # In naps: Python doesn't wake for a signal that came just before it fell asleep.
+    code = _PROBE.format(body=f'{heeded}; print("on", flush=True); [time.sleep(0.1) for _ in range(300)]')
     with subprocess.Popen([sys.executable, "-c", code], stdout=subprocess.PIPE, stderr=subprocess.PIPE) as run:
         assert run.stdout
         assert run.stderr

@@ -356,7 +356,7 @@ def test_a_mail_is_one_message_to_one_person(monkeypatch: pytest.MonkeyPatch) ->
     monkeypatch.setenv("MERCATO_MAIL_SERVER", f"127.0.0.1:{port}")
     monkeypatch.setenv("MERCATO_MAIL_FROM", "mercato@example.org")
     send(delivery("mail:fan@example.org"))
-    assert [line for line in heard if line.lower().startswith("rcpt")] == ["rcpt TO:<fan@example.org>"]
+    assert [line for line in map(str.lower, heard) if line.startswith("rcpt")] == ["rcpt to:<fan@example.org>"]
     assert not [line for line in heard if line.startswith("Bcc")]
     assert f"Message-ID: <{'a' * 24}@mercato>" in heard
     port, _ = mail_server(b"552 too big\r\n")

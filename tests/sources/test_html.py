@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import subprocess
+import sys
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -332,3 +334,10 @@ def test_tags_inside_a_sentence_cost_none_of_its_words(last: str) -> None:
     page = f"<html><body><article><h1>A keeper</h1>{body}<p>{last}</p></article></body></html>"
     document = document_from_html(page.encode(), key="test", name="test", declared=Declared())
     assert parts(document)[-1] == ("paragraph", fromstring(f"<p>{last}</p>").text_content())
+
+
+def test_the_libraries_print_nothing_when_the_first_page_is_read() -> None:
+    code = "import sys; from mercato.sources import open_source; print(len(list(open_source(sys.argv[1]))))"
+    page = min(PAGES.glob("*.html"))
+    run = subprocess.run([sys.executable, "-c", code, page], capture_output=True, text=True, check=True)
+    assert (run.stdout, run.stderr) == ("1\n", "")

@@ -66,7 +66,7 @@ def test_broken_lines_are_named_and_the_rest_is_read(tmp_path: Path) -> None:
         b"[]\n"
         b"not json\n"
         b'{"id": 7, "text": "caf\xe9"}\n'
-        b'{"id": 8, "text": "  "}\n' + b'{"id": 9, "text": "x", "z": ' + b"[" * 20_000 + b"\n"
+        b'{"id": 8, "text": "  "}\n' + b'{"id": 9, "text": "x", "z": ' + b"[" * 500_000 + b"\n"
         b'{"id": 10, "text": "ten"}'
     )
     found = list(open_source(str(path)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from itertools import starmap
 
 from mercato.engines.watch import queries
 from mercato.engines.watch.policy import Policy
@@ -309,7 +310,8 @@ class WatchState(StateFile):
     def health(self) -> list[Health]:
         """How each source does, by address."""
         failed, unread = self._reasons(queries.FAILURES), self._reasons(queries.UNREAD)
-        return [Health(*[*row, failed.get(row[0], {}), unread.get(row[0], {})]) for row in self._rows(queries.HEALTH)]
+        rows = ((*row, failed.get(row[0], {}), unread.get(row[0], {})) for row in self._rows(queries.HEALTH))
+        return list(starmap(Health, rows))
 
     def _reasons(self, sql: str) -> dict[str, dict[str, int]]:
         reasons: dict[str, dict[str, int]] = {}

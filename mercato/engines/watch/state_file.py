@@ -82,7 +82,7 @@ class StateFile:
                 "rights, or give another path (--state); deleting the file costs nothing but asking everything anew."
             ) from error
 
-    def _rows(self, sql: str, parameters: Sequence[object] = ()) -> list[tuple[Any, ...]]:
+    def _rows(self, sql: str, parameters: Sequence[Any] = ()) -> list[tuple[Any, ...]]:
         with self._explained():
             return self._db.execute(sql, tuple(parameters)).fetchall()
 

@@ -90,7 +90,7 @@ def batches(sizes: Ints, visits: Array, settings: Settings, random: np.random.Ge
     for epoch in range(settings.epochs):
         times, due = np.divmod(due + visits ** (epoch / ramp if epoch < ramp else 1), 1)
         order = random.permutation(np.arange(len(sizes)).repeat(times.astype(int)))
-        yield np.array_split(order, min(len(order), 1 + sizes[order].sum() // settings.batch))
+        yield np.array_split(order, min(len(order), 1 + int(sizes[order].sum()) // settings.batch))
 
 
 def _shares(examples: Sequence[Inputs]) -> list[list[Inputs]]:
@@ -173,7 +173,7 @@ def _descend(model: Model, schedules: Sequence[LambdaLR], shares: Sequence[_Grad
     for share in shares:
         model.vectors.grad.index_add_(0, torch.from_numpy(share.rows), share.vectors * model.learns[share.rows, None])
     for weight, *gradients in zip(model.steps.parameters(), *(share.steps for share in shares), strict=True):
-        weight.grad = sum(gradients).contiguous()
+        weight.grad = sum(gradients[1:], gradients[0]).contiguous()
     nn.utils.clip_grad_norm_([model.vectors, *model.steps.parameters()], 1.0)
     for schedule in schedules:
         schedule.optimizer.step()

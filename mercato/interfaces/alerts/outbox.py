@@ -219,7 +219,7 @@ class Outbox:
                 (state, told[:500], _text(next_at) if next_at else None, delivery.alert, delivery.receiver),
             )
 
-    def _deliveries(self, tail: str, parameters: tuple[object, ...]) -> list[Delivery]:
+    def _deliveries(self, tail: str, parameters: tuple[Any, ...]) -> list[Delivery]:
         sql = (
             "SELECT a.key, a.rule, a.title, a.body, d.receiver, d.state, d.tries, d.told, a.found_at"
             f" FROM delivery d JOIN alert a ON a.key = d.alert {tail}"
@@ -229,7 +229,7 @@ class Outbox:
             for key, rule, title, body, receiver, state, tries, told, found_at in self._db.execute(sql, parameters)
         ]
 
-    def _value(self, sql: str, *parameters: object) -> object:
+    def _value(self, sql: str, *parameters: Any) -> object:
         return next((row[0] for row in self._db.execute(sql, parameters)), None)
 
     @contextmanager

@@ -20,7 +20,7 @@ _RUMOUR: dict[str, Any] = {
     "may_be_misread": (bool, ...),
     "standing": (Standing, ...),
 }
-RumourRecord = create_model("RumourRecord", __doc__=Rumour.__doc__, **_RUMOUR)
+RumourRecord: Any = create_model("RumourRecord", __doc__=Rumour.__doc__, **_RUMOUR)
 """A rumour, the names of its independent origins, and where it stands at the moment asked about."""
 
 ClaimRecord = dict[str, Any]
@@ -31,9 +31,9 @@ class ClubRecord(BaseModel):
     """A club's business; `in`, `out` and `stay` are rumours."""
 
     club: str
-    ins: list[RumourRecord] = Field(alias="in")  # type: ignore[valid-type]
-    outs: list[RumourRecord] = Field(alias="out")  # type: ignore[valid-type]
-    stays: list[RumourRecord] = Field(alias="stay")  # type: ignore[valid-type]
+    ins: list[RumourRecord] = Field(alias="in")
+    outs: list[RumourRecord] = Field(alias="out")
+    stays: list[RumourRecord] = Field(alias="stay")
     contracts: list[ContractSituation]
     sought: list[Sought]
     claims: list[ClaimRecord]
@@ -43,7 +43,7 @@ class PersonRecord(BaseModel):
     """Everybody whom the name may mean; `named` are the spellings by the key of the person."""
 
     named: dict[str, list[str]]
-    rumours: list[RumourRecord]  # type: ignore[valid-type]
+    rumours: list[RumourRecord]
     claims: list[ClaimRecord]
 
 
@@ -219,5 +219,5 @@ class ChanceSaid(BaseModel):
 class TodayRecord(BaseModel):
     """A card of Today: a rumour, and the chance last said of it."""
 
-    rumour: RumourRecord  # type: ignore[valid-type]
+    rumour: RumourRecord
     chance: ChanceSaid | None
