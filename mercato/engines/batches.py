@@ -14,13 +14,11 @@ from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
 from functools import partial
-from typing import Protocol, TypeVar, runtime_checkable
+from typing import Protocol, runtime_checkable
 
 from mercato.errors import MercatoError, ReaderFailed, SourceUnusable, described
 from mercato.model import Claim, Document
 
-T = TypeVar("T")
-R = TypeVar("R")
 Read = list[Claim] | MercatoError
 """What became of a document: its claims, or why it has none. An error is raised only when its text's turn has come."""
 
@@ -105,7 +103,7 @@ def usual_workers() -> int:
     return min(len(os.sched_getaffinity(0)), _USUAL_WORKERS) if hasattr(os, "sched_getaffinity") else 1
 
 
-def in_batches(
+def in_batches[T, R](
     work: Callable[[list[T]], list[R]], items: Iterable[T], size: Callable[[T], int], pace: Pace
 ) -> Generator[tuple[T, R]]:
     """Each item with what `work` makes of it; `size` tells an item's characters. Memory stays bounded.
@@ -124,7 +122,7 @@ def in_batches(
                 yield from zip(batch, results, strict=True)
 
 
-def _batches(items: Iterable[T], size: Callable[[T], int], most: int) -> Iterator[list[T]]:
+def _batches[T](items: Iterable[T], size: Callable[[T], int], most: int) -> Iterator[list[T]]:
     batch: list[T] = []
     characters = 0
     for item in items:
@@ -192,7 +190,7 @@ def _if_document(item: object) -> Document | None:
     return item if isinstance(item, Document) else None
 
 
-def read_ahead(
+def read_ahead[T](
     reader: Reader, items: Iterable[T], pace: Pace, document_of: Callable[[T], Document | None] = _if_document
 ) -> Generator[tuple[T, Read]]:
     """Each item with what became of its document; one without has no claims. Only documents leave this process."""

@@ -15,12 +15,9 @@ from concurrent.futures import ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import contextmanager
 from multiprocessing.pool import ThreadPool
-from typing import Any, TypeVar
+from typing import Any
 
 from mercato.errors import SourceUnusable
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 _AHEAD = 8  # tasks that wait for each worker
 
@@ -38,7 +35,7 @@ def inherited(task: Any) -> Any:
 
 
 @contextmanager
-def in_processes(work: Callable[[T], R], tasks: Iterable[T], workers: int) -> Iterator[Iterator[tuple[T, R]]]:
+def in_processes[T, R](work: Callable[[T], R], tasks: Iterable[T], workers: int) -> Iterator[Iterator[tuple[T, R]]]:
     """Each task with its result, in their order; few are taken ahead. Raises SourceUnusable if a worker dies."""
     gc.collect()
     gc.freeze()  # else the collector writes to the register's pages and each worker copies them
@@ -55,13 +52,13 @@ def in_processes(work: Callable[[T], R], tasks: Iterable[T], workers: int) -> It
 
 
 @contextmanager
-def in_threads(work: Callable[[T], R], tasks: Iterable[T], workers: int) -> Iterator[Iterator[tuple[T, R]]]:
+def in_threads[T, R](work: Callable[[T], R], tasks: Iterable[T], workers: int) -> Iterator[Iterator[tuple[T, R]]]:
     """As `in_processes`, for work that waits. Unlike an executor's, these threads don't hold up the end at Ctrl-C."""
     with ThreadPool(workers) as pool:
         yield _in_order(lambda task: pool.apply_async(work, (task,)).get, tasks, workers * _AHEAD)
 
 
-def _in_order(begin: Callable[[T], Callable[[], R]], tasks: Iterable[T], ahead: int) -> Iterator[tuple[T, R]]:
+def _in_order[T, R](begin: Callable[[T], Callable[[], R]], tasks: Iterable[T], ahead: int) -> Iterator[tuple[T, R]]:
     """`begin` hands a task to a worker, and gives what waits for its result."""
     waiting: deque[tuple[T, Callable[[], R]]] = deque()
     for task in tasks:

@@ -113,7 +113,7 @@ class TextIndex:
     def _add_plain(self, path: Path) -> None:
         try:
             text = decode(path.read_bytes(), str(path))
-        except (DocumentSkipped, OSError):
+        except DocumentSkipped, OSError:
             return  # an annotation of it is named as one without a text
         for name in {path.stem, path.stem.removesuffix("_article")}:
             self._rows[name] = {"id": name, "text": text}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from mercato.extraction.citations.speakers import Speakers
 from mercato.extraction.grammar.language import Language
@@ -16,7 +15,6 @@ from mercato.extraction.terms.dating import Dating
 from mercato.extraction.terms.yearless import with_possible_ends
 from mercato.model import Claim, ClaimKind, Document, EvidenceRole, Money, Wage
 
-_Sum = TypeVar("_Sum", Money, Wage)
 NO_CURRENCY = "XXX"  # ISO 4217
 
 
@@ -62,5 +60,5 @@ def in_known_money(claims: Iterable[Claim]) -> Iterator[Claim]:
             yield replace(claim, fee=fee, terms=terms, evidence=evidence)
 
 
-def _known(sum_: _Sum | None) -> _Sum | None:
+def _known[Sum: (Money, Wage)](sum_: Sum | None) -> Sum | None:
     return sum_ if sum_ and sum_.currency != NO_CURRENCY else None

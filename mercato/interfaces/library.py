@@ -7,7 +7,7 @@ from dataclasses import fields
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, Self, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, Self
 
 import msgspec
 
@@ -33,7 +33,6 @@ if TYPE_CHECKING:
 Engine = Literal["pandas", "polars"]
 When = str | date
 """A day or a moment: as text ("2025-06-09", "2025-06-09T18:30"), a date or a datetime; UTC unless it has a zone."""
-Filter = TypeVar("Filter", ClaimFilter, RumourFilter)
 
 
 def extract(
@@ -153,7 +152,7 @@ class News:
         return _installed("pandas").DataFrame(rows, columns=list(types)).astype(numbers)
 
 
-def _filter(kind: type[Filter], asked: dict[str, Any]) -> Filter:
+def _filter[Filter: (ClaimFilter, RumourFilter)](kind: type[Filter], asked: dict[str, Any]) -> Filter:
     """The filter of plain values. Raises Misused: a slip must not pass for "nothing found"."""
     taken = [field.name for field in fields(kind)]
     for name in asked.keys() - set(taken):

@@ -88,7 +88,7 @@ def _make_folder(path: Path) -> None:
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
         sync_folder(path.parent.parent)
-    except (FileExistsError, NotADirectoryError):
+    except FileExistsError, NotADirectoryError:
         raise LedgerError(
             f"{path}: {path.parent} is not a folder. Give another path (--ledger, MERCATO_LEDGER)."
         ) from None

@@ -6,7 +6,6 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
-from typing import TypeVar
 
 from mercato.register import tables
 from mercato.register.index import fold_name
@@ -17,7 +16,6 @@ from mercato.register.register import Register, SharedName, national_nicknames
 _DAY = re.compile(r"(\d{4})(?:-(\d{2})(?:-(\d{2}))?)?")
 _CONTRACT = re.compile(r"(?P<club>[^@\s]+)@(?P<end>[\d-]+)(?:\s*\[as of [\d-]+\])?")
 _DOMAIN = re.compile(r"(?!www\.)[^\s/.]+(?:\.[^\s/.]+)+(?:/[^\s/]+)?")
-S = TypeVar("S", bound=Outlet | Journalist)
 
 GENDERS = frozenset({"m", "w"})
 
@@ -190,7 +188,9 @@ def _keys_by_language(source: Outlet | Journalist) -> Iterator[str]:
             yield f"{fold_name(name.text).decode()} ({language})"
 
 
-def _twice(table: str, sources: Iterable[S], keys: Callable[[S], Iterable[str]], what: str) -> Iterator[Problem]:
+def _twice[S: Outlet | Journalist](
+    table: str, sources: Iterable[S], keys: Callable[[S], Iterable[str]], what: str
+) -> Iterator[Problem]:
     """Keys that two sources share."""
     owners: dict[str, S] = {}
     for source in sources:

@@ -135,7 +135,7 @@ def _so_far(part: Path, note: Path) -> tuple[int, str | None]:
     try:
         validator = json.loads(note.read_text()).get("validator")
         size = part.stat().st_size
-    except (OSError, ValueError, AttributeError):
+    except OSError, ValueError, AttributeError:
         return 0, None
     return (size, validator) if isinstance(validator, str) else (0, None)
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from mercato.errors import SourceUnusable
 from mercato.model.storable import why_unstorable
@@ -30,7 +30,6 @@ from mercato.register.sheets import ClubRows, PeopleRows, Rows, Sheet, WindowRow
 from mercato.register.store import RegisterStore, Row, Source
 from mercato.register.tables import shipped_digest
 
-R = TypeVar("R", Person, Club)
 Step = Callable[[int], None]
 Pairs = Iterable[tuple[str, str]]
 _STRIDE = 500  # rows between two signs of progress: drawing each row would take longer than reading it
@@ -110,7 +109,9 @@ def _import_people(path: Path, content: bytes, store: RegisterStore, licence: st
     return work.run(Sheet(path, content, rows.columns), store, step, store.person, namesakes)
 
 
-def _former_ids(before: set[str], record: Callable[[str], R], matcher: Matcher[R], rows: list[Row[R]]) -> Pairs:
+def _former_ids[R: (Person, Club)](
+    before: set[str], record: Callable[[str], R], matcher: Matcher[R], rows: list[Row[R]]
+) -> Pairs:
     """Each id that a file had `before` and gives up, with that of now, if any. Made ids are followed by their name."""
     gone = [record(id_) for id_ in before - {row.record.id for row in rows} if not id_.startswith("n:")]
     new = [row.record for row in rows if gone and row.record.id not in before]
@@ -193,7 +194,7 @@ def _source(path: Path, content: bytes, kind: Any, store: RegisterStore, licence
     return Source(number, str(place), kind, digest, 0, now, licence or earlier, shipped_digest())
 
 
-def _known(shipped: dict[str, R], rows: Iterable[Row[R]]) -> dict[str, R]:
+def _known[R: (Person, Club)](shipped: dict[str, R], rows: Iterable[Row[R]]) -> dict[str, R]:
     """What a file is compared with: the shipped records, then those that other files added."""
     known = dict(shipped)
     for record, target in rows:
@@ -202,7 +203,7 @@ def _known(shipped: dict[str, R], rows: Iterable[Row[R]]) -> dict[str, R]:
     return known
 
 
-class _Import(Generic[R]):
+class _Import[R: (Person, Club)]:
     """One file on its way into the store."""
 
     def __init__(

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING
 
 from mercato import settings
 from mercato.register.index import collecting_paused
@@ -25,8 +25,6 @@ from mercato.register.tables import shipped_digest
 
 if TYPE_CHECKING:
     from mercato.register.store import RegisterStore, Row
-
-R = TypeVar("R", Person, Club)
 
 
 def load_register(user: bool = True, path: Path | None = None) -> Register:
@@ -71,7 +69,7 @@ def with_store(shipped: Register, store: RegisterStore) -> Register:
     )  # fmt: skip
 
 
-class _Merger(Generic[R]):
+class _Merger[R: (Person, Club)]:
     """Records by id, into which those of the store are merged; `moved` tells where their ids have gone."""
 
     def __init__(self, records: dict[str, R], merge: Callable[[R, R], R], apart: frozenset[frozenset[str]]) -> None:
@@ -131,7 +129,7 @@ class _Merger(Generic[R]):
             self.moved[record.id] = place
 
 
-def _linked(rows: Iterable[Row[R]], matcher: Matcher[R]) -> Iterator[Row[R]]:
+def _linked[R: (Person, Club)](rows: Iterable[Row[R]], matcher: Matcher[R]) -> Iterator[Row[R]]:
     """The rows, each new one compared with the shipped records once more."""
     for row in rows:
         yield row if row.target else row._replace(target=matcher.find(row.record) or "")

@@ -5,12 +5,10 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from mercato.register.index import fold_name, spellings
 from mercato.register.records import Club, Name, Person, wikidata_id
-
-R_contra = TypeVar("R_contra", Person, Club, contravariant=True)
 
 # Sides of the four British nations often stand under the state in other people's lists.
 UNITED_KINGDOM = "GBR"
@@ -56,13 +54,13 @@ def births_differ(one: str, other: str) -> bool:
     return abs(int(one[:4]) - int(other[:4])) > 1
 
 
-class Matcher(Protocol[R_contra]):
+class Matcher[R: (Person, Club)](Protocol):
     """Knows records, and finds the one that another record is about."""
 
-    def add(self, record: R_contra, /) -> None:
+    def add(self, record: R, /) -> None:
         """Make a record known."""
 
-    def find(self, record: R_contra, /) -> str | None:
+    def find(self, record: R, /) -> str | None:
         """The id of the known record that this one is, None where there is none or where it can't be told."""
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from mercato.errors import DataFileError
 from mercato.model import years
@@ -20,8 +20,6 @@ from mercato.register.index import fold_name
 from mercato.register.matching import name_key
 from mercato.register.records import WOMENS_SIDE, Club, Person, Window, WindowKind
 from mercato.register.register import Register
-
-R_co = TypeVar("R_co", Person, Club, covariant=True)
 
 # Columns that we know but have no use for: one says where a row comes from, and spreadsheets add nameless ones.
 _IDLE = frozenset({"sources", ""})
@@ -46,12 +44,12 @@ _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
 _LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
 
 
-class Rows(Protocol[R_co]):
+class Rows[R: (Person, Club)](Protocol):
     """Makes records of the rows of one kind of list, and counts the words that it does not know."""
 
     unknown_values: Counter[str]
 
-    def record(self, line: int, row: tables.Row) -> R_co | Fault:
+    def record(self, line: int, row: tables.Row) -> R | Fault:
         """The record of a row, or what is wrong with the row."""
 
 

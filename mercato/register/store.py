@@ -12,7 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from itertools import islice
 from pathlib import Path
-from typing import Any, Generic, Literal, NamedTuple, TypeVar
+from typing import Any, Literal, NamedTuple
 
 import apsw
 import msgspec
@@ -21,7 +21,6 @@ from mercato.errors import DataFileError, MercatoError, NotFound
 from mercato.register.records import Club, Person, Window
 
 Kind = Literal["people", "clubs", "windows"]
-R = TypeVar("R", Person, Club, Window)
 
 APPLICATION_ID = 0x6D637267  # "mcrg"
 SCHEMA_VERSION = 1
@@ -77,7 +76,7 @@ class Verdict:
     withdrawn: str
 
 
-class Row(NamedTuple, Generic[R]):
+class Row[R: (Person, Club, Window)](NamedTuple):
     """A record of an imported file, and the id of the known record that it was found to be (empty: a new one)."""
 
     record: R
@@ -273,20 +272,26 @@ class RegisterStore:
                 self._db.execute(_SCHEMA)
                 self._db.execute(f"PRAGMA user_version={SCHEMA_VERSION}")
 
-    def _record(self, kind: Kind, source: int, id_: str, decoder: msgspec.json.Decoder[list[R]]) -> R:
+    def _record[R: (Person, Club, Window)](
+        self, kind: Kind, source: int, id_: str, decoder: msgspec.json.Decoder[list[R]]
+    ) -> R:
         data = self._value(f"SELECT data FROM {kind} WHERE source = ? AND id = ?", (source, id_))
         return self._decoded([data], decoder)[0]
 
-    def _records(self, kind: Kind, but: int | None, decoder: msgspec.json.Decoder[list[R]]) -> Iterator[Row[R]]:
+    def _records[R: (Person, Club, Window)](
+        self, kind: Kind, but: int | None, decoder: msgspec.json.Decoder[list[R]]
+    ) -> Iterator[Row[R]]:
         with self._explained():
             cursor = self._db.execute(
                 f"SELECT target, data FROM {kind} WHERE source IS NOT ? ORDER BY source, id", (but,)
             )
             while chunk := list(islice(cursor, _CHUNK)):
                 records = self._decoded([data for _, data in chunk], decoder)
-                yield from map(Row, records, [target for target, _ in chunk])
+                yield from map(Row, records, [target for target, _ in chunk], strict=True)
 
-    def _decoded(self, packed: list[bytes], decoder: msgspec.json.Decoder[list[R]]) -> list[R]:
+    def _decoded[R: (Person, Club, Window)](
+        self, packed: list[bytes], decoder: msgspec.json.Decoder[list[R]]
+    ) -> list[R]:
         try:
             return decoder.decode(b"[" + b",".join(packed) + b"]")
         except (msgspec.MsgspecError, UnicodeDecodeError) as fault:

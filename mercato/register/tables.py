@@ -10,7 +10,6 @@ from datetime import date
 from functools import lru_cache
 from importlib.resources import files
 from importlib.resources.abc import Traversable
-from typing import TypeVar
 
 from mercato.errors import DataFileError
 from mercato.model.languages import language_codes
@@ -40,7 +39,6 @@ PERSON_ROLES = frozenset({"player", "coach", "director", "agent", "official", "o
 SPELL_FLAGS = frozenset({"loan", "youth", "coach", "director"})
 
 Row = dict[str, str]
-R = TypeVar("R")
 
 
 class RowError(ValueError):
@@ -232,7 +230,7 @@ def shipped_digest() -> str:
     return digest.hexdigest()
 
 
-def read(table: Traversable, make: Callable[[Row], R]) -> Iterator[R]:
+def read[R](table: Traversable, make: Callable[[Row], R]) -> Iterator[R]:
     """The records of one table, or of every CSV file of a folder in the order of their names."""
     if table.is_dir():
         for part in sorted(table.iterdir(), key=lambda entry: entry.name):

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from itertools import islice, product
-from typing import NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 
 import msgspec
 
@@ -20,7 +20,6 @@ from mercato.model import Block, Claim
 from mercato.model.folding import fold
 from mercato.rumours.edits import Since, Texts, Version, all_dated, carried, is_dated_alike, replaced_by, with_times
 
-T = TypeVar("T")
 State = tuple[object, ...]
 
 _AT_ONCE = 500
@@ -218,7 +217,7 @@ def state_of(database: Database) -> State:
     return tuple(database.execute(f"SELECT {', '.join(counted)}")[0])
 
 
-def parts(items: Iterable[T]) -> Iterator[list[T]]:
+def parts[T](items: Iterable[T]) -> Iterator[list[T]]:
     """The items in lists short enough for one statement's parameters."""
     rest = iter(items)
     while part := list(islice(rest, _AT_ONCE)):

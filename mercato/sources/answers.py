@@ -55,7 +55,7 @@ class RememberedEndpoint:
 def _kept(path: Path) -> Completion | None:
     try:
         kept = msgspec.convert(json.loads(path.read_text("utf-8")), Completion)
-    except (OSError, ValueError, RecursionError):
+    except OSError, ValueError, RecursionError:
         return None
     return replace(kept, cached=True) if kept.text else None
 

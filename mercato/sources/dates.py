@@ -78,7 +78,7 @@ def parse_moment(value: str) -> Moment | None:
         if day is None and clock and (midnight := _from_mail(f"{written} 00:00")):  # its reader knows few zones
             day = Moment(midnight.at, Precision.DAY)
         moment = _from_mail(value) if day is None else _at(day, clock) if clock else day
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
     return moment if moment and moment.at.year >= years.FIRST_OF_FOOTBALL else None
 
@@ -162,7 +162,7 @@ def _zone_offset(written: str, local: datetime) -> timedelta | None:
 
         try:
             return local.replace(tzinfo=ZoneInfo(_PLACES.get(name, written))).utcoffset()
-        except (ZoneInfoNotFoundError, OSError):
+        except ZoneInfoNotFoundError, OSError:
             return None
     return timedelta(hours=_ZONES.get(name, 0)) if name in _ZONES or not name.endswith("T") else None
 
@@ -184,7 +184,7 @@ def _from_mail(value: str) -> Moment | None:
 
     try:
         at = parsedate_to_datetime(value)
-    except (TypeError, ValueError, IndexError):
+    except TypeError, ValueError, IndexError:
         return None
     at = at.replace(tzinfo=UTC) if at.tzinfo is None else at.astimezone(UTC)
     return Moment(at, Precision.SECOND if value.count(":") > 1 else Precision.MINUTE)

@@ -64,7 +64,7 @@ def _strict(data: bytes, encoding: str | None) -> str | None:
         known = codecs.lookup(encoding).name
         # Codecs of Python that are no text encodings ("zip", "rot13") raise LookupError; UTF-16 was settled before.
         return None if known.startswith("utf-16") else data.decode(_SUPERSETS.get(known, known))
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return None
 
 

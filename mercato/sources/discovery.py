@@ -76,7 +76,7 @@ def feeds_named_in(data: bytes, address: str) -> list[str]:
     try:
         text = decode(data, address, page_charset(data))
         tree = lxml_html.document_fromstring(text.encode("utf-8"), parser=lxml_html.HTMLParser(encoding="utf-8"))
-    except (etree.LxmlError, ValueError, DocumentSkipped):
+    except etree.LxmlError, ValueError, DocumentSkipped:
         return []
     found: dict[str, bool] = {}
     for link in tree.iter("link"):
@@ -126,7 +126,7 @@ def _quietly(address: str, ask: Ask) -> Answer | None:
     """The answer, or None where there is none: a guess may lead nowhere."""
     try:
         answer = ask(address)
-    except (SourceUnusable, DocumentSkipped):
+    except SourceUnusable, DocumentSkipped:
         return None
     return answer if 200 <= answer.status < 300 else None
 

@@ -221,7 +221,7 @@ def _error(content: bytes) -> Mapping[str, Any]:
         said = json.loads(content)
         said = said[0] if isinstance(said, list) else said
         error = None if said.get("choices") else said.get("error") or said.get("message")
-    except (ValueError, IndexError, AttributeError, RecursionError):
+    except ValueError, IndexError, AttributeError, RecursionError:
         return {}
     return error if isinstance(error, dict) else {"message": error} if error else {}
 

@@ -132,7 +132,7 @@ def _pause(ttl: Any) -> float:
     """Seconds, from a feed's `ttl` in minutes."""
     try:
         return min(max(float(ttl) * _MINUTE, 0.0), _LONGEST_PAUSE)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return 0.0
 
 

@@ -253,7 +253,7 @@ def retry_after(value: str | None, now: datetime) -> float | None:
 
     try:
         until = parsedate_to_datetime(value)
-    except (TypeError, ValueError, IndexError, OverflowError):
+    except TypeError, ValueError, IndexError, OverflowError:
         return None
     until = until.replace(tzinfo=UTC) if until.tzinfo is None else until
     return min(max((until - now).total_seconds(), 0.0), float(_LONGEST_WAIT))

@@ -54,4 +54,4 @@ def _is_prose(line: str) -> bool:
 
 
 def _is_broken(run: list[str]) -> bool:
-    return any(map(_is_tagged, run, run[1:])) and _CLOSED.search(run[-1].rstrip()[-2:]) is not None
+    return any(map(_is_tagged, run, run[1:], strict=False)) and _CLOSED.search(run[-1].rstrip()[-2:]) is not None

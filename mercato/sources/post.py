@@ -27,7 +27,7 @@ def is_postable(address: str) -> bool:
     """Whether a request to an address can be made at all."""
     try:
         return bool(httpx2.URL(address).host)
-    except (httpx2.InvalidURL, UnicodeError):
+    except httpx2.InvalidURL, UnicodeError:
         return False
 
 

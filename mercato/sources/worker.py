@@ -6,12 +6,10 @@ import os
 import signal
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from mercato.errors import DocumentSkipped
 from mercato.sources.skips import Reason, skipped
-
-R = TypeVar("R")
 
 # Seconds: the slowest of 300 real pages took under a second; a hundred thousand nested tags take 6 to 40.
 DEADLINE = 15.0
@@ -24,11 +22,11 @@ _DOCUMENTS_BEFORE_A_NEW_ONE = 500
 class Parse(Protocol):
     """Where a parser is run: `ParserWorker.run`, or `here`."""
 
-    def __call__(self, name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+    def __call__[R](self, name: str, function: Callable[..., R], /, *arguments: Any) -> R:
         """The result of `function(*arguments)`; `name` is that of the input."""
 
 
-def here(_name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+def here[R](_name: str, function: Callable[..., R], /, *arguments: Any) -> R:
     """Parses in this process, without a deadline: for a library, which must not start processes unasked."""
     return function(*arguments)
 
@@ -55,7 +53,7 @@ class ParserWorker:
             context=get_context("spawn"),
         )
 
-    def run(self, name: str, function: Callable[..., R], *arguments: Any) -> R:
+    def run[R](self, name: str, function: Callable[..., R], *arguments: Any) -> R:
         """The result of `function(*arguments)`, done in the worker.
 
         DocumentSkipped where the function raises one, or, under `name`, where the worker had to be killed.

@@ -93,7 +93,7 @@ def test_a_hostile_page_costs_itself_alone(name: str, reader: PageReader) -> Non
     with Guard[Page, Answer](reader, SECONDS, MEMORY) as guard:
         try:
             answer = guard.run(hostile)
-        except (TooSlow, TooMuchMemory, Died):
+        except TooSlow, TooMuchMemory, Died:
             answer = None
         if answer is not None and answer.document is not None:
             assert "root:" not in answer.document.text

@@ -131,7 +131,7 @@ class Town:
                 headers = dict(line.split(": ", 1) for line in head.split("\r\n")[1:] if ": " in line)
                 lowered = {name.lower(): value for name, value in headers.items()}
                 await self._answer(site, path, lowered, writer)
-            except (ConnectionError, asyncio.IncompleteReadError):
+            except ConnectionError, asyncio.IncompleteReadError:
                 pass
             finally:
                 # Before anything is awaited: whoever has the answer may ask for the next.

@@ -13,12 +13,8 @@ import signal
 from collections.abc import Callable
 from multiprocessing.connection import Connection
 from pathlib import Path
-from typing import Generic, TypeVar
 
 from mercato.errors import described
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 class Ended(Exception):
@@ -37,7 +33,7 @@ class Died(Ended):
     """It ended by itself: a fault of a library, or somebody from outside."""
 
 
-class Guard(Generic[T, R]):
+class Guard[T, R]:
     """Runs `work` on one item after another in a child process, each with a deadline."""
 
     def __init__(self, work: Callable[[T], R], seconds: float, memory: int) -> None:
@@ -95,7 +91,7 @@ class Guard(Generic[T, R]):
         self.close()
 
 
-def _serve(work: Callable[[T], R], pipe: Connection, other_end: Connection, memory: int) -> None:
+def _serve[T, R](work: Callable[[T], R], pipe: Connection, other_end: Connection, memory: int) -> None:
     other_end.close()  # else the end of the parent would never be noticed
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)

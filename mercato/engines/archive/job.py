@@ -287,7 +287,7 @@ def _written(folder: str, name: str, job: dict[str, Any]) -> ShardDone | None:
             counts = msgspec.json.decode(rows[-1]["detail"], type=dict[str, int]) if rows else {}
             state = said[b"mercato.state"].decode() or None
             return ShardDone(shard, name, counts, {}, state) if name == file_name(shard) else None
-    except (SourceUnusable, OSError, ValueError, KeyError, TypeError):
+    except SourceUnusable, OSError, ValueError, KeyError, TypeError:
         return None
 
 

@@ -326,5 +326,5 @@ def _moment(stamp: str) -> datetime | None:
         if moment.year < years.FIRST_OF_THE_WEB:  # what a converter writes that knows none
             return None
         return (moment if moment.tzinfo else moment.replace(tzinfo=UTC)).astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None

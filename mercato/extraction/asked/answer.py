@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from mercato.extraction.asked.conditions import condition_in
 from mercato.extraction.asked.figures import QuotedFigures
@@ -55,7 +55,6 @@ _ROLES = {
 }
 _OPENING = re.compile(r'\{\s*"claims"')
 _DRAFTS = 4
-_T = TypeVar("_T")
 
 
 class BrokenAnswer(Exception):
@@ -276,9 +275,9 @@ class AnswerReader:
         found = self._named(row.get("voice"), "voice", _near(claim), partial(self.names.voice, claim))
         return with_speaker(claim, found and found[0])
 
-    def _value(
-        self, told: object, what: str, near: int | None, settle: Callable[[str, Span], _T | None]
-    ) -> tuple[_T, Span] | None:
+    def _value[T](
+        self, told: object, what: str, near: int | None, settle: Callable[[str, Span], T | None]
+    ) -> tuple[T, Span] | None:
         """What a value stands for, with its words; None where none is given."""
         if _is_bare(told):
             raise _Unfounded(what)
@@ -289,9 +288,9 @@ class AnswerReader:
             raise _Unfounded(what)
         return settled, words
 
-    def _named(
-        self, told: object, what: str, near: int | None, settle: Callable[[str, Span], _T | None]
-    ) -> tuple[_T, Span] | None:
+    def _named[T](
+        self, told: object, what: str, near: int | None, settle: Callable[[str, Span], T | None]
+    ) -> tuple[T, Span] | None:
         """Who a name stands for, with its words; None where none is given. A bare name is its own words."""
         told = {"name": told, "words": told} if isinstance(told, str) else told
         if not isinstance(told, Mapping) or not (name := " ".join(str(told.get("name") or "").split())):
@@ -340,7 +339,7 @@ def _number(told: object) -> float:
     return float(told) if isinstance(told, int | float) and 0 < told < _VAST else 0.0
 
 
-def _of(vocabulary: Callable[[str], _T]) -> Callable[[str, Span], _T | None]:
+def _of[T](vocabulary: Callable[[str], T]) -> Callable[[str, Span], T | None]:
     return lambda value, _: _member(vocabulary, value)
 
 

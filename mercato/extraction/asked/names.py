@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TypeVar
 
 from mercato.extraction.asked.placing import Placer
 from mercato.extraction.coreference.resolver import SHORT_FORM
@@ -22,10 +21,9 @@ _CLUB_KINDS = (NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.GROUND)
 _SOURCE_KINDS = {NameKind.OUTLET: LinkKind.OUTLET, NameKind.JOURNALIST: LinkKind.JOURNALIST}
 _WORD = re.compile(r"[^\W_]+")
 _STEM = 6  # letters
-_T = TypeVar("_T")
 
 
-def found_in(trace: Trace, span: Span, kind: type[_T]) -> list[_T]:
+def found_in[T](trace: Trace, span: Span, kind: type[T]) -> list[T]:
     """What the rules have found of a kind in these words."""
     return [mention.value for mention in trace.among(span.start, span.end) if isinstance(mention.value, kind)]
 

@@ -333,7 +333,7 @@ def _as_cited(outlet: Outlet, written: str) -> str:
         return title
     if own != cited and "".join(own) == "".join(cited):
         return written if written[0].isalpha() else outlet.name
-    declined = len(own) >= len(cited) and all(map(str.startswith, cited, own))
+    declined = len(own) >= len(cited) and all(map(str.startswith, cited, own, strict=False))
     if declined or set(own) <= set(cited) or set(cited) <= set(own):
         return outlet.name
     telling = set(cited) - outlet_articles() - name_words()["outlet_kinds"]

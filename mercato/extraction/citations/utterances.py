@@ -6,7 +6,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, takewhile
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from mercato.extraction.citations.quotations import Quotation, quotations
 from mercato.extraction.grammar.language import Language
@@ -26,7 +26,6 @@ _BEHIND = 3  # words between a verb and the speaker behind it: ", sagte am Abend
 _NOUN_BEHIND = 16  # characters: ", writes the local paper"
 _TAG = re.compile(r",.|.. ?[,–—-]")  # at the end of a quotation: a comma inside or outside its mark, or a dash
 _APPOSED = 4  # nodes between a post and the name of who has it: "the agent of Declan Rice, Tom Smith"
-_Part = TypeVar("_Part", Node, Cue)
 
 
 class Speaker(NamedTuple):
@@ -233,7 +232,7 @@ def _own_words(text: str, speech: Speech, read: Sequence[tuple[Sentence, Row]]) 
             yield OwnWords(row, _outside(nodes, some), _outside(cues, some), some)
 
 
-def _outside(parts: Iterable[_Part], quoted: list[Quotation]) -> list[_Part]:
+def _outside[Part: (Node, Cue)](parts: Iterable[Part], quoted: list[Quotation]) -> list[Part]:
     return [part for part in parts if not any(one.start <= part.start < one.end for one in quoted)]
 
 

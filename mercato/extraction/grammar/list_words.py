@@ -6,14 +6,12 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from functools import lru_cache
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.extraction.grammar.language import load_language, load_table
 from mercato.extraction.grammar.tokens import Offsets, one_of
 from mercato.extraction.grammar.word_lists import any_of
-
-_Meaning = TypeVar("_Meaning", bound=StrEnum)
 
 
 class Label(StrEnum):
@@ -74,10 +72,10 @@ class Mood(StrEnum):
     RETROSPECT = "retrospects"
 
 
-class Phrase(NamedTuple, Generic[_Meaning]):
+class Phrase[Meaning: StrEnum](NamedTuple):
     """Words of a text that a table has."""
 
-    meaning: _Meaning
+    meaning: Meaning
     start: int
     end: int
 
@@ -87,19 +85,19 @@ class Phrase(NamedTuple, Generic[_Meaning]):
         return self.start, self.end
 
 
-class Phrases(Generic[_Meaning]):
+class Phrases[Meaning: StrEnum]:
     """Some groups of phrases, found as whole words in any case."""
 
-    def __init__(self, groups: Mapping[_Meaning, Sequence[str]]) -> None:
+    def __init__(self, groups: Mapping[Meaning, Sequence[str]]) -> None:
         self._meanings = {_plain(phrase): meaning for meaning, phrases in groups.items() for phrase in phrases}
         choices = one_of(self._meanings).replace("'", "['’]")
         self.pattern = re.compile(rf"(?<![\w'’])(?:{choices})(?:(?<=['’.])|(?![\w'’]))", re.IGNORECASE)
 
-    def of(self, words: str) -> _Meaning | None:
+    def of(self, words: str) -> Meaning | None:
         """What these words mean as a whole."""
         return self._meanings.get(_plain(words))
 
-    def find(self, text: str, start: int, end: int) -> Iterator[Phrase[_Meaning]]:
+    def find(self, text: str, start: int, end: int) -> Iterator[Phrase[Meaning]]:
         """The phrases in a stretch of text, of overlapping ones the first and longest."""
         for found in self.pattern.finditer(text, start, end):
             if (meaning := self.of(found[0])) is not None:
@@ -130,7 +128,7 @@ class ListWords:
         fillers = [*load_language(code).words["position_nouns"], *terms.pop(Term.FILLER, ())]
         self.terms = Phrases({Term.FILLER: fillers, **terms})
 
-    def _groups(self, key: str, names: type[_Meaning]) -> dict[_Meaning, list[str]]:
+    def _groups[Meaning: StrEnum](self, key: str, names: type[Meaning]) -> dict[Meaning, list[str]]:
         try:
             return {names(name): phrases for name, phrases in self._table.get(key, {}).items()}
         except ValueError as fault:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable, Sequence, Set
 from dataclasses import fields, is_dataclass, replace
 from functools import lru_cache
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language, load_language
@@ -19,7 +19,6 @@ from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import Condition, Document, Span
 from mercato.register import NameKind
 
-_Record = TypeVar("_Record")
 # Title Case leaves words of up to four letters small. An address is no word.
 _SMALL_WORD = re.compile(r" [a-z]{5,}\b(?![:/]|\.\w)")
 _LINKS = re.compile(rf"{LINK}|[@#]\w+")
@@ -89,12 +88,12 @@ def _words(code: str) -> re.Pattern[str]:
     return re.compile(rf"{LINK}|[@#]\w+|(?:\b[A-Z]\.){{2,}}|(?<!\w)({word})")
 
 
-def as_written(record: _Record, text: str) -> _Record:
+def as_written[Record](record: Record, text: str) -> Record:
     """A record, or a tuple of them, with the words of all its spans taken from `text`."""
     return with_spans(record, lambda span: Span(span.start, span.end, text[span.start : span.end]))
 
 
-def with_spans(record: _Record, changed: Callable[[Span], Span]) -> _Record:
+def with_spans[Record](record: Record, changed: Callable[[Span], Span]) -> Record:
     """A record, or a tuple of them, with each of its spans `changed`."""
     made: Any = record
     if isinstance(record, Span):
@@ -105,7 +104,7 @@ def with_spans(record: _Record, changed: Callable[[Span], Span]) -> _Record:
         made = replace(made, **{field.name: with_spans(getattr(made, field.name), changed) for field in fields(made)})
     if isinstance(record, Condition) and record.span and "  " in record.span.text:
         made = replace(made, text=" ".join(made.span.text.split()))  # with what was left unread
-    return cast("_Record", made)
+    return cast("Record", made)
 
 
 def _is_loud(sentence: str, parts: WordParts) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
 
@@ -15,8 +15,6 @@ from mercato.errors import DataFileError, Misused
 from mercato.interfaces.files import PRIVATE, written_whole
 from mercato.model import STEP_KINDS, ClaimKind, Stage
 from mercato.model.storable import why_unstorable
-
-Word = TypeVar("Word", bound=StrEnum)
 
 
 class Event(StrEnum):
@@ -179,7 +177,7 @@ def make_rule(
     )
 
 
-def _member(vocabulary: Iterable[Word], value: str, what: str) -> Word:
+def _member[Word: StrEnum](vocabulary: Iterable[Word], value: str, what: str) -> Word:
     found = next((word for word in vocabulary if word == value), None)
     if found is None:
         raise Misused(f"{what} {value!r} is unknown; known: {', '.join(vocabulary)}.")

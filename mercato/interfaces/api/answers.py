@@ -168,7 +168,7 @@ def _moment_of(cursor: str) -> datetime:
     """The moment that `_claim_place` wrote. Raises Misused."""
     try:
         return unstamp(place_of(cursor)[1].partition(" ")[0]).astimezone(UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise Misused(NO_CURSOR) from None
 
 

@@ -6,15 +6,13 @@ import base64
 import binascii
 import json
 from collections.abc import Callable, Sequence
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import msgspec
 from fastapi import Response
 from pydantic import BaseModel, Field
 
 from mercato.errors import Misused
-
-T = TypeVar("T")
 
 MAX_PAGE = 200
 """The most rows of one answer."""
@@ -24,7 +22,7 @@ _LATE = 100
 """Rows that may have come in above a cursor's place since it was given out, before it is placed by number alone."""
 
 
-class Answer(BaseModel, Generic[T]):
+class Answer[T](BaseModel):
     """What every request that succeeds is answered with."""
 
     ok: bool = Field(True, description="Always true.")
@@ -65,12 +63,12 @@ def place_of(cursor: str) -> tuple[int, str]:
         place, key = json.loads(base64.b64decode(cursor + "=" * (-len(cursor) % 4), b"-_", validate=True))
         if type(place) is int and 0 <= place < _MAX_SKIPPED and isinstance(key, str):
             return place, key
-    except (binascii.Error, ValueError, TypeError, RecursionError):
+    except binascii.Error, ValueError, TypeError, RecursionError:
         pass
     raise Misused(NO_CURSOR)
 
 
-def paged(
+def paged[T](
     found: Callable[[int], Sequence[T]], key: Callable[[T], str], limit: int, cursor: str | None
 ) -> tuple[list[T], str | None]:
     """One page of a list, and the cursor of the next. `found` gives the first so many rows.

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -20,11 +20,10 @@ if TYPE_CHECKING:
     from mercato.rumours.book import RumourBook
     from mercato.rumours.store import Due
 
-F = TypeVar("F", bound=Callable[..., Any])
 AS_PUBLISHED = "It goes by the moment it saw a text: read archives with `mercato read --as-published`."
 
 
-def as_of_option(function: F) -> F:
+def as_of_option[F: Callable[..., Any]](function: F) -> F:
     """`--as-of MOMENT`."""
     help_ = "As things stood: only what was published and seen by then."
     return click.option("--as-of", metavar="MOMENT", type=moment, help=help_)(function)

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -30,10 +30,8 @@ from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.interfaces.wording.windows import assumed
 from mercato.model.counting import counted
 
-F = TypeVar("F", bound=Callable[..., Any])
 
-
-def by_date_option(function: F) -> F:
+def by_date_option[F: Callable[..., Any]](function: F) -> F:
     """`--by-date`."""
     return click.option(
         "--by-date",

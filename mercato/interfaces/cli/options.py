@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -14,8 +14,6 @@ from mercato.errors import DATABASE_ADDRESS, DATABASE_KEYWORDS, Misused, without
 from mercato.interfaces.moments import as_moment
 from mercato.settings import LEDGER
 
-F = TypeVar("F", bound=Callable[..., Any])
-R = TypeVar("R")
 _GREATEST = 2**31 - 1
 _WORKER = "mercato.parser"
 
@@ -80,7 +78,7 @@ class Share(click.FloatRange):
         return number
 
 
-def ledger_option(function: F) -> F:
+def ledger_option[F: Callable[..., Any]](function: F) -> F:
     """`--ledger PATH|ADDRESS`."""
     return click.option(
         "--ledger",
@@ -92,12 +90,12 @@ def ledger_option(function: F) -> F:
     )(function)
 
 
-def json_option(function: F) -> F:
+def json_option[F: Callable[..., Any]](function: F) -> F:
     """`--json`."""
     return click.option("--json", "as_json", is_flag=True, help="Print JSON lines for other programs.")(function)
 
 
-def reader_option(function: F) -> F:
+def reader_option[F: Callable[..., Any]](function: F) -> F:
     """`--reader rules|model|combined`."""
     from mercato.interfaces.readers import ReaderName
 
@@ -112,7 +110,7 @@ def reader_option(function: F) -> F:
     )(function)
 
 
-def workers_option(function: F) -> F:
+def workers_option[F: Callable[..., Any]](function: F) -> F:
     """`--workers N`."""
     return click.option(
         "--workers",
@@ -159,7 +157,7 @@ def moment(value: str, *, start: bool = False) -> datetime:
         raise click.BadParameter(str(error)) from None
 
 
-def parse_apart(name: str, function: Callable[..., R], /, *arguments: Any) -> R:
+def parse_apart[R](name: str, function: Callable[..., R], /, *arguments: Any) -> R:
     """Runs a parser in a worker with a deadline and a memory cap; one serves the command, from its first page on."""
     from mercato.sources.worker import ParserWorker
 

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -22,7 +22,6 @@ if TYPE_CHECKING:
     from mercato.register.imports import ImportReport
     from mercato.register.store import RegisterStore, Source
 
-F = TypeVar("F", bound=Callable[..., Any])
 _FIRST = 5  # unreadable rows and conflicts that are listed without --verbose
 
 
@@ -34,7 +33,7 @@ def register() -> None:
     """
 
 
-def register_option(function: F) -> F:
+def register_option[F: Callable[..., Any]](function: F) -> F:
     """`--register PATH`."""
     return click.option(
         "--register",
@@ -94,7 +93,7 @@ def _comes_later(path: Path) -> bool:
     try:
         with path.open("rb") as file:
             return kind_of(path, file.read(100_000)) == "people"
-    except (OSError, MercatoError):
+    except OSError, MercatoError:
         return True
 
 

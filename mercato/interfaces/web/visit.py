@@ -115,7 +115,7 @@ def last_visit(cookie: str, now: datetime) -> tuple[datetime | None, datetime]:
     before, _, latest = cookie.partition(".")
     try:
         ended, heard = (datetime.fromtimestamp(int(part), UTC) for part in (before, latest))
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return None, now
     if heard > now:  # the clock was set back, or somebody wrote the cookie
         return None, now

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice, pairwise, takewhile
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.wordings import MEANINGS, Trait, load_wordings
@@ -17,7 +17,6 @@ from mercato.extraction.phrases.nodes import NodeKind
 if TYPE_CHECKING:
     from mercato.extraction.learned.inputs.candidates import Candidates
 
-_Value = TypeVar("_Value")
 _MOST = 200  # of a document: bounds the time on hostile input; a long article has a dozen
 _NEGATED = 3  # words before a wording among which a negation takes it back: "have not given up hope of keeping"
 _LOOKS_BACK = 2  # sentences in which he is named of whom "the club have turned it down" is said
@@ -38,15 +37,15 @@ class Wording(NamedTuple):
         """Whether the words of its entry behave so."""
         return trait in MEANINGS[self.name].traits
 
-    def every(self, sort: type[_Value]) -> list[_Value]:
+    def every[Value](self, sort: type[Value]) -> list[Value]:
         """The clubs, people or sources that it names."""
         return [one.value for one in self.named if isinstance(one.value, sort)]
 
-    def first(self, sort: type[_Value]) -> _Value | None:
+    def first[Value](self, sort: type[Value]) -> Value | None:
         """The first club, person or source that it names."""
         return next(iter(self.every(sort)), None)
 
-    def last(self, sort: type[_Value]) -> _Value | None:
+    def last[Value](self, sort: type[Value]) -> Value | None:
         """The last club, person or source that it names: the one that it is about."""
         return next(reversed(self.every(sort)), None)
 
