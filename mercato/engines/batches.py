@@ -18,6 +18,7 @@ from typing import Protocol, runtime_checkable
 
 from mercato.errors import MercatoError, ReaderFailed, SourceUnusable, described
 from mercato.model import Claim, Document
+lazy from mercato.engines.processes import in_processes, in_threads
 
 Read = list[Claim] | MercatoError
 """What became of a document: its claims, or why it has none. An error is raised only when its text's turn has come."""
@@ -114,8 +115,6 @@ def in_batches[T, R](
     for batch in itertools.islice(batches, FIRST_BATCHES if pace.workers > 1 else None):
         yield from zip(batch, work(batch), strict=True)
     if (following := next(batches, None)) is not None:
-        from mercato.engines.processes import in_processes, in_threads
-
         shared_out = in_threads if pace.threads else in_processes
         with shared_out(work, itertools.chain([following], batches), pace.workers) as done:
             for batch, results in done:

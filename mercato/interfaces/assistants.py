@@ -9,9 +9,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
 import msgspec
+lazy from mcp.server.mcpserver import MCPServer
+lazy from mcp.server.mcpserver.exceptions import ToolError
+lazy from mcp.types import Tool
 
 from mercato.errors import MercatoError, Misused, NotFound, needing
 from mercato.forecasting.kept import RECORDS, SCORES
@@ -23,13 +26,31 @@ from mercato.model.rumours import RumourStatus
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.retractions import all_changes
 from mercato.version import __version__
-
-if TYPE_CHECKING:
-    from mcp.server.mcpserver import MCPServer
-    from mcp.types import Tool
-
-    from mercato.model.rumours import Rumour
-    from mercato.rumours.book import RumourBook
+lazy from mercato.interfaces.api.answers import (
+    checked_window,
+    claims_of_document,
+    club_is_named,
+    document_of,
+    document_record,
+    latest_forecasts_of,
+    newest_claims,
+    person_rumours,
+    records_of_source,
+    rumour_record,
+    something_said,
+    source_claims,
+    source_head,
+    takes_part,
+)
+lazy from mercato.interfaces.claims import claims_asked
+lazy from mercato.interfaces.exports.calendar import windows_of
+lazy from mercato.interfaces.exports.rows import claim_row, report_rows, rumour_row, window_row
+lazy from mercato.interfaces.finding import clubs_fitting, doubts_about, doubts_about_person
+lazy from mercato.interfaces.wording.news import change_record
+lazy from mercato.interfaces.wording.windows import left_out
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.club_view import club_view
 
 MOST = 50
 """Rows in one answer."""
@@ -60,8 +81,6 @@ def make_server(desk: Desk) -> MCPServer[Any]:
 
 def _strict_server() -> MCPServer[Any]:
     """A server that refuses unknown arguments. The library drops them, and so answers another question than was put."""
-    from mcp.server.mcpserver import MCPServer
-    from mcp.server.mcpserver.exceptions import ToolError
 
     class Strict(MCPServer[Any]):
         async def list_tools(self) -> list[Tool]:
@@ -82,7 +101,6 @@ def _strict_server() -> MCPServer[Any]:
 
 def _telling(question: Callable[..., dict[str, Any]]) -> Callable[..., dict[str, Any]]:
     """The tool, with errors that reach the assistant: the library keeps the words of all but its own to itself."""
-    from mcp.server.mcpserver.exceptions import ToolError
 
     @wraps(question)
     def asked(**arguments: Any) -> dict[str, Any]:
@@ -126,8 +144,6 @@ class Questions:
         limit: int = 20,
     ) -> dict[str, Any]:
         """Rumours, latest news first. `club` gets, loses or keeps the person, `to` gets; `window` like 2025-summer."""
-        from mercato.interfaces.api.answers import checked_window
-
         club, to, person, window = map(_unless_blank, (club, to, person, window))
         asked = RumourFilter(
             club=club, to=to, person=person, window=checked_window(window), min_origins=min_origins,
@@ -139,9 +155,6 @@ class Questions:
 
     def rumour(self, id: str, as_of: str | None = None) -> dict[str, Any]:
         """One rumour by its id or the beginning of it: origins, conflicts, conditions, and the latest reports."""
-        from mercato.interfaces.api.answers import rumour_record
-        from mercato.interfaces.exports.rows import report_rows
-
         with self._desk.book(_moment(as_of)) as book:
             found = book.rumour(id)
             told = {name: value for name, value in rumour_record(book, found).items() if name != "reports"}
@@ -150,9 +163,6 @@ class Questions:
 
     def person(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """All rumours on a person, every window; without any, what is claimed of contract, price and career."""
-        from mercato.interfaces.api.answers import person_rumours, something_said
-        from mercato.interfaces.claims import claims_asked
-
         with self._desk.book(_moment(as_of)) as book:
             named, found = person_rumours(book, _given(name))
             claims = [] if found else claims_asked(book, ClaimFilter(person=name, limit=MOST + 1))
@@ -163,10 +173,6 @@ class Questions:
 
     def club(self, name: str, over: bool = False, as_of: str | None = None) -> dict[str, Any]:
         """Who may still come to, leave or stay with a club, latest news first; with `over` also what is over."""
-        from mercato.interfaces.api.answers import club_is_named, newest_claims
-        from mercato.interfaces.finding import clubs_fitting
-        from mercato.rumours.club_view import club_view
-
         with self._desk.book(_moment(as_of)) as book:
             with _doubting(book, club=name):
                 club_is_named(book, _given(name), newest_claims(book, club=name, count=1))
@@ -179,8 +185,6 @@ class Questions:
 
     def changes(self, since: str, limit: int = 20, as_of: str | None = None) -> dict[str, Any]:
         """News since a day or moment, latest first; edited away (`retracted_at`), over (`called_off_by`, `outcome`)."""
-        from mercato.interfaces.wording.news import change_record
-
         with self._desk.book(_moment(as_of)) as book:
             found = all_changes(book, as_beginning(since, book.moment), _least(limit) + 1)
             return _cut(limit, changes=[change_record(change) for change in found])
@@ -194,8 +198,6 @@ class Questions:
         as_of: str | None = None,
     ) -> dict[str, Any]:
         """Single claims with the words of the text that each rests on."""
-        from mercato.interfaces.claims import claims_asked
-
         person, club, outlet = map(_unless_blank, (person, club, outlet))
         asked = ClaimFilter(person=person, club=club, outlet=outlet, limit=_least(limit) + 1)
         with self._desk.book(_moment(as_of)) as book:
@@ -204,16 +206,12 @@ class Questions:
 
     def source(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """What an outlet or journalist published or is credited with."""
-        from mercato.interfaces.api.answers import source_claims, source_head
-
         with self._desk.book(_moment(as_of)) as book:
             own, claims = source_claims(book, self._desk.publishers, _given(name), ClaimFilter(), _FEW + 1)
             return source_head(self._desk.publishers, own, name) | _cut(_FEW, claims=_claim_rows(book, claims))
 
     def chain(self, name: str, as_of: str | None = None) -> dict[str, Any]:
         """What hangs on what: the conditions in which a person or a club takes part."""
-        from mercato.interfaces.api.answers import takes_part
-
         with self._desk.book(_moment(as_of)) as book:
             found = book.strands(_given(name))
             takes_part(book, name, found)
@@ -224,8 +222,6 @@ class Questions:
 
         Those that are `before_latest_news` are out of date: `person` has what was reported since.
         """
-        from mercato.interfaces.api.answers import latest_forecasts_of
-
         with self._desk.book(_moment(as_of)) as book:
             latest = latest_forecasts_of(self._desk, book, _given(person), _LOOKED_AT)
             note = "" if latest else "No forecast had been kept for that name; `mercato forecast NAME` makes one."
@@ -233,8 +229,6 @@ class Questions:
 
     def document(self, id: str, as_of: str | None = None) -> dict[str, Any]:
         """One text as it was read, with its claims, by the id that a report or a claim gives."""
-        from mercato.interfaces.api.answers import claims_of_document, document_of, document_record
-
         with self._desk.book(_moment(as_of)) as book:
             stored = document_of(book.view, id)
             claims = _claim_rows(book, claims_of_document(book, stored))
@@ -242,8 +236,6 @@ class Questions:
 
     def record(self, source: str | None = None, as_of: str | None = None) -> dict[str, Any]:
         """How often sources were right, and the scores of our own forecasts; of one source by club, stage and month."""
-        from mercato.interfaces.api.answers import records_of_source
-
         records, scores = (self._desk.kept.whole(name, _moment(as_of)) for name in (RECORDS, SCORES))
         every = records[1] if records else []
         if (source := _unless_blank(source)) is None:
@@ -254,10 +246,6 @@ class Questions:
 
     def windows(self, country: str) -> dict[str, Any]:
         """When the transfer windows of a country open and close; its English name or FIFA's code (England, ITA)."""
-        from mercato.interfaces.exports.calendar import windows_of
-        from mercato.interfaces.exports.rows import window_row
-        from mercato.interfaces.wording.windows import left_out
-
         register, codes = self._desk.register, [self._desk.publishers.names.country_code(country)]
         found, lacking = windows_of(register, codes, None), left_out(register, codes, datetime.now(UTC).date())
         return {"windows": [window_row(window) for window in found][-MOST:]} | ({"note": lacking} if lacking else {})
@@ -267,8 +255,6 @@ def _doubts(
     book: RumourBook, person: str | None, clubs: Sequence[str | None] = (), found: Sequence[Rumour] = ()
 ) -> dict[str, str]:
     """A `note` on names that may mean somebody else, lest a slip be passed on as "there is no news"."""
-    from mercato.interfaces.finding import doubts_about, doubts_about_person
-
     said = [doubt for club in clubs if club for doubt in doubts_about(book, club, found)]
     said += doubts_about_person(book, person) if person else ()
     return _lean({"note": " ".join(said)})
@@ -284,14 +270,10 @@ def _doubting(book: RumourBook, person: str | None = None, club: str | None = No
 
 
 def _rumour_rows(book: RumourBook, found: Sequence[Rumour]) -> list[dict[str, Any]]:
-    from mercato.interfaces.exports.rows import rumour_row
-
     return [_lean(rumour_row(book, rumour)) for rumour in found[: MOST + 1]]
 
 
 def _claim_rows(book: RumourBook, found: Sequence[StoredClaim]) -> list[dict[str, Any]]:
-    from mercato.interfaces.exports.rows import claim_row
-
     return [_lean(claim_row(book.register, stored)) for stored in found[: MOST + 1]]
 
 

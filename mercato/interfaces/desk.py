@@ -10,7 +10,6 @@ from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from queue import LifoQueue
-from typing import TYPE_CHECKING
 
 from mercato.errors import LedgerBusy, MercatoError
 from mercato.forecasting.kept import Kept
@@ -24,10 +23,10 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.names import Names
 from mercato.rumours.rates import Rates
 from mercato.rumours.reading import State, state_of
-
-if TYPE_CHECKING:
-    from mercato.extraction import RuleReader
-    from mercato.forecasting.moves import Move
+lazy from mercato.engines.batches import read_alone
+lazy from mercato.extraction import RuleReader
+lazy from mercato.forecasting.moves import Move
+lazy from mercato.interfaces.forecasting import open_store
 
 _CONNECTIONS = 4
 """Requests that read at the same moment; further ones wait for their turn."""
@@ -97,9 +96,6 @@ class Desk:
 
     def read(self, document: Document) -> tuple[list[Claim], ReaderVersion]:
         """The claims of a text by the rule reader, one text at a time. A reader that fails costs this text alone."""
-        from mercato.engines.batches import read_alone
-        from mercato.extraction import RuleReader
-
         with self._reader_lock:
             if self._reader is None or self._reader.register is not self.register:
                 self._reader = RuleReader(self.register)
@@ -107,8 +103,6 @@ class Desk:
 
     def add_outcome(self, move: Move) -> bool:
         """Keep a completed move; whether it was new. Raises MercatoError without the libraries for numbers."""
-        from mercato.interfaces.forecasting import open_store
-
         with open_store(self._place) as store:
             return store.add_moves([move])[1] > 0
 

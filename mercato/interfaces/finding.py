@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
 from itertools import islice
-from typing import TYPE_CHECKING
 
 from mercato.ledger.names import NameRole
 from mercato.ledger.search import as_written, name_numbers, names_begun
@@ -15,16 +15,13 @@ from mercato.register.index import NameKind
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import parts
 from mercato.rumours.whose import people_of_names
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
-
-    from mercato.interfaces.publishers import Publisher, Publishers
-    from mercato.ledger.dialect import Database
-    from mercato.model.rumours import Rumour
-    from mercato.register import Register
-    from mercato.rumours.book import RumourBook
-    from mercato.rumours.names import Names
+lazy from mercato.interfaces.publishers import Publisher, Publishers
+lazy from mercato.ledger.dialect import Database
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.register import Register
+lazy from mercato.register.lookup import nearest
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.names import Names
 
 _LOOKED_AT = 200
 _MOST_WORDS = 50  # no name has more, and each is a term of the query
@@ -162,7 +159,6 @@ def doubts_about(book: RumourBook, club: str, found: Iterable[Rumour]) -> Iterat
 
 def _near(register: Register, name: str) -> list[str]:
     """The clubs whose nickname, ground or city a name is; else the one whose name is nearest."""
-    from mercato.register.lookup import nearest
 
     def clubs(*names: str) -> list[str]:
         ids = dict.fromkeys(entry.id for one in names for entry in register.index.lookup(one))
@@ -173,7 +169,6 @@ def _near(register: Register, name: str) -> list[str]:
 
 def doubts_about_person(book: RumourBook, person: str) -> Iterator[str]:
     """What to say of a name that neither a rumour nor the register has: those with rumours who are called nearly so."""
-    from mercato.register.lookup import nearest
 
     def is_rumoured(name: str) -> bool:
         return bool(book.rumours(RumourFilter(person=name, limit=1)))

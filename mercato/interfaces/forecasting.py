@@ -3,22 +3,34 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import UTC, date, datetime
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy from difflib import get_close_matches
 
 from mercato.errors import MercatoError, NotFound, needing
-
-if TYPE_CHECKING:
-    from mercato.forecasting.cases import CaseMaker, World
-    from mercato.forecasting.forecasts import Forecast, Judgement
-    from mercato.forecasting.model import Model
-    from mercato.forecasting.records import Record
-    from mercato.forecasting.reports import Report
-    from mercato.forecasting.store import ForecastStore
-    from mercato.ledger import Ledger, LedgerView
+lazy from mercato.forecasting.cases import CaseMaker, World
+lazy from mercato.forecasting.forecasts import STALE_DAYS, Forecast, Judgement, forecast
+lazy from mercato.forecasting.identity import registered
+lazy from mercato.forecasting.kept import filed
+lazy from mercato.forecasting.model import Model
+lazy from mercato.forecasting.outcomes import end_of
+lazy from mercato.forecasting.periods import windows_meant
+lazy from mercato.forecasting.records import Record, records, told_by
+lazy from mercato.forecasting.reports import KnownBy, Report
+lazy from mercato.forecasting.store import ForecastStore
+lazy from mercato.forecasting.tables import store_place
+lazy from mercato.forecasting.worlds import build_world
+lazy from mercato.ledger import Ledger, LedgerView
+lazy from mercato.model.folding import fold
+lazy from mercato.register import load_register
+lazy from mercato.register.seasons import check_name, order
+lazy from mercato.rumours.filters import also_called, has_words
+lazy from mercato.rumours.names import Names
+lazy from mercato.rumours.reading import history
+lazy from mercato.rumours.verdicts import judged, verdicts
 
 RECORD_COLUMNS = ("source", "group", "rumours", "true", "rate", "90 %", "first", "later", "denied", "lead", "unknown")
 RATE_NOTE = (
@@ -38,8 +50,6 @@ def needs_numbers() -> None:
 def open_store(ledger: Path | str) -> ForecastStore:
     """The store of outcomes and forecasts that belongs to a ledger: beside its file, or on its server."""
     needs_numbers()
-    from mercato.forecasting.store import ForecastStore
-    from mercato.forecasting.tables import store_place
 
     return ForecastStore(store_place(ledger))
 
@@ -56,13 +66,6 @@ def kept_forecasts(ledger: Path | str) -> list[tuple[datetime, Forecast]]:
 
 def open_world(ledger: Ledger, store: ForecastStore, *, by_date: bool) -> World:
     """All that a ledger and its store know. With `by_date` a report is known from its date on, not from first sight."""
-    from mercato.forecasting.reports import KnownBy
-    from mercato.forecasting.worlds import build_world
-    from mercato.register import load_register
-    from mercato.rumours.names import Names
-    from mercato.rumours.reading import history
-    from mercato.rumours.verdicts import judged, verdicts
-
     known_by = KnownBy.PUBLISHED if by_date else KnownBy.SEEN
     claims = ledger.claims(versions="all")
     texts = partial(history, ledger.database)
@@ -90,10 +93,6 @@ def forecasts_for(world: World, asked: Asked, model: Model) -> list[Forecast]:
 
     Those of one person stand together, the nearest window first.
     """
-    from mercato.forecasting.cases import CaseMaker
-    from mercato.forecasting.forecasts import STALE_DAYS, forecast
-    from mercato.register.seasons import check_name
-
     maker = CaseMaker(world)
     day = asked.day or datetime.now(UTC).date()
     window = check_name(asked.window) if asked.window else None
@@ -113,12 +112,6 @@ def _likeliest_move(forecasts: Sequence[Forecast]) -> float:
 
 def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]:
     """By their keys the people who are asked for, with the reports known on a day."""
-    from mercato.forecasting.identity import registered
-    from mercato.forecasting.kept import filed
-    from mercato.forecasting.outcomes import end_of
-    from mercato.model.folding import fold
-    from mercato.rumours.filters import also_called, has_words
-
     keys = (filed(name), *also_called(world.register, name)) if name else ()
 
     def fits(key: str, reports: Sequence[Report]) -> bool:
@@ -132,8 +125,6 @@ def _meant(world: World, name: str | None, day: date) -> dict[str, list[Report]]
 
 def _windows_for(maker: CaseMaker, reports: Sequence[Report], day: date, *, by_name: bool) -> list[str]:
     """The windows that a person is forecast for where none is asked."""
-    from mercato.register.seasons import order
-
     his = _open_windows(maker, reports, day)
     if by_name and his:
         return his
@@ -146,23 +137,17 @@ def _windows_for(maker: CaseMaker, reports: Sequence[Report], day: date, *, by_n
 
 def _open_windows(maker: CaseMaker, reports: Sequence[Report], day: date) -> list[str]:
     """The windows that a person's rumours are for, as far as they are not over where the club is."""
-    from mercato.register.seasons import order
-
     return sorted({r.filed_under for r in reports if r.entry.is_rumour and not maker.looks_back(r, day)}, key=order)
 
 
 def _last_windows(maker: CaseMaker, reports: Sequence[Report]) -> list[str]:
     """The windows that the newest word of a destination was for, else the newest report."""
-    from mercato.forecasting.periods import windows_meant
-
     last = next((report for report in reversed(reports) if report.to is not None), reports[-1])
     return windows_meant(maker, last.node, last.day)
 
 
 def why_none(world: World, asked: Asked) -> str:
     """Why there is no forecast, and what to ask instead. Raises NotFound for a name that no report has."""
-    from mercato.forecasting.outcomes import end_of
-
     day, whom = asked.day or datetime.now(UTC).date(), repr(asked.name) if asked.name else "anybody"
     ever = [report for reports in _meant(world, asked.name, date.max).values() for report in reports]
     if not ever and asked.name:
@@ -187,10 +172,6 @@ def why_none(world: World, asked: Asked) -> str:
 
 def _nearest(world: World, name: str) -> tuple[str, ...]:
     """The players reported on whose name, or a word of it, comes close."""
-    from difflib import get_close_matches
-
-    from mercato.model.folding import fold
-
     names = sorted({report.person.name for report in world.reports.reports}, key=lambda each: (len(each), each))
     by_part = {part: each for each in names for part in (fold(each), *fold(each).split())}
     return tuple(dict.fromkeys(by_part[part] for part in get_close_matches(fold(name), by_part, cutoff=0.75)))
@@ -242,14 +223,10 @@ def record_row(record: Record) -> tuple[str, ...]:
 
 def records_of(world: World, since: date | None, until: date | None) -> Sequence[Record]:
     """The records of all sources for the rumours of a period, by what is known of them today."""
-    from mercato.forecasting.records import records, told_by
-
     today = datetime.now(UTC).date()
     return records(told_by(world, since or date.min, until or today, today), world.register)
 
 
 def as_plain(record: Record) -> dict[str, Any]:
     """A record as plain values, its words among them."""
-    from dataclasses import asdict
-
     return {**asdict(record), "says": record.says}

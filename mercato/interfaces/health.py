@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from importlib import metadata
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from mercato.errors import DataFileError, LedgerError, MercatoError, NotFound, described
 from mercato.interfaces.opening import ledger_place, rates_path
@@ -20,9 +19,12 @@ from mercato.ledger.address import shown
 from mercato.model.counting import counted
 from mercato.settings import MAX_BYTES, REGISTER, SETTINGS, TIMEOUT, home, register_path
 from mercato.version import __version__
-
-if TYPE_CHECKING:
-    from mercato.ledger import Ledger
+lazy from mercato.forecasting.tables import open_tables, store_place
+lazy from mercato.ledger import Ledger
+lazy from mercato.ledger.checks import upgrade_mends
+lazy from mercato.register import load_register
+lazy from mercato.rumours.rates import load_rates
+lazy from mercato.rumours.store import RumourStore
 
 LOW_DISK = 100_000_000
 """Bytes below which a run may not fit; an article of 2,000 characters with four claims takes some 9,400."""
@@ -63,8 +65,6 @@ def examine(ledger: Path | str | None = None) -> list[Finding]:
 
 def check_outcomes(ledger: Path | str) -> Path | None:
     """The file of outcomes and forecasts beside a ledger's, where there is one. Raises LedgerError if it is damaged."""
-    from mercato.forecasting.tables import open_tables, store_place
-
     if isinstance(ledger, str) or not ledger.name or not os.access(place := store_place(ledger), os.F_OK):
         return None
     with closing(open_tables(place, create=False)) as tables:
@@ -181,8 +181,6 @@ def _unwritable(path: Path) -> str:
 
 
 def _rates() -> Iterator[Finding]:
-    from mercato.rumours.rates import load_rates
-
     try:
         if os.access(rates_path(), os.F_OK) and (days := load_rates(rates_path()).days):
             yield Finding("places", "rates", f"{rates_path()} ({days[0]} to {days[-1]})")
@@ -196,8 +194,6 @@ def _outcomes(ledger: Path | str) -> Iterator[Finding]:
 
 
 def _register() -> Iterator[Finding]:
-    from mercato.register import load_register
-
     register = load_register()
     yield Finding(
         "register",
@@ -211,9 +207,6 @@ def _register() -> Iterator[Finding]:
 
 
 def _ledger(place: Path | str, named: bool) -> Iterator[Finding]:
-    from mercato.ledger import Ledger
-    from mercato.ledger.checks import upgrade_mends
-
     try:
         ledger = Ledger.open(place, create=False)
     except NotFound:
@@ -242,9 +235,6 @@ def _ledger(place: Path | str, named: bool) -> Iterator[Finding]:
 
 
 def _rumours(ledger: Ledger) -> Iterator[Finding]:
-    from mercato.register import load_register
-    from mercato.rumours.store import RumourStore
-
     due = RumourStore(ledger, load_register()).due()
     if due.why:
         advice = "Run `mercato ledger upgrade`, or the next question on rumours waits for it." if due.is_long else ""

@@ -7,16 +7,15 @@ from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing, suppress
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
 from mercato.engines.batches import Pace, Read, Reader, claims_of, in_runs, read_ahead
 from mercato.errors import DocumentSkipped, NotFound, ReaderUnusable, SourceUnusable
 from mercato.model import Claim, Document, ReaderVersion
 from mercato.model.languages import is_foreign
-
-if TYPE_CHECKING:
-    from mercato.ledger import Appended, Ledger
-    from mercato.sources import Declared
+lazy from mercato.ledger import Appended, Ledger
+lazy from mercato.sources import Declared, open_source
+lazy from mercato.sources.dates import check_published
+lazy from mercato.sources.walls import check_not_walled_off
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,8 +178,6 @@ def _opened(open_with: Opener, what: str, declared: Declared | None) -> Iterator
 
 def _checked(item: Opened) -> Opened:
     """A text that is dated ahead is skipped before any reader is spent on it."""
-    from mercato.sources.dates import check_published
-
     try:
         if isinstance(item, Document):
             check_published(item)
@@ -203,8 +200,6 @@ def _events(items: Iterable[Opened], reader: Reader, shelf: Shelf, pace: Pace) -
 
 
 def _unless_walled_off(item: Opened, ledger: Ledger) -> Opened:
-    from mercato.sources.walls import check_not_walled_off
-
     try:
         if isinstance(item, Document):
             check_not_walled_off(item, (last.document for last in ledger.documents(item.key, "latest")))
@@ -256,6 +251,4 @@ def _not_kept(given: Document, kept: Document) -> dict[str, str]:
 
 
 def _opener() -> Opener:
-    from mercato.sources import open_source
-
     return open_source

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import importlib
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import fields
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, Self
+from typing import Any, Literal, Self
 
 import msgspec
 
@@ -21,14 +22,16 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.retractions import all_changes
-
-if TYPE_CHECKING:
-    from mercato.extraction import RuleReader
-    from mercato.interfaces.ingest import Report as Ingestion
-    from mercato.ledger import StoredClaim
-    from mercato.model import Claim
-    from mercato.model.rumours import Rumour
-    from mercato.sources import Declared
+lazy from mercato.extraction import RuleReader
+lazy from mercato.interfaces.exports.rows import COLUMNS, THREE_WAYS, column_type, table_rows
+lazy from mercato.interfaces.ingest import Report as Ingestion
+lazy from mercato.interfaces.ingest import ingest
+lazy from mercato.ledger import StoredClaim
+lazy from mercato.model import Claim
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.register import load_register
+lazy from mercato.sources import Declared, document_from_text
+lazy from mercato.sources.dates import check_date
 
 Engine = Literal["pandas", "polars"]
 When = str | date
@@ -42,8 +45,6 @@ def extract(
 
     Raises DocumentSkipped where the text is none (empty, binary), Misused for a date or a language that is none.
     """
-    from mercato.sources import document_from_text
-
     told = _declared(date, language, outlet)
     document = document_from_text(text, key="text", date=told.date, language=language, outlet=outlet)
     if language is not None:
@@ -52,9 +53,6 @@ def extract(
 
 
 def _declared(published: When | None, language: str | None, outlet: str | None) -> Declared:
-    from mercato.sources import Declared
-    from mercato.sources.dates import check_date
-
     day = None if published is None else str(published)
     check_date(day, "date")
     return Declared(date=day, language=language, outlet=outlet)
@@ -63,9 +61,6 @@ def _declared(published: When | None, language: str | None, outlet: str | None) 
 @cache
 def _reader() -> RuleReader:
     """One reader for the process: its register and name index are loaded once."""
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
-
     return RuleReader(load_register())
 
 
@@ -109,8 +104,6 @@ class News:
 
         One bad input costs itself. Raises Misused where the ledger was opened with `as_of`.
         """
-        from mercato.interfaces.ingest import ingest
-
         if self.book.moment is not None:
             raise Misused("A ledger that was opened with `as_of` only answers. Open it without to read into it.")
         told = _declared(date, language, outlet)
@@ -138,8 +131,6 @@ class News:
         The columns are those of `mercato export`, with rows or without. Raises MercatoError where the engine is not
         installed.
         """
-        from mercato.interfaces.exports.rows import COLUMNS, THREE_WAYS, column_type, table_rows
-
         if engine not in ("pandas", "polars"):
             raise Misused(f"{engine!r} is no engine; there are pandas and polars.")
         narrowed = checked(_filter(ClaimFilter, asked)) if table == "claims" else _filter(RumourFilter, asked)
@@ -173,7 +164,5 @@ def _filter[Filter: (ClaimFilter, RumourFilter)](kind: type[Filter], asked: dict
 
 
 def _installed(name: str) -> Any:
-    import importlib
-
     with needing(f"A frame of {name}", name):
         return importlib.import_module(name)

@@ -6,20 +6,19 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from mercato.settings import LEDGER, home, ledger_path
-
-if TYPE_CHECKING:
-    from mercato.ledger import Ledger
-    from mercato.register import Register
-    from mercato.rumours.book import RumourBook
+lazy from mercato.forecasting.kept import Kept
+lazy from mercato.forecasting.tables import store_place
+lazy from mercato.ledger import Ledger
+lazy from mercato.ledger.address import as_place
+lazy from mercato.register import Register, load_register
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.rates import load_rates
 
 
 def ledger_place(given: Path | str | None) -> Path | str:
     """Where the ledger is that was named, or the user's own. Raises Misused for an address of another form."""
-    from mercato.ledger.address import as_place
-
     if given is not None:
         return as_place(given) if isinstance(given, str) else given.expanduser()
     return as_place(LEDGER.value) if LEDGER.value else ledger_path()
@@ -27,8 +26,6 @@ def ledger_place(given: Path | str | None) -> Path | str:
 
 def open_ledger(given: Path | str | None, *, create: bool = False) -> Ledger:
     """The ledger that was named, or the user's."""
-    from mercato.ledger import Ledger
-
     return Ledger.open(ledger_place(given), create=create)
 
 
@@ -45,11 +42,5 @@ def book_of(
 
     With `create`, a ledger that isn't there is made. Raises LedgerError.
     """
-    from mercato.forecasting.kept import Kept
-    from mercato.forecasting.tables import store_place
-    from mercato.register import load_register
-    from mercato.rumours.book import RumourBook
-    from mercato.rumours.rates import load_rates
-
     with open_ledger(given, create=create) as ledger, closing(Kept(store_place(ledger_place(given)))) as kept:
         yield RumourBook(ledger, register or load_register(), load_rates(rates_path()), as_of, listed=kept)

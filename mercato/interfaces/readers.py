@@ -9,19 +9,22 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from threading import Lock
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from mercato import settings
 from mercato.errors import DocumentSkipped, MercatoError, Misused
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.engines.batches import Reader
-    from mercato.extraction.asked import ModelReader, Tally
-    from mercato.model import Claim, Document, ReaderVersion
-    from mercato.register import Register
-    from mercato.register.renewal import Renewal
-
+lazy from mercato.engines.batches import Reader, claims_of, read_together
+lazy from mercato.extraction import RuleReader
+lazy from mercato.extraction.asked import ModelReader, Tally
+lazy from mercato.extraction.asked.combined import HARDLY, CombinedReader
+lazy from mercato.extraction.confidence import least
+lazy from mercato.model import Claim, Document, ReaderVersion
+lazy from mercato.register import Register, load_register
+lazy from mercato.register.renewal import Renewal
+lazy from mercato.sources.answers import RememberedEndpoint
+lazy from mercato.sources.endpoint import Endpoint
+lazy from mercato.sources.fetch import timeout_seconds
 
 _LOG = logging.getLogger("mercato.readers")
 
@@ -41,16 +44,10 @@ def make_reader(
 
     Raises Misused where a model is asked for and the settings name none.
     """
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
-
     register = load_register(user=user)
     if name == ReaderName.MODEL:
         return _model_reader(register)
     if name == ReaderName.COMBINED:
-        from mercato.extraction.asked.combined import HARDLY, CombinedReader
-        from mercato.extraction.confidence import least
-
         threshold = least(HARDLY) if threshold is None else threshold
         return CombinedReader(RuleReader(register, threshold=0.0), _model_reader(register), threshold)
     return RuleReader(register, threshold=threshold)
@@ -61,8 +58,6 @@ class RenewedReader:
 
     def __init__(self, renewal: Renewal | None = None, name: ReaderName | str = ReaderName.RULES) -> None:
         """Make the first one. `renewal` looks at the register's file where none is given."""
-        from mercato.register.renewal import Renewal
-
         self._renewal = renewal or Renewal()
         self._name = name
         self._reader = make_reader(name)
@@ -109,8 +104,6 @@ class Forgiving:
 
     def read_batch(self, documents: Sequence[Document]) -> list[list[Claim]]:
         """The claims of each document."""
-        from mercato.engines.batches import claims_of, read_together
-
         found = read_together(self.reader, documents)
         with self._turn:
             self.unread.update(read.reason for read in found if isinstance(read, DocumentSkipped))
@@ -123,11 +116,6 @@ class Forgiving:
 
 
 def _model_reader(register: Register) -> ModelReader:
-    from mercato.extraction.asked import ModelReader
-    from mercato.sources.answers import RememberedEndpoint
-    from mercato.sources.endpoint import Endpoint
-    from mercato.sources.fetch import timeout_seconds
-
     address, model = settings.MODEL_URL.value, settings.MODEL.value
     if not address or not model:
         missing = settings.MODEL_URL if not address else settings.MODEL

@@ -5,11 +5,11 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from importlib.resources import as_file, files
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-if TYPE_CHECKING:
-    from mercato.errors import DocumentSkipped
-    from mercato.model import Document
+lazy from mercato.errors import DocumentSkipped
+lazy from mercato.model import Document
+lazy from mercato.sources import Declared, open_source
 
 
 def manifest() -> list[dict[str, Any]]:
@@ -20,8 +20,6 @@ def manifest() -> list[dict[str, Any]]:
 
 def open_sample(row: dict[str, Any]) -> Iterator[Document | DocumentSkipped]:
     """The documents of one row of the manifest."""
-    from mercato.sources import Declared, open_source
-
     declared = Declared(
         title=row["title"] or None,
         date=row["date"],

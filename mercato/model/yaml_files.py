@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from importlib.resources.abc import Traversable
 from typing import Any
 
+lazy import yaml
+
 from mercato.errors import DataFileError
 
 
@@ -14,16 +16,12 @@ def load_yaml(path: Traversable) -> Any:
 
     By the parser in C, which is much faster. That has no bound on depth, so it is not for a stranger's file.
     """
-    import yaml  # late: most commands read none
-
     with path.open(encoding="utf-8") as stream:
         return yaml.load(stream, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader))
 
 
 def load_sections(path: Traversable, sections: Sequence[str]) -> dict[str, Any]:
     """A file that has just these sections at its top level. Raises DataFileError, which names it."""
-    import yaml
-
     try:
         raw = load_yaml(path)
     except (OSError, UnicodeDecodeError, yaml.YAMLError) as error:

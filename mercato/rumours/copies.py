@@ -12,6 +12,7 @@ from mercato.rumours.entries import Entry, published
 from mercato.rumours.names import Names
 from mercato.rumours.paths import Sourced, traced
 from mercato.rumours.prints import Print
+lazy from mercato.rumours.suspects import Suspects
 
 Copies = Mapping[tuple[str, str], float]
 """Pairs of documents with their likeness. The first is marked `_FORMERLY` where the second copies an old text of it."""
@@ -72,8 +73,6 @@ def _to_compare(
     """The pairs with a document in `fresh`, each once; of many, only those that may be copies."""
     ids, suspects = list(marks), None
     if len(fresh) >= _MANY_FRESH and len(fresh) * len(ids) >= _MANY_PAIRS:
-        from mercato.rumours.suspects import Suspects  # most commands do without numpy
-
         suspects = Suspects([prints[id_] for id_ in ids], list(marks.values()))
     for place, new in enumerate(ids):
         if new in fresh:

@@ -6,6 +6,7 @@ import re
 import time
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+lazy from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from mercato.errors import Misused
 from mercato.model import Document, Moment, Precision, years
@@ -158,8 +159,6 @@ def _zone_offset(written: str, local: datetime) -> timedelta | None:
     """None for a zone that can't be placed. Their names end in T; other words behind a time ("Uhr") are no zones."""
     name = written.upper()
     if name in _PLACES or "/" in name:
-        from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
-
         try:
             return local.replace(tzinfo=ZoneInfo(_PLACES.get(name, written))).utcoffset()
         except ZoneInfoNotFoundError, OSError:

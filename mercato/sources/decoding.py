@@ -5,6 +5,8 @@ from __future__ import annotations
 import codecs
 import re
 
+lazy from charset_normalizer import from_bytes
+
 from mercato.sources.skips import Reason, skipped
 
 _BOMS = (
@@ -76,7 +78,6 @@ def _guessed(data: bytes) -> str:
     western = data[:_SAMPLE].decode("cp1252", "replace")
     if _reads_as_western(western):
         return data.decode("cp1252", "replace")
-    from charset_normalizer import from_bytes
 
     best = from_bytes(data[:_SAMPLE], cp_isolation=_CANDIDATES).best()
     return data.decode(best.encoding if best else "cp1252", "replace")

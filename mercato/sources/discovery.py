@@ -6,6 +6,9 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from urllib.parse import parse_qsl, urljoin, urlsplit
 
+lazy from lxml import etree
+lazy from lxml import html as lxml_html
+
 from mercato.errors import DocumentSkipped, SourceUnusable
 from mercato.sources.canonical import canonical_address
 from mercato.sources.cues import cues
@@ -70,9 +73,6 @@ def find_source(address: str, ask: Ask, limit: int, parse: Parse = here) -> Foun
 
 def feeds_named_in(data: bytes, address: str) -> list[str]:
     """The feeds that a page names in its head, in its order; those of comments last."""
-    from lxml import etree
-    from lxml import html as lxml_html
-
     try:
         text = decode(data, address, page_charset(data))
         tree = lxml_html.document_fromstring(text.encode("utf-8"), parser=lxml_html.HTMLParser(encoding="utf-8"))

@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
+
+lazy import httpx2
 
 from mercato.errors import SourceUnusable
 from mercato.sources.fetch import MAX_REDIRECTS, checked, user_agent
-
-if TYPE_CHECKING:
-    import httpx2
 
 _RANGE = re.compile(r"bytes (\d+)-\d+/(\d+)")
 
@@ -37,8 +36,6 @@ def open_stream(
 
     SourceUnusable where it is refused, can't be reached, or breaks off.
     """
-    import httpx2
-
     headers = {"User-Agent": user_agent(), "Accept-Encoding": "identity"}
     if start and validator:
         headers |= {"Range": f"bytes={start}-", "If-Range": validator}
@@ -56,8 +53,6 @@ def open_stream(
 
 
 def _follow(address: str, headers: dict[str, str], client: httpx2.Client, allowed: frozenset[str]) -> httpx2.Response:
-    import httpx2
-
     url = httpx2.URL(address)
     for _ in range(MAX_REDIRECTS + 1):
         url = checked(url, allowed)

@@ -7,6 +7,8 @@ import io
 import re
 from typing import Any
 
+lazy import feedparser
+
 from mercato.errors import described
 from mercato.model import Moment
 from mercato.sources.canonical import is_search_service, target_of
@@ -28,8 +30,6 @@ def read_feed(data: bytes, address: str, *, whole: bool = False) -> Listing:
 
     `whole` says that it gives its articles whole: plain RSS has no other place for them than the description.
     """
-    import feedparser
-
     if b"<description" in data or b"<summary" in data:
         # The library takes an item's second description for its content, be it the caption of a picture.
         data = data.replace(b"media:description", b"media:caption")

@@ -8,15 +8,16 @@ import zlib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 from urllib.parse import quote
+lazy from email.utils import parsedate_to_datetime
+lazy from http.cookiejar import CookieJar, DefaultCookiePolicy
+
+lazy import httpx2
 
 from mercato.errors import Misused, SourceUnusable
 from mercato.settings import TIMEOUT, USER_AGENT, Setting
 from mercato.sources.skips import Reason, skipped
-
-if TYPE_CHECKING:
-    import httpx2
+lazy from mercato.sources.dial import GuardedTransport, refuse_literal
 
 MAX_REDIRECTS = 5
 _FOR_GOOD = frozenset((301, 308))
@@ -95,8 +96,6 @@ def ask(
 
     `types` are the content types taken, all where it is None. Otherwise as `fetch`.
     """
-    import httpx2
-
     own = make_client(allowed) if client is None else None
     try:
         return _follow(own or client, address, _Wish(limit, known, allowed, types))  # type: ignore[arg-type]
@@ -120,12 +119,6 @@ def make_client(
     At most `connections` are open at a time; none is kept for a second request, so that each is checked anew, and none
     lives longer than `seconds` (MERCATO_TIMEOUT, where not given).
     """
-    from http.cookiejar import CookieJar, DefaultCookiePolicy
-
-    import httpx2
-
-    from mercato.sources.dial import GuardedTransport
-
     patience = timeout_seconds()
     return httpx2.Client(
         transport=GuardedTransport(allowed, seconds or patience, connections),
@@ -172,8 +165,6 @@ class _Wish:
 
 
 def _follow(client: httpx2.Client, address: str, wish: _Wish) -> Answer:
-    import httpx2
-
     deadline = time.monotonic() + timeout_seconds()
     url = httpx2.URL(address)
     moved: httpx2.URL | None = None
@@ -200,8 +191,6 @@ def _follow(client: httpx2.Client, address: str, wish: _Wish) -> Answer:
 
 def checked(url: httpx2.URL, allowed: frozenset[str]) -> httpx2.URL:
     """The address without its fragment, once scheme and host are found in order; the dial checks where it leads."""
-    from mercato.sources.dial import refuse_literal
-
     if url.userinfo:
         raise SourceUnusable(f"{url.host}: the address holds a name or password. Give it without, they'd be stored.")
     if url.scheme not in ("http", "https") or not url.host:
@@ -249,7 +238,6 @@ def retry_after(value: str | None, now: datetime) -> float | None:
         return None
     if value.strip().isdecimal():
         return float(min(int(value.strip()[:9]), _LONGEST_WAIT))
-    from email.utils import parsedate_to_datetime
 
     try:
         until = parsedate_to_datetime(value)

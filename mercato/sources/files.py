@@ -19,6 +19,10 @@ from mercato.sources.decoding import decode
 from mercato.sources.plain import Declared, document_from_text
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse, here
+lazy from mercato.sources.csv_rows import read_csv, sniff_csv
+lazy from mercato.sources.html import document_from_html, looks_like_page
+lazy from mercato.sources.jsonl import looks_like_records, read_lines
+lazy from mercato.sources.mhtml import document_from_mhtml
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
@@ -90,8 +94,6 @@ def read_bytes(
 
     `text` is `data` decoded, where the caller has that already.
     """
-    from mercato.sources.html import looks_like_page
-
     if not data.strip():
         raise skipped(name, Reason.EMPTY)
     if _FEED.match(data):
@@ -101,8 +103,6 @@ def read_bytes(
     if data.startswith(b"{\\rtf"):
         raise skipped(name, Reason.RICH_TEXT)
     if _MHTML.match(data):
-        from mercato.sources.mhtml import document_from_mhtml
-
         return parse(name, document_from_mhtml, data, name, declared, key)
     if page or looks_like_page(data):
         return parse(name, _read_page, data, name, declared, key, charset)
@@ -111,8 +111,6 @@ def read_bytes(
 
 
 def _read_page(data: bytes, name: str, declared: Declared, key: str, charset: str | None) -> Document:
-    from mercato.sources.html import document_from_html
-
     return document_from_html(data, key=key, declared=declared, charset=charset, name=name)
 
 
@@ -124,9 +122,6 @@ def _with_moment(declared: Declared | None) -> Declared:
 def _read(
     stream: BinaryIO, name: str, suffix: str, declared: Declared, key: str | None, parse: Parse
 ) -> Iterator[Document | DocumentSkipped]:
-    from mercato.sources.csv_rows import read_csv, sniff_csv
-    from mercato.sources.jsonl import looks_like_records, read_lines
-
     limit = max_bytes()
     first = stream.readline(limit + 1)
     if suffix in _LINES or (suffix not in _PAGES and looks_like_records(first)):

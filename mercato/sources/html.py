@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from typing import Any
 from urllib.parse import urlsplit
 
+lazy from trafilatura import bare_extraction
+
 from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document, Moment, document_id
 from mercato.sources.blocks import classify
@@ -144,8 +146,6 @@ def _under(top: list[str], title: str, parts: list[Part]) -> list[Part]:
 
 
 def _extracted(tree: Any, address: str | None, *, strictly: bool = False) -> list[Part]:
-    from trafilatura import bare_extraction
-
     page = bare_extraction(
         tree, url=address, include_comments=False, include_tables=True, output_format="xml", with_metadata=False,
         favor_precision=strictly, fast=strictly,

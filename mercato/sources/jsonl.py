@@ -26,6 +26,7 @@ from mercato.sources.pages import is_article
 from mercato.sources.plain import Declared, document_from_text
 from mercato.sources.skips import DateUnreadable, Reason, RecordSkipped, skipped
 from mercato.sources.worker import Parse, here
+lazy from mercato.sources.html import document_from_html, published_in
 
 FIELDS = {
     "id": ("id",),
@@ -134,7 +135,6 @@ def dated_by(page: str | bytes, document: Document, known: Declared, parse: Pars
     """A row's document with the date of the `page_beside`, where it has none. A broken page costs only that date."""
     if document.published or not page:
         return document
-    from mercato.sources.html import published_in
 
     data, charset = (as_page(page), "utf-8") if isinstance(page, str) else (page, None)
     try:
@@ -165,8 +165,6 @@ def unread_date(row: Mapping[str, Any]) -> str:
 
 def _read_html(name: str, key: str, html: str, declared: Declared) -> Document:
     """The document of a row in HTML: known by the row's id, whatever address it has."""
-    from mercato.sources.html import document_from_html
-
     page = document_from_html(as_page(html), key=key, declared=declared, charset="utf-8", name=name)
     return replace(page, key=key, id=document_id(key, page.text))
 

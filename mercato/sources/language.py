@@ -8,6 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+lazy from py3langid.langid import MODEL_FILE, LanguageIdentifier
+
 from mercato.model import Block
 from mercato.model.languages import common_words, language_codes, listed_given_names
 from mercato.model.yaml_files import load_yaml
@@ -166,8 +168,6 @@ def language_code(declared: str | None) -> str | None:
 
 @cache
 def _identifier_of_all() -> Any:
-    from py3langid.langid import MODEL_FILE, LanguageIdentifier
-
     return LanguageIdentifier.from_model_file(MODEL_FILE)
 
 

@@ -12,6 +12,10 @@ from mercato.sources.files import read_bytes
 from mercato.sources.markup import as_page, is_html
 from mercato.sources.plain import Declared
 from mercato.sources.watchlist import Source
+lazy from mercato.sources.feeds import read_feed
+lazy from mercato.sources.newsjson import read_json
+lazy from mercato.sources.pages import read_section
+lazy from mercato.sources.sitemaps import read_sitemap
 
 
 def read_listing(source: Source, address: str, data: bytes, limit: int) -> Listing:
@@ -25,22 +29,13 @@ def read_listing(source: Source, address: str, data: bytes, limit: int) -> Listi
 def _listing(source: Source, address: str, data: bytes, limit: int) -> Listing:
     match source.kind:
         case SourceKind.SITEMAP:
-            from mercato.sources.sitemaps import read_sitemap
-
             return read_sitemap(data, address, limit)
         case SourceKind.PAGE:
-            from mercato.sources.pages import read_section
-
             return read_section(data, address, source.under)
         case SourceKind.JSON:
-            from mercato.sources.newsjson import read_json
-
             return read_json(data, address, source.fields)
     if data.lstrip()[:1] == b"{":
-        from mercato.sources.newsjson import read_json
-
         return read_json(data, address)
-    from mercato.sources.feeds import read_feed
 
     return read_feed(data, address, whole=source.full_text)
 

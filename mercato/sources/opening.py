@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import dataclasses
+import io
 import re
 import sys
 from collections.abc import Iterator
-from typing import IO, TYPE_CHECKING
+from typing import IO
+
+lazy import httpx2
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
@@ -14,9 +17,13 @@ from mercato.settings import allowed_hosts
 from mercato.sources.plain import Declared
 from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse, here
-
-if TYPE_CHECKING:
-    import httpx2
+lazy from mercato.sources.canonical import leads_away
+lazy from mercato.sources.csv_rows import read_csv, sniff_csv
+lazy from mercato.sources.fetch import fetch
+lazy from mercato.sources.files import max_bytes, read_bytes, read_path, read_stream
+lazy from mercato.sources.jsonl import read_lines
+lazy from mercato.sources.listing import with_canonical_key
+lazy from mercato.sources.walls import is_notice
 
 _ADDRESS = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
 _LINE_TYPES = ("application/jsonl", "application/x-ndjson")
@@ -37,12 +44,9 @@ def open_source(
     a refused address. The caller then goes on with the next source. `parse` says where pages are parsed.
     """
     if what == "-":
-        from mercato.sources.files import read_stream
-
         return read_stream(stdin or sys.stdin, declared, parse)
     if _ADDRESS.match(what):
         return _read_address(what, declared or Declared(), client, parse)
-    from mercato.sources.files import read_path
 
     return read_path(what, declared, parse)
 
@@ -50,16 +54,6 @@ def open_source(
 def _read_address(
     address: str, declared: Declared, client: httpx2.Client | None, parse: Parse
 ) -> Iterator[Document | DocumentSkipped]:
-    import io
-
-    from mercato.sources.canonical import leads_away
-    from mercato.sources.csv_rows import read_csv, sniff_csv
-    from mercato.sources.fetch import fetch
-    from mercato.sources.files import max_bytes, read_bytes
-    from mercato.sources.jsonl import read_lines
-    from mercato.sources.listing import with_canonical_key
-    from mercato.sources.walls import is_notice
-
     limit = max_bytes()
     try:
         page = fetch(address, limit, client=client, allowed=allowed_hosts())

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+lazy from lxml import etree
+
 from mercato.errors import DataFileError
 from mercato.sources.watchlist import Source, source_from
 
@@ -14,8 +16,6 @@ _IN_CATEGORY = ("kind", "outlet", "under")
 
 def sources_in_opml(data: bytes, where: str) -> list[Source]:
     """The feeds of an OPML file, each once. DataFileError where it is none."""
-    from lxml import etree
-
     parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False, huge_tree=False)
     try:
         root = etree.fromstring(data, parser)
@@ -46,8 +46,6 @@ def _row(outline: Any) -> dict[str, str]:
 
 def opml_of(sources: Iterable[Source], title: str = "mercato") -> bytes:
     """The sources as an OPML file. `fields`, `every` and `full_text` have no place in it and are left out."""
-    from lxml import etree
-
     root = etree.Element("opml", version="2.0")
     etree.SubElement(etree.SubElement(root, "head"), "title").text = title
     body = etree.SubElement(root, "body")

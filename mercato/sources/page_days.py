@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
+lazy from trafilatura.metadata import extract_metadata
+
 from mercato.model import Moment
 from mercato.model.folding import fold
 from mercato.sources.bylines import MAX_LINE, moment_of
@@ -42,8 +44,6 @@ def marked_day(tree: Any, address: str | None) -> Moment | None:
 
     Where the library finds none it goes on to pictures and running text, whatever its options: so it gets neither.
     """
-    from trafilatura.metadata import extract_metadata
-
     details = {_line(one) for one in tree.iter("dd") if "published" in one.get("class", "").split()}  # Joomla's
     if len(details) == 1 and (moment := believed(moment_of(details.pop()[:MAX_LINE]))):
         return moment

@@ -9,6 +9,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+lazy from trafilatura.metadata import extract_metadata
+
 from mercato.model import Moment
 from mercato.sources.canonical import canonical_address, host_of, leads_away
 from mercato.sources.dates import believed, parse_moment
@@ -56,8 +58,6 @@ class PageHead:
 
 def read_head(tree: Any, address: str | None) -> PageHead:
     """What the parsed page declares; no date comes from its running text."""
-    from trafilatura.metadata import extract_metadata
-
     _resolve_own_address(tree, address)
     _drop_other_addresses(tree, address)
     nodes = _linked_data(tree, address)

@@ -7,6 +7,9 @@ from itertools import islice
 from typing import Any
 from urllib.parse import urlsplit
 
+lazy from lxml import etree
+lazy from lxml import html as lxml_html
+
 from mercato.sources.decoding import decode, page_charset
 from mercato.sources.entries import Entry, Listing, entry_address, once
 from mercato.sources.skips import Reason, skipped
@@ -23,9 +26,6 @@ def read_section(data: bytes, address: str, under: str = "") -> Listing:
 
     DocumentSkipped where the page can't be parsed.
     """
-    from lxml import etree
-    from lxml import html as lxml_html
-
     text = decode(data, address, page_charset(data))
     try:
         tree = lxml_html.document_fromstring(text.encode("utf-8"), parser=lxml_html.HTMLParser(encoding="utf-8"))

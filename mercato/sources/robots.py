@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from protego import Protego
+lazy from protego import Protego
 
 # Sites address us by this name, whatever else the User-Agent says.
 ROBOT_NAME = "mercato"
@@ -36,8 +34,6 @@ CLOSED = Robots(refuses_all=True)
 
 def read_robots(data: bytes) -> Robots:
     """The rules of a robots.txt as it was sent; what can't be understood in it forbids nothing."""
-    from protego import Protego
-
     rules = Protego.parse(data[:MAX_ROBOTS].decode("utf-8", "replace").removeprefix("\ufeff"))
     delay = float(rules.crawl_delay(ROBOT_NAME) or 0.0)
     rate = rules.request_rate(ROBOT_NAME)

@@ -7,6 +7,8 @@ import zlib
 from itertools import zip_longest
 from typing import Any
 
+lazy from lxml import etree
+
 from mercato.sources.canonical import host_of
 from mercato.sources.dates import parse_moment
 from mercato.sources.entries import MAX_ENTRIES, Entry, Listing, entry_address, once
@@ -25,8 +27,6 @@ _OF_LISTS = re.compile(
 
 def read_sitemap(data: bytes, address: str, limit: int) -> Listing:
     """The entries of a sitemap of at most `limit` bytes when unpacked. DocumentSkipped where it is none."""
-    from lxml import etree
-
     if data.startswith(b"\x1f\x8b"):
         data = _unpacked(data, address, limit)
     # At the first bare ampersand the parser gives up all entities, those of the later addresses too.

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+lazy import yaml
+
 from mercato.errors import DataFileError
 from mercato.sources.canonical import canonical_address
 from mercato.sources.entries import SourceKind
 from mercato.sources.newsjson import FieldMap, mapping_from
+lazy from mercato.sources.opml import sources_in_opml
 
 STARTER_FILE = Path(__file__).parent / "data" / "feeds.yaml"
 _FIELDS = ("name", "address", "outlet", "language", "kind", "under", "fields", "every", "full_text")
@@ -58,8 +62,6 @@ def read_list(path: Path) -> WatchList:
     except OSError as error:
         raise DataFileError(f"{path}: can't be read ({error.strerror}). Give the path of a list of sources.") from None
     if path.suffix.lower() in (".opml", ".xml") or data.lstrip()[:1] == b"<":
-        from mercato.sources.opml import sources_in_opml
-
         return _listed(sources_in_opml(data, str(path)), str(path))
     return _listed(_in_yaml(data, str(path)), str(path))
 
@@ -71,10 +73,6 @@ def starter_list() -> WatchList:
 
 def write_list(watch_list: WatchList, path: Path) -> None:
     """Write the list as YAML, in whole or not at all."""
-    import os
-
-    import yaml
-
     rows = [_row(source) for source in watch_list.sources.values()]
     text = yaml.safe_dump({"sources": rows}, allow_unicode=True, sort_keys=False, width=120)
     beside = path.with_name(path.name + ".new")
@@ -112,8 +110,6 @@ def _listed(sources: Iterable[Source], where: str) -> WatchList:
 
 
 def _in_yaml(data: bytes, where: str) -> list[Source]:
-    import yaml
-
     try:
         raw = yaml.safe_load(data)  # the loader in C has no bound on depth, and takes the process with it
     except (yaml.YAMLError, ValueError, RecursionError) as error:  # 2026-02-30 is taken for a date

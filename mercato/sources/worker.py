@@ -7,6 +7,10 @@ import signal
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Protocol
+lazy from concurrent.futures import TimeoutError as TookTooLong
+lazy from multiprocessing import get_context, resource_tracker
+
+lazy from pebble import ProcessExpired, ProcessPool
 
 from mercato.errors import DocumentSkipped
 from mercato.sources.skips import Reason, skipped
@@ -38,10 +42,6 @@ class ParserWorker:
     """
 
     def __init__(self, seconds: float = DEADLINE, memory: int = MEMORY) -> None:
-        from multiprocessing import get_context
-
-        from pebble import ProcessPool
-
         self._seconds = seconds
         _start_tracker()
         # Not forked: the watching process has threads, and a fork would copy the locks they hold.
@@ -58,10 +58,6 @@ class ParserWorker:
 
         DocumentSkipped where the function raises one, or, under `name`, where the worker had to be killed.
         """
-        from concurrent.futures import TimeoutError as TookTooLong
-
-        from pebble import ProcessExpired
-
         future = self._pool.schedule(_guarded, args=[function, arguments], timeout=self._seconds)
         try:
             result, skip = future.result()
@@ -87,8 +83,6 @@ class ParserWorker:
 
 def _start_tracker() -> None:
     """Start Python's resource tracker deaf to SIGHUP: where it dies before us, tidying up prints tracebacks."""
-    from multiprocessing import resource_tracker
-
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGHUP})
     try:
         resource_tracker.ensure_running()

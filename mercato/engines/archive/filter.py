@@ -11,6 +11,9 @@ from dataclasses import dataclass
 from importlib.resources import files
 from typing import Any, Protocol
 
+lazy import hyperscan
+lazy from ahocorasick_rs import BytesAhoCorasick
+
 from mercato.errors import DataFileError
 from mercato.model.yaml_files import load_yaml
 
@@ -161,8 +164,6 @@ class ScanFilter:
     """By hyperscan: one pass, which ends as soon as enough was seen."""
 
     def __init__(self, words: Words) -> None:
-        import hyperscan
-
         self._tally = _Tally(words)
         every = self._tally.every
         self._ended: type[Exception] = hyperscan.ScanTerminated
@@ -192,8 +193,6 @@ class AutomatonFilter:
     """By Aho-Corasick over folded bytes; slower, and there on every machine."""
 
     def __init__(self, words: Words) -> None:
-        from ahocorasick_rs import BytesAhoCorasick
-
         self._tally = _Tally(words)
         self._automaton = BytesAhoCorasick([_folded(word) for word in self._tally.every])
 

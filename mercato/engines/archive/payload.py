@@ -5,6 +5,9 @@ from __future__ import annotations
 import codecs
 import zlib
 
+lazy import brotli
+lazy import pyarrow as pa
+
 from mercato.engines.archive.records import Fault
 
 _STEP = 1 << 16
@@ -63,8 +66,6 @@ def _inflated(data: bytes, window: int, limit: int) -> bytes:
 
 
 def _unbrotlied(data: bytes, limit: int) -> bytes:
-    import brotli
-
     engine = brotli.Decompressor()
     parts: list[bytes] = []
     size = 0
@@ -84,8 +85,6 @@ def _unbrotlied(data: bytes, limit: int) -> bytes:
 
 
 def _unzstded(data: bytes, limit: int) -> bytes:
-    import pyarrow as pa
-
     try:
         out: bytes = pa.CompressedInputStream(pa.BufferReader(data), "zstd").read(limit + 1)
     except OSError as fault:

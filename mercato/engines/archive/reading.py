@@ -12,6 +12,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Protocol
 
+lazy from resiliparse.extract.html2text import extract_plain_text
+lazy from resiliparse.parse.html import HTMLTree
+
 from mercato import settings
 from mercato.engines.archive.filter import Filter, load_words, make_filter
 from mercato.engines.archive.records import Bad, Fault, Page
@@ -19,6 +22,14 @@ from mercato.errors import DocumentSkipped
 from mercato.model import Claim, Document, ReaderVersion, document_id
 from mercato.register import Register
 from mercato.sources.skips import Reason
+lazy from mercato.extraction import RuleReader
+lazy from mercato.register import load_register
+lazy from mercato.register.store import RegisterStore
+lazy from mercato.sources import document_from_text
+lazy from mercato.sources.dates import as_crawled
+lazy from mercato.sources.html import document_from_html
+lazy from mercato.sources.jsonl import dated_by
+lazy from mercato.sources.listing import with_canonical_key
 
 _TELLING = 9  # letters of a nickname
 _HEADLINE = 300  # characters of a title and a headline together
@@ -58,9 +69,6 @@ class Answer:
 @functools.cache
 def shared_tools(languages: tuple[str, ...] | None = None) -> Tools:
     """The rule reader with the register, built once in a process; fork after it, and nothing is built twice."""
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
-
     register = load_register()
     tools = make_tools(RuleReader(register), register, languages)
     tools.job.update(_chosen())
@@ -72,8 +80,6 @@ def shared_tools(languages: tuple[str, ...] | None = None) -> Tools:
 
 def _chosen() -> dict[str, str | None]:
     """What a user can choose that changes the claims of one reader version: settings, and a register of their own."""
-    from mercato.register.store import RegisterStore
-
     own: list[object] = []
     if settings.register_path().exists():
         with RegisterStore(settings.register_path(), write=False) as store:
@@ -121,8 +127,6 @@ def telling_names(register: Register) -> Iterable[str]:
 def _warm(tools: Tools) -> None:
     """Read a little in each language and parse a page, so that all that is loaded when first used is there to fork."""
     from mercato.extraction import languages
-    from mercato.sources import document_from_text
-    from mercato.sources.html import document_from_html
 
     for code in sorted(tools.languages or languages()):
         tools.reader.read(document_from_text("Mattia Perin (Juventus).", key="warm", language=code))
@@ -174,7 +178,6 @@ class PageReader:
             return self._tools.reader.read(document)
 
     def _quick(self, page: Page, answer: Answer) -> Document | None:
-        from mercato.sources import document_from_text
         from mercato.sources.decoding import decode, page_charset
 
         with _Clock(answer, "parsing"):
@@ -189,8 +192,6 @@ class PageReader:
             return _known_as(document_from_text(text, key=page.key, name=page.name, **declared), page)
 
     def _careful(self, page: Page, answer: Answer) -> Document | None:
-        from mercato.sources.html import document_from_html
-
         with _Clock(answer, "main text"):
             try:
                 document = document_from_html(
@@ -208,10 +209,6 @@ def _known_as(document: Document, page: Page) -> Document:
 
     A missing date comes and a false one goes here already, as the reader would reckon from it.
     """
-    from mercato.sources.dates import as_crawled
-    from mercato.sources.jsonl import dated_by
-    from mercato.sources.listing import with_canonical_key
-
     document = as_crawled(dated_by(page.beside, document, page.declared))
     if page.has_id:
         return dataclasses.replace(document, key=page.key, id=document_id(page.key, document.text))
@@ -219,9 +216,6 @@ def _known_as(document: Document, page: Page) -> Document:
 
 
 def _main_text(page: str) -> tuple[str, str | None]:
-    from resiliparse.extract.html2text import extract_plain_text
-    from resiliparse.parse.html import HTMLTree
-
     tree = HTMLTree.parse(page)
     text = extract_plain_text(tree, main_content=True, alt_texts=False, list_bullets=False, preserve_formatting=True)
     return text, tree.title or None

@@ -12,6 +12,8 @@ from typing import IO, Any, cast
 from urllib.parse import unquote
 
 import msgspec
+lazy import pyarrow as pa
+lazy import pyarrow.parquet as pq
 
 from mercato.engines.archive.payload import ZSTANDARD
 from mercato.engines.archive.records import Bad, Fault, Limits, Page, Record
@@ -70,8 +72,6 @@ def _opened(file: IO[bytes]) -> IO[bytes]:
     if head[:2] == b"\x1f\x8b":
         return cast(IO[bytes], gzip.GzipFile(fileobj=file))
     if head == ZSTANDARD:
-        import pyarrow as pa
-
         return cast(IO[bytes], io.BufferedReader(pa.CompressedInputStream(file, "zstd"), 1 << 16))
     return cast(IO[bytes], io.BufferedReader(file, 1 << 16))
 
@@ -107,9 +107,6 @@ def _row(line: bytes, where: str, partition: Partition) -> Record:
 
 def read_parquet(file: IO[bytes], name: str, limits: Limits, partition: Partition = ()) -> Iterator[Record]:
     """The rows of a Parquet file, by small batches of the columns that are known."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
-
     number = 0
     try:
         # What the file says of its sizes is not believed: strings and lists in its metadata are bounded.
@@ -134,8 +131,6 @@ def read_parquet(file: IO[bytes], name: str, limits: Limits, partition: Partitio
 
 def _in_microseconds(batch: Any) -> Any:
     """Python's moments have no nanoseconds, and Arrow would rather fail than drop them."""
-    import pyarrow as pa
-
     columns = (c.with_type(pa.timestamp("us", c.type.tz)) if pa.types.is_timestamp(c.type) else c for c in batch.schema)
     return pa.Table.from_batches([batch]).cast(pa.schema(columns), safe=False)
 

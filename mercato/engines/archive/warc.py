@@ -16,6 +16,8 @@ from datetime import UTC, datetime
 from typing import IO, Any, NamedTuple
 from urllib.parse import urlsplit
 
+from fastwarc.warc import ArchiveIterator
+
 from mercato.engines.archive.payload import BadPayload, decoded
 from mercato.engines.archive.records import OTHER, Bad, Fault, Limits, Page, Record
 from mercato.model import years
@@ -102,8 +104,6 @@ class _Run:
 
     def read(self, start: int) -> Generator[Record, None, int | None]:
         """Yield records; the generator's value is where to go on, or None at the end."""
-        from fastwarc.warc import ArchiveIterator
-
         self._file.seek(start)
         watched = _Watched(self._file, self._limits.page_bytes + _SLACK)
         records: Iterator[Any] | None = None

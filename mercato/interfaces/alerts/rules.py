@@ -15,6 +15,7 @@ from mercato.errors import DataFileError, Misused
 from mercato.interfaces.files import PRIVATE, written_whole
 from mercato.model import STEP_KINDS, ClaimKind, Stage
 from mercato.model.storable import why_unstorable
+lazy from mercato.interfaces.alerts.sending import check_receiver
 
 
 class Event(StrEnum):
@@ -148,8 +149,6 @@ def make_rule(
     probability: object = None,
 ) -> Rule:
     """A rule that is in order; Misused says what is not."""
-    from mercato.interfaces.alerts.sending import check_receiver
-
     if not isinstance(name, str) or not name.strip():
         raise Misused("a rule needs a name.")
     wanted = tuple(_member(Event, event, "event") for event in events)

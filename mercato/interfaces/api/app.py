@@ -18,6 +18,7 @@ from mercato.interfaces.api.edges import HeadAlone, Limits, Unchanged
 from mercato.interfaces.api.envelope import Failure, failure
 from mercato.interfaces.desk import Desk
 from mercato.version import __version__
+lazy from mercato.interfaces.web import visit
 
 PREFIX = "/api/v1"
 _GZIP_FROM = 1_000
@@ -95,7 +96,6 @@ def _failed(request: Request, status: int, errors: Sequence[str]) -> Response:
     """An error in the form of what was asked for: JSON from the API, else a page."""
     if request.url.path.startswith("/api/") or request.query_params.get("format") == "json":
         return failure(status, errors)
-    from mercato.interfaces.web import visit
 
     return visit.error_page(request, status, errors)
 

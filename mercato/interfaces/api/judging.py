@@ -17,6 +17,7 @@ from mercato.interfaces.exports.calendar import windows_of
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.wording.windows import left_out
 from mercato.register import Window
+lazy from mercato.interfaces.exports.rows import window_row
 
 router = APIRouter()
 
@@ -71,8 +72,6 @@ def windows(
     since: Annotated[str | None, Query(max_length=40, description="Those that close on this day or later.")] = None,
 ) -> Response:
     """The transfer windows that the register knows."""
-    from mercato.interfaces.exports.rows import window_row
-
     return answer([window_row(window) for window in _windows(desk, country, since)])
 
 

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Path, Query, Request, Response
+lazy import msgspec
 
 from mercato.interfaces.api.answers import (
     checked_window,
@@ -41,6 +42,7 @@ from mercato.ledger import ClaimFilter
 from mercato.model import ClaimKind, Stage
 from mercato.model.rumours import RumourStatus
 from mercato.rumours.retractions import all_changes
+lazy from mercato.rumours.club_view import club_view
 
 router = APIRouter()
 
@@ -128,10 +130,6 @@ def club(
 
     Of each list the 200 with the latest news; `/rumours` has them all.
     """
-    import msgspec
-
-    from mercato.rumours.club_view import club_view
-
     with desk.book(as_of) as book:
         view = club_view(book, name, checked_window(window), open_only=not over)
         claims = newest_claims(book, club=name)

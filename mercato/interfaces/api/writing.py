@@ -21,6 +21,17 @@ from mercato.interfaces.api.shapes import (
     VerdictGiven,
 )
 from mercato.model.folding import fold
+lazy from mercato.errors import DataFileError
+lazy from mercato.forecasting.moves import one_move
+lazy from mercato.interfaces.ingest import Shelf
+lazy from mercato.rumours.meant import person_meant
+lazy from mercato.rumours.verdicts import VerdictKind, give
+lazy from mercato.sources import document_from_text
+lazy from mercato.sources.canonical import canonical_address
+lazy from mercato.sources.dates import check_date
+lazy from mercato.sources.html import looks_like_page
+lazy from mercato.sources.language import language_code
+lazy from mercato.sources.markup import is_html
 
 _REALM = {"WWW-Authenticate": "Bearer"}
 
@@ -43,8 +54,6 @@ def _same(given: str, token: str) -> bool:
 
 def _key(sent: NewDocument) -> str:
     """What a text is known by. Without an address the same text of the same outlet is the same article."""
-    from mercato.sources.canonical import canonical_address
-
     if not sent.address:
         told = "\n".join(filter(None, (fold(sent.outlet or ""), sent.text)))
         return "sent:" + hashlib.sha256(told.encode("utf-8", "replace")).hexdigest()[:16]
@@ -55,11 +64,6 @@ def _key(sent: NewDocument) -> str:
 
 def _check(sent: NewDocument) -> None:
     """Raise Misused for what would be kept for good, and be of no use."""
-    from mercato.sources.dates import check_date
-    from mercato.sources.html import looks_like_page
-    from mercato.sources.language import language_code
-    from mercato.sources.markup import is_html
-
     if not sent.text.strip():
         raise DocumentSkipped("`text`", "holds no words", "Send the article's text in it.")
     if looks_like_page(sent.text.encode("utf-8", "replace")) or is_html(sent.text):
@@ -81,9 +85,6 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
 
     A text is known by its `address`; without one by its words and its `outlet`.
     """
-    from mercato.interfaces.ingest import Shelf
-    from mercato.sources import document_from_text
-
     _check(sent)
     document = document_from_text(
         sent.text, key=_key(sent), title=sent.title, date=sent.published, address=sent.address, outlet=sent.outlet,
@@ -112,9 +113,6 @@ def add_document(sent: NewDocument, desk: AtDesk) -> Response:
 )  # fmt: skip
 def add_outcome(sent: NewOutcome, desk: AtDesk) -> Response:
     """Say that a move was completed. The same again adds nothing, and is answered with 200."""
-    from mercato.errors import DataFileError
-    from mercato.forecasting.moves import one_move
-
     if not (sent.from_club or sent.to):
         raise Misused("One of `from` and `to` is needed: the club left, or the club joined.")
     if not (sent.day or (sent.season and sent.window)):
@@ -131,9 +129,6 @@ def add_outcome(sent: NewOutcome, desk: AtDesk) -> Response:
 @router.post("/verdicts", response_model=Answer[VerdictGiven], status_code=201, tags=["people"])
 def add_verdict(sent: NewVerdict, desk: AtDesk) -> Response:
     """Say that two names are one person, or are not. The last word on a pair holds."""
-    from mercato.rumours.meant import person_meant
-    from mercato.rumours.verdicts import VerdictKind, give
-
     with desk.book() as book:
         meant = [person_meant(book, person) for person in (sent.one, sent.other)]
         one, other = (person.key for person in meant)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import sys
 import time
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -22,12 +22,13 @@ from mercato.interfaces.wording.harmless import one_line
 from mercato.model import STEP_KINDS, Stage
 from mercato.model.counting import counted
 from mercato.settings import alerts_path, home
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
-    from mercato.register import Register
+lazy from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
+lazy from mercato.interfaces.alerts.round import find, send_due, take_in
+lazy from mercato.interfaces.alerts.rules import load_rules, make_rule, save_rules
+lazy from mercato.interfaces.alerts.sending import why_no_mail, without_secrets
+lazy from mercato.interfaces.finding import doubts_about
+lazy from mercato.register import Register, load_register
+lazy from mercato.rumours.filters import RumourFilter
 
 _SHOWN = 100
 _WEEK = 7 * 24 * 3600
@@ -67,10 +68,6 @@ def add(
     probability: float | None,
 ) -> None:
     """Add a rule, or put another in the place of the one of that name. It looks at what comes from now on."""
-    from mercato.interfaces.alerts.outbox import Outbox
-    from mercato.interfaces.alerts.rules import load_rules, make_rule, save_rules
-    from mercato.interfaces.alerts.sending import why_no_mail
-
     wanted = events or (("probability",) if probability is not None else ("news",))
     rule = make_rule(
         name=name, events=wanted, to=to, club=club, person=person, outlet=outlet, kinds=kinds, stage=stage,
@@ -92,9 +89,6 @@ def add(
 
 def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
     """What to say of a rule's names, which may be misspelt; a rule may well wait for somebody not yet heard of."""
-    from mercato.interfaces.finding import doubts_about
-    from mercato.rumours.filters import RumourFilter
-
     with book_of(ledger_file, create=ledger_file is None) as book:
         catch_up(book)
         found = book.rumours(RumourFilter(club=rule.club, limit=_SHOWN)) if rule.club else []
@@ -108,8 +102,6 @@ def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
 @click.argument("name")
 def remove(name: str) -> None:
     """Remove a rule. What it has found is still sent."""
-    from mercato.interfaces.alerts.rules import load_rules, save_rules
-
     rules = load_rules(alerts_path())
     if name not in {rule.name for rule in rules}:
         raise NotFound(f"No rule is called {name!r}; `mercato alerts list` has them.")
@@ -121,9 +113,6 @@ def remove(name: str) -> None:
 @json_option
 def list_(as_json: bool) -> None:
     """List the rules."""
-    from mercato.interfaces.alerts.rules import load_rules
-    from mercato.interfaces.alerts.sending import without_secrets
-
     rules = [replace(rule, to=tuple(map(without_secrets, rule.to))) for rule in load_rules(alerts_path())]
     if as_json:
         for rule in rules:
@@ -147,8 +136,6 @@ def list_(as_json: bool) -> None:
 @click.argument("name", required=False)
 def check(ledger_file: Path | str | None, as_json: bool, since: datetime, name: str | None) -> None:
     """Show what the rules, or one of them, would have sent since a moment. Nothing is sent or written down."""
-    from mercato.interfaces.alerts.round import find
-    from mercato.interfaces.alerts.rules import load_rules
     from mercato.interfaces.forecasting import kept_forecasts
 
     rules = [rule for rule in load_rules(alerts_path()) if name in (None, rule.name)]
@@ -181,9 +168,6 @@ def send(
     What did not arrive is tried again after a minute, then twice as long, up to six hours, twelve times. Where nobody
     can know whether it arrived it is kept as unsure: `mercato alerts log` shows it, `mercato alerts again` sends it.
     """
-    from mercato.interfaces.alerts.outbox import Outbox
-    from mercato.interfaces.alerts.sending import without_secrets
-    from mercato.register import load_register
 
     def watch(delivery: Delivery, state: State, told: str) -> None:
         to, told = without_secrets(delivery.receiver), without_secrets(told)
@@ -213,9 +197,6 @@ def _round(
     since: datetime | None,
     watch: Callable[[Delivery, State, str], None],
 ) -> bool:
-    from mercato.interfaces.alerts.outbox import State
-    from mercato.interfaces.alerts.round import send_due, take_in
-    from mercato.interfaces.alerts.rules import load_rules
     from mercato.interfaces.forecasting import kept_forecasts
 
     rules = load_rules(alerts_path())
@@ -237,9 +218,6 @@ def _round(
 @click.option("--limit", type=WholeNumber(1), default=_SHOWN, show_default=True, help="The latest so many.")
 def log(as_json: bool, limit: int) -> None:
     """Show what was sent to whom, and what was not."""
-    from mercato.interfaces.alerts.outbox import Outbox
-    from mercato.interfaces.alerts.sending import without_secrets
-
     with Outbox(outbox_path()) as outbox:
         found = outbox.all(limit)
     found = [replace(d, receiver=without_secrets(d.receiver), told=without_secrets(d.told)) for d in found]
@@ -256,8 +234,6 @@ def log(as_json: bool, limit: int) -> None:
 @click.argument("alert")
 def again(alert: str) -> None:
     """Send an alert again that is put off, unsure or failed: its id, or the beginning of it."""
-    from mercato.interfaces.alerts.outbox import Outbox
-
     if len(alert) < _SHORT or not alert.isascii():
         raise Misused(f"{alert!r} is too short, or no id: give {_SHORT} characters of the alert's id or more.")
     with Outbox(outbox_path()) as outbox:

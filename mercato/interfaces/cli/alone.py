@@ -7,13 +7,12 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 from mercato.errors import LedgerBusy
+lazy from mercato.ledger.lock import WriterLock
 
 
 @contextmanager
 def alone_with(path: Path, command: str, otherwise: str = "") -> Iterator[None]:
     """Keep a file for this process; LedgerBusy where another has it. `otherwise` is further advice."""
-    from mercato.ledger.lock import WriterLock
-
     with ExitStack() as held:
         try:
             held.enter_context(WriterLock(path, wait=0.0))

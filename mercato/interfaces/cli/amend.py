@@ -6,7 +6,7 @@ import getpass
 from collections.abc import Iterable
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -18,10 +18,12 @@ from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.claims import document_head, headline
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import Certainty, ClaimKind, Deal, Post, Role, Stage, claim_to_schema
-
-if TYPE_CHECKING:
-    from mercato.ledger import Ledger
-    from mercato.model.amendments import Amendment
+lazy from mercato.extraction.by_hand import Statement, stated
+lazy from mercato.ledger import Ledger
+lazy from mercato.ledger.amending import amendments, has_lapsed
+lazy from mercato.ledger.sightings import days_seen_earlier
+lazy from mercato.model.amendments import Amendment, is_one_story
+lazy from mercato.register import load_register
 
 
 def _one_of(values: Iterable[str]) -> click.Choice[str]:
@@ -107,16 +109,12 @@ def _give(ledger: Ledger, what: str, values: dict[str, Any] | None, author: str,
     before = None if add else found[0].claim
     if values is None:
         return ledger.amend(source.document, before, None, author)
-    from mercato.extraction.by_hand import Statement, stated
-    from mercato.register import load_register
 
     after = stated(Statement.of(values), before, source.document, load_register())
     return ledger.amend(source.document, before, after, author)
 
 
 def _not_seen(ledger: Ledger, what: str | None, on: date, author: str, as_json: bool) -> None:
-    from mercato.ledger.sightings import days_seen_earlier
-
     text = None if what is None else find(ledger, what.strip()).source.document.id
     moved = ledger.withdraw_sightings(on, author, text)
     if not moved and text is None:
@@ -143,8 +141,6 @@ def _not_seen(ledger: Ledger, what: str | None, on: date, author: str, as_json: 
 
 def _say_doubts(ledger: Ledger, made: Amendment) -> None:
     """Where it may not do what was meant: a slip in a club's name, a second claim of the story."""
-    from mercato.model.amendments import is_one_story
-
     was, now = ({one.to, one.from_, one.club} if one else set() for one in (made.before, made.after))
     for name in sorted(club.name for club in now - was if club and not club.id):
         say(f"The register has no club {name!r}. `mercato register show NAME` finds names that are near.")
@@ -154,8 +150,6 @@ def _say_doubts(ledger: Ledger, made: Amendment) -> None:
 
 
 def _list(ledger: Ledger, as_json: bool) -> None:
-    from mercato.ledger.amending import amendments
-
     held = amendments(ledger.database)
     for amendment in held:
         _print(ledger, amendment, as_json)
@@ -164,8 +158,6 @@ def _list(ledger: Ledger, as_json: bool) -> None:
 
 
 def _print(ledger: Ledger, amendment: Amendment, as_json: bool) -> None:
-    from mercato.ledger.amending import has_lapsed
-
     document, lapsed = ledger.document(amendment.document_id).document, has_lapsed(ledger.database, amendment)
     sides = {"before": amendment.before, "after": amendment.after and amendment.signed(amendment.after)}
     if as_json:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -13,10 +13,12 @@ from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, progress, say
 from mercato.interfaces.opening import open_ledger
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.engines.archive.job import Engine, ShardResult, Totals
-    from mercato.engines.archive.reading import Tools
+lazy from mercato.engines.archive.job import MANIFEST, Engine, ShardResult, Totals, shards_of
+lazy from mercato.engines.archive.local import local_engine
+lazy from mercato.engines.archive.reading import Tools
+lazy from mercato.engines.archive.spark import spark_engine
+lazy from mercato.engines.archive.storage import SUFFIXES
+lazy from mercato.extraction import languages as known
 
 
 class ArchiveGroup(click.Group):
@@ -99,9 +101,6 @@ def run(
 
 def _shards(read_from: str) -> list[str]:
     """Tells of the other files of a folder, but for the notes that programs leave beside their data."""
-    from mercato.engines.archive.job import MANIFEST, shards_of
-    from mercato.engines.archive.storage import SUFFIXES
-
     others: list[str] = []
     shards = shards_of(read_from, others.append)
     if names := [name for name in others if name != MANIFEST and not name.startswith((".", "_"))]:
@@ -114,10 +113,7 @@ def _shards(read_from: str) -> list[str]:
 
 def _engine(name: str, tools: Tools, workers: int | None, master: str | None) -> Engine:
     if name == "spark":
-        from mercato.engines.archive.spark import spark_engine
-
         return spark_engine(master)
-    from mercato.engines.archive.local import local_engine
 
     return local_engine(tools, workers or os.cpu_count() or 1)
 
@@ -125,7 +121,6 @@ def _engine(name: str, tools: Tools, workers: int | None, master: str | None) ->
 def _codes(languages: str | None) -> tuple[str, ...] | None:
     if languages is None:
         return None
-    from mercato.extraction import languages as known
 
     codes = tuple(sorted({code.strip().lower() for code in languages.split(",") if code.strip()}))
     unknown = [code for code in codes if code not in known()]

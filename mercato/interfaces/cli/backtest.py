@@ -16,6 +16,10 @@ from mercato.interfaces.cli.options import day, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.forecasting import open_store, open_world, texts_of
 from mercato.interfaces.opening import ledger_place, open_ledger
+lazy from mercato.forecasting.backtest import Plan
+lazy from mercato.forecasting.backtest import backtest as run
+lazy from mercato.forecasting.parts import as_json as as_plain
+lazy from mercato.interfaces.backtest_page import page
 
 _COLUMNS = ("", "Brier", "log", "skill", "AUC", "calibration error")
 
@@ -56,9 +60,6 @@ def backtest(
         raise Misused(f"{given}: give the days in the order --fit-since, --fit-until, --judge-since, --judge-until.")
     with open_ledger(ledger_file) as ledger, open_store(ledger_place(ledger_file)) as store:
         world, texts = open_world(ledger, store, by_date=not by_seen), texts_of(ledger)
-    from mercato.forecasting.backtest import Plan
-    from mercato.forecasting.backtest import backtest as run
-    from mercato.forecasting.parts import as_json as as_plain
 
     last = fit_until or date.fromordinal(judge_since.toordinal() - 1)
     plan = Plan(fit_since, last, judge_since, judge_until, replay=not split, frozen=fit_until is not None)
@@ -78,8 +79,6 @@ def backtest(
 
 
 def _write(found: dict[str, Any], out: Path) -> None:
-    from mercato.interfaces.backtest_page import page
-
     out.mkdir(parents=True, exist_ok=True)
     (out / "backtest.json").write_text(json.dumps(found, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
     (out / "backtest.html").write_text(page(found), encoding="utf-8")

@@ -7,18 +7,17 @@ from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
 from time import monotonic
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
 from mercato.interfaces.cli.options import moment
 from mercato.interfaces.cli.output import progress, say
 from mercato.interfaces.opening import book_of
-
-if TYPE_CHECKING:
-    from mercato.register import Register
-    from mercato.rumours.book import RumourBook
-    from mercato.rumours.store import Due
+lazy from mercato.errors import LedgerBusy, LedgerError
+lazy from mercato.register import Register
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.store import Due
 
 AS_PUBLISHED = "It goes by the moment it saw a text: read archives with `mercato read --as-published`."
 
@@ -61,8 +60,6 @@ def catch_up(book: RumourBook) -> None:
     A ledger that may not be written to is left to be joined in memory; while another program writes, what is joined
     already has to do.
     """
-    from mercato.errors import LedgerBusy, LedgerError
-
     try:
         join(book)
     except LedgerBusy as error:

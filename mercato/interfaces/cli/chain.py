@@ -6,16 +6,14 @@ from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
+lazy import msgspec
 
 from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
-
-if TYPE_CHECKING:
-    from mercato.rumours.chain_parts import Chain
+lazy from mercato.rumours.chain_parts import Chain
 
 
 @click.command()
@@ -25,8 +23,6 @@ if TYPE_CHECKING:
 @as_of_option
 def chain(name: str, ledger_file: Path | str | None, as_json: bool, as_of: datetime | None) -> None:
     """Draw the conditions that a person or club takes part in: who must leave before whom, and what has come of it."""
-    import msgspec
-
     with open_book(ledger_file, as_of) as book:
         say_if_nothing_was_seen(book)
         found = book.chains(name)

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
-
-if TYPE_CHECKING:
-    from mercato.rumours.change import Change
+lazy from mercato.interfaces.wording.claims import SHORT_ID
+lazy from mercato.interfaces.wording.news import change_record, how_listed
+lazy from mercato.interfaces.wording.rumours import what, why_called_off
+lazy from mercato.rumours.change import Change
+lazy from mercato.rumours.retractions import all_changes
 
 _LATE = timedelta(days=2)
 _COLUMNS = ("known since", "rumour", "person", "what", "stage", "outlet", "rests on", "new")
@@ -29,11 +30,6 @@ def changes(
     ledger_file: Path | str | None, as_json: bool, as_of: datetime | None, since: datetime, limit: int | None
 ) -> None:
     """List what was news, edited away or called off since a moment, latest first; no repetitions or echoes."""
-    from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.interfaces.wording.news import change_record
-    from mercato.interfaces.wording.rumours import what
-    from mercato.rumours.retractions import all_changes
-
     with open_book(ledger_file, as_of) as book:
         say_if_nothing_was_seen(book)
         found = all_changes(book, since, limit)
@@ -63,10 +59,6 @@ def changes(
 
 def _new(change: Change) -> str:
     """What a report has brought; an old one that was read late would look like today's news."""
-    from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.interfaces.wording.news import how_listed
-    from mercato.interfaces.wording.rumours import why_called_off
-
     report = change.report
     if change.listed_at:
         return how_listed(change.rumour)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -14,11 +13,11 @@ from mercato.interfaces.cli.options import WholeNumber, day, json_option, langua
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.wording.claims import SHORT_ID, as_record, cited, clubs, form, hedge, money
 from mercato.model import ClaimKind, Stage
-
-if TYPE_CHECKING:
-    from mercato.ledger import ClaimFilter, StoredClaim
-    from mercato.register import Register
-    from mercato.rumours.book import RumourBook
+lazy from mercato.interfaces.claims import claims_asked, needs_rumours
+lazy from mercato.interfaces.finding import doubts_about
+lazy from mercato.ledger import ClaimFilter, StoredClaim
+lazy from mercato.register import Register
+lazy from mercato.rumours.book import RumourBook
 
 COLUMNS = ("id", "published", "kind", "person", "clubs", "stage", "terms", "outlet", "cites")
 
@@ -63,9 +62,6 @@ def claims(
     limit: int | None,
 ) -> None:
     """List claims of the ledger, newest first. `mercato explain ID` shows the words behind one."""
-    from mercato.interfaces.claims import claims_asked, needs_rumours
-    from mercato.ledger import ClaimFilter
-
     if since and until and since > until:
         raise Misused(f"--since {since} is later than --until {until}: no day lies between. Swap them.")
     which = "all" if all_readings else "latest"
@@ -104,8 +100,6 @@ def _row(stored: StoredClaim) -> tuple[object, ...]:
 
 def _nothing(book: RumourBook, asked: ClaimFilter, ledger_file: Path | str | None) -> str:
     """Why the list is empty, as far as it can be told."""
-    from mercato.interfaces.finding import doubts_about
-
     ledger, as_of = book.ledger, book.moment
     held = ledger.counts()
     if held.claims == 0:
@@ -117,7 +111,5 @@ def _nothing(book: RumourBook, asked: ClaimFilter, ledger_file: Path | str | Non
 
 
 def _matching_today(ledger_file: Path | str | None, register: Register, asked: ClaimFilter) -> int:
-    from mercato.interfaces.claims import claims_asked
-
     with open_book(ledger_file, register=register, joined=False) as today:
         return len(claims_asked(today, asked))

@@ -5,19 +5,21 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
+lazy import msgspec
 
 from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.model import Stage
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.model.rumours import Rumour
-    from mercato.rumours.book import RumourBook
+lazy from mercato.interfaces.finding import doubts_about
+lazy from mercato.interfaces.wording.rumours import COLUMNS, record, row
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.club_view import club_view
 
 _SILENT = timedelta(days=60)
 
@@ -45,10 +47,6 @@ def club(
 
 def show(book: RumourBook, name: str, window: str | None, everything: bool, as_json: bool) -> None:
     """Print a club's business as tables, or as one JSON line."""
-    from mercato.interfaces.finding import doubts_about
-    from mercato.interfaces.wording.rumours import record
-    from mercato.rumours.club_view import club_view
-
     view = club_view(book, name, window, open_only=not everything)
     parts = (("in", view.ins), ("out", view.outs), ("stay", view.stays))
     for doubt in doubts_about(book, name, (*view.ins, *view.outs, *view.stays)):
@@ -77,8 +75,6 @@ def show(book: RumourBook, name: str, window: str | None, everything: bool, as_j
 
 def _show_part(book: RumourBook, part: str, found: Sequence[Rumour], everything: bool) -> None:
     """A big club is linked with hundreds between two windows; mere interest that nobody tells any more is counted."""
-    from mercato.interfaces.wording.rumours import COLUMNS, row
-
     since = book.now - _SILENT
     shown = [r for r in found if everything or r.stage is not Stage.INTEREST or r.reports[-1].when.latest >= since]
     if found:
@@ -90,6 +86,4 @@ def _show_part(book: RumourBook, part: str, found: Sequence[Rumour], everything:
 
 
 def _as_json(contracts: Any, sought: Any) -> dict[str, Any]:
-    import msgspec
-
     return {"contracts": msgspec.to_builtins(contracts), "sought": msgspec.to_builtins(sought)}

@@ -9,9 +9,12 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from itertools import islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
+lazy from rich.console import Console
+lazy from rich.padding import Padding
+lazy from rich.text import Text
 
 from mercato.errors import DocumentSkipped, LedgerError, Misused
 from mercato.interfaces.cli.options import WholeNumber, json_option
@@ -19,13 +22,16 @@ from mercato.interfaces.cli.output import print_json, print_marked, say, styled
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.news import words
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.interfaces.board import ClubBoard, Entry
-    from mercato.interfaces.ingest import Report
-    from mercato.ledger import Ledger, StoredClaim
-    from mercato.model import Document
-    from mercato.sources import Declared
+lazy from mercato.extraction import RuleReader
+lazy from mercato.interfaces.board import ClubBoard, Entry
+lazy from mercato.interfaces.ingest import Report, ingest
+lazy from mercato.interfaces.opening import open_ledger
+lazy from mercato.interfaces.samples import manifest, open_sample
+lazy from mercato.interfaces.wording.claims import money
+lazy from mercato.ledger import Ledger, StoredClaim
+lazy from mercato.model import Document
+lazy from mercato.register import load_register
+lazy from mercato.sources import Declared
 
 NEXT = (
     "Next: `mercato read FILE` (or an address) keeps an article of your own in your ledger;",
@@ -52,7 +58,6 @@ def demo(as_json: bool, everything: bool, limit: int | None, keep: Path | None) 
     in words made for this purpose; what a board says of them is no news.
     """
     from mercato.interfaces.board import by_club, entries
-    from mercato.interfaces.opening import open_ledger
 
     if keep is not None and keep.expanduser().exists():
         raise Misused(f"{keep} is there already, and the samples must not mix with news. Give --keep a new name.")
@@ -78,8 +83,6 @@ def demo(as_json: bool, everything: bool, limit: int | None, keep: Path | None) 
 @contextmanager
 def temporary_ledger() -> Iterator[Ledger]:
     """A ledger that is gone afterwards."""
-    from mercato.ledger import Ledger
-
     try:
         folder = tempfile.TemporaryDirectory(prefix="mercato-demo-", ignore_cleanup_errors=True)
     except OSError as error:
@@ -92,11 +95,6 @@ def read_samples(
     ledger: Ledger, months: tuple[str, ...] | None = None, *, as_published: bool = False
 ) -> tuple[Report, Counter[str]]:
     """Read the samples, or those of some months: the report, and how many of which language were left for later."""
-    from mercato.extraction import RuleReader
-    from mercato.interfaces.ingest import ingest
-    from mercato.interfaces.samples import manifest, open_sample
-    from mercato.register import load_register
-
     reader = RuleReader(load_register(user=False))
     # What is kept aside to judge the reader by is not looked at here either.
     shown = (row for row in manifest() if not row.get("held_out"))
@@ -174,8 +172,6 @@ def _show(club: ClubBoard, ledger: Ledger) -> None:
 
 def _headline(entry: Entry) -> str:
     """ "Mattia Perin: Juventus → AC Milan, interest, free"."""
-    from mercato.interfaces.wording.claims import money
-
     way = {
         "move": f"{entry.from_.name if entry.from_ else '?'} → {entry.club.name}",
         "exit": f"leaving {entry.club.name}",
@@ -205,9 +201,6 @@ def _print(text: str, indent: int, style: str) -> None:
     if not styled():
         print(" " * indent + one_line(text))
         return
-    from rich.console import Console
-    from rich.padding import Padding
-    from rich.text import Text
 
     Console(highlight=False).print(Padding(Text(one_line(text), style=style), (0, 0, 0, indent)))
 

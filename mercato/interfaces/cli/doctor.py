@@ -11,6 +11,7 @@ import click
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.wording.harmless import one_line
+lazy from mercato.interfaces.health import examine
 
 
 @click.command()
@@ -19,8 +20,6 @@ from mercato.interfaces.wording.harmless import one_line
 @click.pass_context
 def doctor(ctx: click.Context, ledger_file: Path | str | None, as_json: bool) -> None:
     """Check this installation, its settings and the ledger, and say what to do where something is wrong."""
-    from mercato.interfaces.health import examine
-
     findings = examine(ledger_file)
     wrong = [finding for finding in findings if finding.wrong]
     if as_json:

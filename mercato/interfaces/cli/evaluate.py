@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -14,12 +13,11 @@ from mercato.interfaces.cli import evaluation_tables as tables
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import cost_told, print_json, print_lines, say
 from mercato.interfaces.readers import ReaderName
-
-if TYPE_CHECKING:
-    from mercato.evaluation.cases import TableResult
-    from mercato.evaluation.floors import Floor, Verdict
-    from mercato.evaluation.runner import GoldSet, Result
-    from mercato.interfaces.readers import Forgiving
+lazy from mercato.engines.batches import waiting_pace
+lazy from mercato.evaluation.cases import TableResult, run_table
+lazy from mercato.evaluation.floors import FLOORS_FILE, Floor, Verdict, load_floors, save_floors
+lazy from mercato.evaluation.runner import GoldSet, Result, evaluate_set, gold_folder_sets, sample_set
+lazy from mercato.interfaces.readers import Forgiving
 
 FOLDER = click.Path(exists=True, file_okay=False, path_type=Path)
 
@@ -88,8 +86,6 @@ def evaluate(
     Runs the case tables and the samples that are shipped, and the annotations in --gold. Ends with exit code 1 when a
     figure is under its floor or a case that must pass does not.
     """
-    from mercato.evaluation.floors import FLOORS_FILE
-
     if allow_lower and not set_floors:
         raise Misused("--allow-lower says how to set floors. Add --set-floors, or leave it out.")
     if texts and not gold:
@@ -108,7 +104,6 @@ def evaluate(
 
 def _run(gold: Path | None, texts: Path | None, options: Options) -> bool:
     """Measure with each reader, print, and move the floors if asked to; whether all is as it should be."""
-    from mercato.evaluation.floors import load_floors, save_floors
     from mercato.interfaces.readers import Forgiving, make_reader
 
     floors = load_floors(options.floors)
@@ -166,18 +161,12 @@ def _chosen(gold: Path | None, texts: Path | None, sets: tuple[str, ...]) -> lis
 
 
 def _results(chosen: Sequence[Path | GoldSet], options: Options, reader: Forgiving) -> Iterator[TableResult | Result]:
-    from mercato.engines.batches import waiting_pace
-    from mercato.evaluation.cases import run_table
-    from mercato.evaluation.runner import evaluate_set
-
     pace = waiting_pace(reader.reader, options.workers)
     for one in chosen:
         yield run_table(one, reader, pace) if isinstance(one, Path) else evaluate_set(one, reader, pace)
 
 
 def _gold_sets(gold: Path | None, texts: Path | None) -> Iterator[GoldSet]:
-    from mercato.evaluation.runner import gold_folder_sets, sample_set
-
     for held_out in (False, True):
         samples = sample_set(held_out=held_out)
         if samples:
@@ -187,14 +176,10 @@ def _gold_sets(gold: Path | None, texts: Path | None) -> Iterator[GoldSet]:
 
 
 def _broken(result: TableResult | Result) -> bool:
-    from mercato.evaluation.cases import TableResult
-
     return isinstance(result, TableResult) and bool(result.broken)
 
 
 def _print(result: TableResult | Result, reader: str, verdict: Verdict, floor: Floor | None, options: Options) -> None:
-    from mercato.evaluation.cases import TableResult
-
     if options.as_json:
         told = {"reader": reader, "register": options.register, "floors": tables.verdict_row(verdict, floor)}
         row = {**result.plain(), **told}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -12,9 +11,9 @@ from mercato.interfaces.cli.output import print_json, print_lines, print_marked,
 from mercato.interfaces.cli.show import say_if_superseded
 from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
-
-if TYPE_CHECKING:
-    from mercato.ledger import StoredClaim, StoredDocument
+lazy from mercato.interfaces.claims import as_meant
+lazy from mercato.interfaces.wording.claims import as_record, document_head, fields, marks
+lazy from mercato.ledger import StoredClaim, StoredDocument
 
 
 @click.command()
@@ -24,9 +23,6 @@ if TYPE_CHECKING:
 def explain(claim_id: str, ledger_file: Path | str | None, as_json: bool) -> None:
     """Show the words that a claim rests on. CLAIM is its id, or as much of its beginning as is unique."""
     if as_json:
-        from mercato.interfaces.claims import as_meant
-        from mercato.interfaces.wording.claims import as_record
-
         with book_of(ledger_file) as book:
             stored, source = book.ledger.claim(claim_id.strip())
             print_json(as_record(as_meant(book, [stored])[0]) | {"text": source.document.text})
@@ -39,8 +35,6 @@ def explain(claim_id: str, ledger_file: Path | str | None, as_json: bool) -> Non
 
 
 def _show(stored: StoredClaim, source: StoredDocument) -> None:
-    from mercato.interfaces.wording.claims import document_head, fields, marks
-
     claim, document = stored.claim, source.document
     print_lines(
         [

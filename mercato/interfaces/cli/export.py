@@ -6,7 +6,7 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -17,10 +17,16 @@ from mercato.interfaces.cli.output import print_json, say
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place
 from mercato.interfaces.wording.windows import HOW_TO_ADD, left_out
-
-if TYPE_CHECKING:
-    from mercato.ledger import StoredClaim
-    from mercato.rumours.book import RumourBook
+lazy from mercato.engines.lines import encode
+lazy from mercato.forecasting.tables import store_place
+lazy from mercato.interfaces.claims import claims_asked
+lazy from mercato.interfaces.exports.calendar import calendar, windows_of
+lazy from mercato.interfaces.exports.rows import COLUMNS, ID_ENDINGS, claim_rows, rumour_rows, table_rows, window_row
+lazy from mercato.interfaces.exports.tables import csv_lines, write_parquet
+lazy from mercato.interfaces.wording.claims import as_record
+lazy from mercato.ledger import ClaimFilter, StoredClaim
+lazy from mercato.register import load_register
+lazy from mercato.rumours.book import RumourBook
 
 FORMS = {
     "rumours": ("csv", "jsonl", "parquet"),
@@ -104,23 +110,16 @@ def _form_of(out: Path | None) -> str:
 
 def _is_the_ledger(out: Path, ledger: Path | str) -> bool:
     """Whether a file is the ledger, or holds its outcomes and forecasts."""
-    from mercato.forecasting.tables import store_place
-
     places = (ledger, store_place(ledger))
     return any(isinstance(place, Path) and place.resolve() == out.resolve() for place in places)
 
 
 def _claims(book: RumourBook) -> list[StoredClaim]:
-    from mercato.interfaces.claims import claims_asked
-    from mercato.ledger import ClaimFilter
-
     return claims_asked(book, ClaimFilter())
 
 
 def _records(what: str, book: RumourBook) -> Iterator[Mapping[str, Any]]:
     """Whole records, as the API has them, with what the tables are joined and counted by."""
-    from mercato.interfaces.exports.rows import ID_ENDINGS, claim_rows, rumour_rows, table_rows
-    from mercato.interfaces.wording.claims import as_record
     from mercato.interfaces.wording.rumours import record
 
     def ids(row: Mapping[str, Any]) -> dict[str, Any]:
@@ -137,10 +136,6 @@ def _records(what: str, book: RumourBook) -> Iterator[Mapping[str, Any]]:
 
 
 def _windows(form: str, out: Path | None, countries: tuple[str, ...], since: date | None) -> None:
-    from mercato.interfaces.exports.calendar import calendar, windows_of
-    from mercato.interfaces.exports.rows import window_row
-    from mercato.register import load_register
-
     register = load_register()
     found = windows_of(register, countries, since)
     lacking = left_out(register, countries, datetime.now(UTC).date())
@@ -160,9 +155,6 @@ def _windows(form: str, out: Path | None, countries: tuple[str, ...], since: dat
 
 
 def _write_table(what: str, rows: Iterable[Mapping[str, Any]], form: str, out: Path | None) -> None:
-    from mercato.interfaces.exports.rows import COLUMNS
-    from mercato.interfaces.exports.tables import csv_lines, write_parquet
-
     if form == "parquet" and out is not None:
         say(f"{write_parquet(COLUMNS[what], rows, out):,} rows in {out}")
     else:
@@ -170,8 +162,6 @@ def _write_table(what: str, rows: Iterable[Mapping[str, Any]], form: str, out: P
 
 
 def _json_lines(records: Iterable[Mapping[str, Any]]) -> Iterator[str]:
-    from mercato.engines.lines import encode
-
     return (encode(dict(record)).decode() + "\n" for record in records)
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import groupby
 from pathlib import Path
-from typing import IO, TYPE_CHECKING
+from typing import IO
 
 import click
 
@@ -18,11 +18,16 @@ from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
 from mercato.interfaces.cli.options import Share, any_language, json_option, parse_apart, reader_option, workers_option
 from mercato.interfaces.cli.output import cost_told, progress, say
 from mercato.interfaces.wording.harmless import one_line
-
-if TYPE_CHECKING:
-    from mercato.engines.batches import Pace, Reader
-    from mercato.engines.lines import LineOptions, Reading
-    from mercato.model import Claim, Document
+lazy from mercato.engines.batches import Pace, Reader, claims_of, in_runs, pace_for, read_ahead
+lazy from mercato.engines.lines import LineOptions, Reading, confident, encode, read_lines
+lazy from mercato.interfaces.wording.claims import document_head, headline
+lazy from mercato.model import Claim, Document, claims_to_row
+lazy from mercato.model.languages import is_foreign
+lazy from mercato.sources import Declared, open_source
+lazy from mercato.sources.dates import check_date
+lazy from mercato.sources.files import max_bytes
+lazy from mercato.sources.jsonl import bounded_lines
+lazy from mercato.sources.skips import DateUnreadable, RecordSkipped
 
 LINES_SUFFIXES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 SHOWN = 5
@@ -84,10 +89,7 @@ def extract(
     {"id": ..., "claims": [...]} for each line (on standard input: with --jsonl). So does CSV with such columns for
     each row, with --json.
     """
-    from mercato.sources.dates import check_date
-
     check_date(date, "--date")
-    from mercato.engines.lines import LineOptions
     from mercato.interfaces.readers import make_reader
 
     options = Options(LineOptions(language, date, threshold or 0.0, parse_apart), as_json, jsonl, workers)
@@ -108,8 +110,6 @@ def extract(
 
 def _works(inputs: Iterable[str], reader: Reader, options: Options) -> Iterator[Callable[[], bool]]:
     """What prints the claims of an input, or of a run of them, and tells whether anything failed."""
-    from mercato.engines.batches import in_runs
-
     for are_lines, names in groupby(inputs, options.has_lines):
         if are_lines:
             yield from (partial(_extract_lines, name, reader, options) for name in names)
@@ -122,11 +122,6 @@ def _works(inputs: Iterable[str], reader: Reader, options: Options) -> Iterator[
 
 
 def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
-    from mercato.engines.batches import pace_for
-    from mercato.engines.lines import read_lines
-    from mercato.sources.files import max_bytes
-    from mercato.sources.jsonl import bounded_lines
-
     talk = Talk(name)
     output = sys.stdout.buffer
     sys.stdout.flush()  # what went there as text comes first
@@ -185,10 +180,6 @@ class Talk:
 
 
 def _extract_documents(names: list[str], reader: Reader, options: Options, pace: Pace) -> bool:
-    from mercato.engines.batches import claims_of, read_ahead
-    from mercato.engines.lines import confident
-    from mercato.sources.skips import RecordSkipped
-
     failed = False
     texts = ((name, one) for name in names for one in _opened(name, options))
     done = read_ahead(reader, texts, pace, lambda one: None if isinstance(one[1], Exception) else one[1])
@@ -212,9 +203,6 @@ def _extract_documents(names: list[str], reader: Reader, options: Options, pace:
 
 def _opened(name: str, options: Options) -> Iterator[Document | DocumentSkipped | SourceUnusable]:
     """The texts of an input. One that breaks off tells so last: what was taken from it is still to be read."""
-    from mercato.sources import Declared, open_source
-    from mercato.sources.skips import DateUnreadable
-
     declared = Declared(date=options.lines.date, language=options.lines.language)
     try:
         for opened in open_source(name, declared, parse=parse_apart):
@@ -231,16 +219,10 @@ def _id_for(name: str, document: Document) -> str:
 
 
 def _print_row(id_: str, claims: list[Claim]) -> None:
-    from mercato.engines.lines import encode
-    from mercato.model import claims_to_row
-
     click.echo(encode(claims_to_row(id_, claims)))
 
 
 def _show(document: Document, claims: list[Claim]) -> None:
-    from mercato.interfaces.wording.claims import document_head, headline
-    from mercato.model.languages import is_foreign
-
     print(one_line(document_head(document)))
     for claim in claims:
         print("  " + one_line(headline(claim)))

@@ -29,6 +29,12 @@ from mercato.interfaces.forecasting import (
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.interfaces.wording.windows import assumed
 from mercato.model.counting import counted
+lazy from mercato.forecasting.cases import CaseMaker
+lazy from mercato.forecasting.forecasts import as_json as as_plain
+lazy from mercato.forecasting.forecasts import judge
+lazy from mercato.forecasting.model import load, save
+lazy from mercato.forecasting.periods import cases_between
+lazy from mercato.forecasting.scoring import summary, totals
 
 
 def by_date_option[F: Callable[..., Any]](function: F) -> F:
@@ -70,8 +76,6 @@ def forecast(
 ) -> None:
     """How likely each destination, elsewhere and staying are for NAME (or for all in the news); kept for `score`."""
     needs_numbers()
-    from mercato.forecasting.forecasts import as_json as as_plain
-    from mercato.forecasting.model import load
 
     place, asked = ledger_place(ledger_file), Asked(name, window, at)
     with open_ledger(ledger_file) as ledger, open_store(place) as store:
@@ -123,10 +127,7 @@ def train(
     """Fit a model on the ledger's reports and what came of them. The same data give the same file."""
     with open_ledger(ledger_file) as ledger, open_store(ledger_place(ledger_file)) as store:
         world = open_world(ledger, store, by_date=by_date)
-    from mercato.forecasting.cases import CaseMaker
-    from mercato.forecasting.model import save
     from mercato.forecasting.model import train as fit
-    from mercato.forecasting.periods import cases_between
 
     last, maker = until or datetime.now(UTC).date(), CaseMaker(world)
     cases = cases_between(maker, since or date.min, last)
@@ -151,9 +152,6 @@ def train(
 def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date | None, each: bool) -> None:
     """Judge the kept forecasts whose window is over. The scores are kept for the pages."""
     needs_numbers()
-    from mercato.forecasting.cases import CaseMaker
-    from mercato.forecasting.forecasts import judge
-    from mercato.forecasting.scoring import summary, totals
 
     with open_ledger(ledger_file) as ledger, open_store(ledger_place(ledger_file)) as store:
         world = open_world(ledger, store, by_date=by_date)

@@ -6,7 +6,6 @@ import os
 from dataclasses import asdict
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -16,9 +15,13 @@ from mercato.interfaces.cli.options import LedgerPlace, json_option, ledger_opti
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.opening import book_of, ledger_place
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.ledger.transfer import Copied
+lazy from mercato.forecasting.tables import store_place, store_places
+lazy from mercato.interfaces.cli.book_options import join
+lazy from mercato.interfaces.health import check_outcomes
+lazy from mercato.ledger import transfer
+lazy from mercato.ledger.address import as_place, shown
+lazy from mercato.ledger.opening import upgrade as run
+lazy from mercato.ledger.transfer import Copied
 
 
 @click.group()
@@ -36,8 +39,6 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
     FROM and TO are files or addresses (postgresql://user@host/database). FROM may be in use. TO must not hold a ledger
     yet. Every row keeps its number and its moments, so that questions as of a day get the same answers.
     """
-    from mercato.ledger import transfer
-
     _check_apart(source, target)
     with progress("copying rows") as step:
         copied = transfer.copy(source, target, step, partial(_bring_along, source))
@@ -53,8 +54,6 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
 
     TO is a new file, or a folder in which the file is named after the moment.
     """
-    from mercato.ledger import transfer
-
     place = _file(target)
     if target.endswith(("/", os.sep)) and not place.is_dir():
         raise Misused(f"{target}: there is no such folder. Make it, or give the name of a file.")
@@ -75,9 +74,6 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
 @json_option
 def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json: bool) -> None:
     """Make the ledger what the backup FROM holds. FROM is checked before anything is touched."""
-    from mercato.interfaces.health import check_outcomes
-    from mercato.ledger import transfer
-
     saved, target = _file(source), ledger_place(ledger_file)
     check_outcomes(saved)
     check_outcomes(target)
@@ -102,8 +98,6 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
     of it. It also lets the readings count that an older mercato has written since the upgrade.
     """
     from mercato.forecasting.tables import copy_tables
-    from mercato.interfaces.cli.book_options import join
-    from mercato.ledger.opening import upgrade as run
 
     place, before, after = run(ledger_place(ledger_file))
     if isinstance(place, str):  # a server's outcomes and forecasts once lay in the user's own folder
@@ -122,8 +116,6 @@ def upgrade(ledger_file: Path | str | None, as_json: bool) -> None:
 
 def _file(given: str) -> Path:
     """The path of a backup; Misused for an address."""
-    from mercato.ledger.address import as_place, shown
-
     place = as_place(given)
     if isinstance(place, str):
         raise Misused(f"{shown(place)}: a backup is a file. `mercato ledger copy FROM TO` takes addresses.")
@@ -132,8 +124,6 @@ def _file(given: str) -> Path:
 
 def _check_apart(source: Path | str, target: Path | str) -> None:
     """Misused where a new file would have the very file of outcomes and forecasts that its source has."""
-    from mercato.forecasting.tables import store_place, store_places
-
     if isinstance(source, str) or isinstance(target, str) or not source.name or os.access(target, os.F_OK):
         return
     if Path(store_place(target)).resolve() in {Path(place).resolve() for place in store_places(source)}:
@@ -154,9 +144,6 @@ def _bring_along(source: Path | str, target: Path | str) -> None:
 
 def _save_along(source: Path | str, damage: list[LedgerError], target: Path | str) -> None:
     """The same for a backup. A damaged file is noted in `damage`: the ledger beside it needs saving all the more."""
-    from mercato.forecasting.tables import store_place
-    from mercato.interfaces.health import check_outcomes
-
     beside = Path(store_place(target))
     is_new = not os.access(beside, os.F_OK)
     try:

@@ -17,6 +17,9 @@ import click
 
 from mercato.errors import MercatoError, Misused
 from mercato.version import __version__
+lazy from mercato.interfaces.cli.ending import tidy_at_sigterm
+lazy from mercato.interfaces.cli.options import without_passwords
+lazy from mercato.ledger.address import shown
 
 INTERRUPTED = 130  # 128 + SIGINT, as shells report it
 PIPE_CLOSED = 141  # 128 + SIGPIPE: the reader had enough (`mercato claims | head`), and part of the work may be undone
@@ -103,8 +106,6 @@ class LazyGroup(click.Group):
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
         """As click does, with the nearest names in the message where the command is unknown."""
-        from mercato.interfaces.cli.options import without_passwords
-
         args = list(without_passwords(args))
         if args and args[0] not in COMMANDS and not args[0].startswith("-"):
             near = difflib.get_close_matches(args[0], COMMANDS, n=3)
@@ -114,8 +115,6 @@ class LazyGroup(click.Group):
 
     def invoke(self, ctx: click.Context) -> object:
         """Run the command; a closed pipe is told apart here, before click makes a plain failure of it."""
-        from mercato.interfaces.cli.ending import tidy_at_sigterm
-
         try:
             with tidy_at_sigterm():
                 result: object = super().invoke(ctx)
@@ -174,8 +173,6 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def _misused(error: click.ClickException, arguments: Sequence[str]) -> int:
     """Click repeats an argument that it has no place for, which may be a ledger's address with its password."""
-    from mercato.ledger.address import shown
-
     told = io.StringIO()
     error.show(told)
     text = told.getvalue()

@@ -9,6 +9,10 @@ import click
 from mercato.interfaces.cli.book_options import catch_up
 from mercato.interfaces.cli.options import ledger_option
 from mercato.interfaces.opening import ledger_place, rates_path
+lazy from mercato.interfaces.assistants import make_server
+lazy from mercato.interfaces.desk import Desk
+lazy from mercato.register import load_register
+lazy from mercato.rumours.rates import load_rates
 
 
 @click.command()
@@ -18,11 +22,6 @@ def mcp(ledger_file: Path | str | None) -> None:
 
     For an assistant that starts its servers itself: command `mercato`, arguments `mcp`.
     """
-    from mercato.interfaces.assistants import make_server
-    from mercato.interfaces.desk import Desk
-    from mercato.register import load_register
-    from mercato.rumours.rates import load_rates
-
     place = ledger_place(ledger_file)
     desk = Desk(place, load_register(), load_rates(rates_path()), create=ledger_file is None)
     try:

@@ -5,18 +5,20 @@ from __future__ import annotations
 import getpass
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
+lazy import msgspec
 
 from mercato.errors import Misused
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import open_ledger
-
-if TYPE_CHECKING:
-    from mercato.register import Register
-    from mercato.rumours.book import RumourBook
+lazy from mercato.interfaces.cli.book_options import join, open_book
+lazy from mercato.register import Register, load_register
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.meant import person_meant
+lazy from mercato.rumours.names import PLAIN, Names
+lazy from mercato.rumours.verdicts import VerdictKind, give, last_words, verdicts, with_ids_now, withdraw
 
 _WHO = "A person is a name, a register id, or NAME @ CLUB for one of several people of that name."
 
@@ -60,9 +62,6 @@ def split(people: tuple[str, ...], ledger_file: Path | str | None, as_json: bool
 def _judge(
     ledger_file: Path | str | None, people: tuple[str, ...], author: str | None, as_json: bool, *, same: bool
 ) -> None:
-    from mercato.interfaces.cli.book_options import join, open_book
-    from mercato.rumours.verdicts import VerdictKind, give
-
     if len(people) != 2:
         raise Misused(f'Give two people, each in quotes: "Edison Cavani" "Edinson Cavani". Given: {len(people)}.')
     with open_book(ledger_file) as book:
@@ -80,8 +79,6 @@ def _judge(
 
 def _key(book: RumourBook, person: str) -> str:
     """The key for what a user calls somebody. Says so where a verdict on it would change nothing so far."""
-    from mercato.rumours.meant import person_meant
-
     key, is_known = person_meant(book, person)
     if not is_known:
         say(f"Neither the register nor any rumour has {person!r} so far. Is it spelt as the texts do?")
@@ -90,8 +87,6 @@ def _key(book: RumourBook, person: str) -> str:
 
 def _called(register: Register, key: str) -> str:
     """A key as a user would write it; one of the register's with its name."""
-    from mercato.rumours.names import PLAIN
-
     if key in register.people:
         return f"{register.people[key].name} ({key})"
     name, _, club = key.removeprefix(PLAIN).partition("@")
@@ -100,9 +95,6 @@ def _called(register: Register, key: str) -> str:
 
 
 def _undo(ledger_file: Path | str | None, number: int, author: str | None, as_json: bool) -> None:
-    from mercato.interfaces.cli.book_options import join, open_book
-    from mercato.rumours.verdicts import withdraw
-
     with open_book(ledger_file) as book:
         withdraw(book.ledger, number, author or getpass.getuser())
         join(book)
@@ -112,12 +104,6 @@ def _undo(ledger_file: Path | str | None, number: int, author: str | None, as_js
 
 
 def _list(ledger_file: Path | str | None, as_json: bool) -> None:
-    import msgspec
-
-    from mercato.register import load_register
-    from mercato.rumours.names import Names
-    from mercato.rumours.verdicts import last_words, verdicts, with_ids_now
-
     names = Names(load_register())
     with open_ledger(ledger_file) as ledger:
         in_force = last_words(verdicts(ledger.database), names)

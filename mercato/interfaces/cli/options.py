@@ -13,6 +13,10 @@ import click
 from mercato.errors import DATABASE_ADDRESS, DATABASE_KEYWORDS, Misused, without_password, without_password_keyword
 from mercato.interfaces.moments import as_moment
 from mercato.settings import LEDGER
+lazy from mercato.interfaces.readers import ReaderName
+lazy from mercato.ledger.address import as_place
+lazy from mercato.model.languages import language_codes
+lazy from mercato.sources.language import language_code
 
 _GREATEST = 2**31 - 1
 _WORKER = "mercato.parser"
@@ -50,8 +54,6 @@ class LedgerPlace(click.ParamType[Path | str]):
         ctx: click.Context | None,  # noqa: ARG002
     ) -> Path | str:
         """The path, or the address as text."""
-        from mercato.ledger.address import as_place
-
         given = value.whole if isinstance(value, _Address) else value
         return as_place(given) if isinstance(given, str) else given
 
@@ -97,8 +99,6 @@ def json_option[F: Callable[..., Any]](function: F) -> F:
 
 def reader_option[F: Callable[..., Any]](function: F) -> F:
     """`--reader rules|model|combined`."""
-    from mercato.interfaces.readers import ReaderName
-
     return click.option(
         "--reader",
         "reader_name",
@@ -123,8 +123,6 @@ def workers_option[F: Callable[..., Any]](function: F) -> F:
 
 def language(value: str) -> str:
     """A language given as its code: one of those that are read."""
-    from mercato.model.languages import language_codes
-
     code = value.strip().lower()
     if code not in language_codes():
         raise click.BadParameter(f"{value!r} is no language that is read. There are: {', '.join(language_codes())}.")
@@ -133,8 +131,6 @@ def language(value: str) -> str:
 
 def any_language(value: str) -> str:
     """A language given as its code, whether it is read or not."""
-    from mercato.sources.language import language_code
-
     code = language_code(value)
     if code is None:
         raise click.BadParameter(f"{value!r} is no code of a language. Write its two letters, such as en or it.")

@@ -11,6 +11,9 @@ from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.forecasting import open_store
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.model.counting import counted
+lazy from mercato.forecasting.moves import check_covers, loses_coverage, read_moves
+lazy from mercato.forecasting.tables import store_place
+lazy from mercato.register import load_register
 
 
 @click.group(invoke_without_command=True)
@@ -19,8 +22,6 @@ from mercato.model.counting import counted
 @click.pass_context
 def outcomes(context: click.Context, ledger_file: Path | str | None, as_json: bool) -> None:
     """Import completed moves, and show how many are known by list and window."""
-    from mercato.forecasting.tables import store_place
-
     if context.invoked_subcommand is not None:
         if ledger_file or as_json:
             raise click.UsageError(
@@ -57,9 +58,6 @@ def import_(
 
     Only with --covers (or a column `seen`) does a missing row mean that nobody moved.
     """
-    from mercato.forecasting.moves import check_covers, loses_coverage, read_moves
-    from mercato.register import load_register
-
     if replace and len({path.name for path in files}) < len(files):
         raise click.UsageError("With --replace, files of one name would withdraw each other's rows. Rename one.")
     check_covers(files, covers)

@@ -11,13 +11,18 @@ import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
+
+lazy from rich import box
+lazy from rich.console import Console
+lazy from rich.padding import Padding
+lazy from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
+lazy from rich.table import Table
+lazy from rich.text import Text
 
 from mercato.interfaces.wording.harmless import one_line, safe
-
-if TYPE_CHECKING:
-    from mercato.interfaces.wording.claims import Mark
-
+lazy from mercato.interfaces.readers import stop_asking, tally_lines
+lazy from mercato.interfaces.wording.claims import Mark
 
 STYLES = {
     "person": "bold cyan",
@@ -55,8 +60,6 @@ def say(message: str) -> None:
 @contextmanager
 def cost_told(reader: object, prefix: str = "") -> Iterator[None]:
     """Around work in which a model may be asked: what that came to is said however the work ends."""
-    from mercato.interfaces.readers import stop_asking, tally_lines
-
     try:
         yield
     finally:
@@ -93,11 +96,6 @@ def print_table(columns: Sequence[str], rows: Iterable[Sequence[object]]) -> Non
 
 
 def _print_rich_table(columns: Sequence[str], cells: list[list[str]]) -> None:
-    from rich import box
-    from rich.console import Console
-    from rich.table import Table
-    from rich.text import Text
-
     console = Console()
     widths = _widths([columns, *cells], console.width - _GAP * len(columns))
     if widths is None:
@@ -147,15 +145,11 @@ def print_marked(text: str, marks: Iterable[Mark], indent: str = "") -> None:
         for line in bracketed(text, known).split("\n"):
             print(f"{indent}{line}".rstrip())
         return
-    from rich.console import Console
-    from rich.padding import Padding
 
     Console(highlight=False).print(Padding(_rich_text(text, known), (0, 0, 0, len(indent))))
 
 
 def _rich_text(text: str, marks: list[Mark]) -> Any:
-    from rich.text import Text
-
     rich_text = Text()
     edges = sorted({0, len(text), *(min(m.start, len(text)) for m in marks), *(min(m.end, len(text)) for m in marks)})
     for start, end in pairwise(edges):
@@ -191,8 +185,6 @@ def progress(label: str, total: int | None = None, *, prints_meanwhile: bool = F
     if not sys.stderr.isatty() or (prints_meanwhile and styled()):
         yield _no_step
         return
-    from rich.console import Console
-    from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
     columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TimeElapsedColumn())
     # Left to itself the bar would take over standard output too, and send results to standard error.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -12,9 +11,13 @@ from mercato.errors import Misused
 from mercato.interfaces.cli.book_options import as_of_option, open_book, say_if_nothing_was_seen
 from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_lines, print_table, say
-
-if TYPE_CHECKING:
-    from mercato.rumours.book import RumourBook
+lazy from mercato.interfaces.claims import claims_asked, contracts_asked
+lazy from mercato.interfaces.cli.rumours import show as show_rumours
+lazy from mercato.interfaces.wording.claims import SHORT_ID, cited, money
+lazy from mercato.ledger import ClaimFilter
+lazy from mercato.model import ClaimKind
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.filters import RumourFilter
 
 _PRICES = 5
 
@@ -38,10 +41,6 @@ def person(name: str, ledger_file: Path | str | None, as_json: bool, as_of: date
 
 def show(book: RumourBook, name: str, as_json: bool) -> None:
     """Print who is meant, and all rumours as a table; or the rumours as JSON lines."""
-    from mercato.interfaces.claims import contracts_asked
-    from mercato.interfaces.cli.rumours import show as show_rumours
-    from mercato.rumours.filters import RumourFilter
-
     found = book.rumours(RumourFilter(person=name))
     if not as_json:
         contracts = contracts_asked(book, name, found)
@@ -64,11 +63,6 @@ def show(book: RumourBook, name: str, as_json: bool) -> None:
 
 def show_prices(book: RumourBook, name: str, until: date | None = None) -> None:
     """Print what was last said, by a day, to be asked for somebody, and his clause: these are of no single rumour."""
-    from mercato.interfaces.claims import claims_asked
-    from mercato.interfaces.wording.claims import SHORT_ID, cited, money
-    from mercato.ledger import ClaimFilter
-    from mercato.model import ClaimKind
-
     rows = [
         (
             *(told.claim.id[:SHORT_ID], told.source.published or "", told.claim.person.name),

@@ -15,6 +15,8 @@ from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import rates_path
 from mercato.model.counting import counted
+lazy from mercato.rumours.rates import load_rates, parse_daily
+lazy from mercato.sources.fetch import ask
 
 BANK = "https://www.ecb.europa.eu/stats/eurofxref/eurofxref-hist.zip"
 _LIMIT = 64_000_000
@@ -40,8 +42,6 @@ def rates() -> None:
 @click.argument("source", metavar="[FILE|URL]", default=BANK)
 def update(source: str) -> None:
     """Load the European Central Bank's daily rates, from its address or from a copy (eurofxref-hist.csv or .zip)."""
-    from mercato.rumours.rates import parse_daily
-
     data = _fetched(source) if "://" in source else _read(Path(source))
     found = parse_daily(data, source)
     if not any(len(code) == 3 and code.isupper() for of_day in found.daily.values() for code in of_day):
@@ -57,8 +57,6 @@ def update(source: str) -> None:
 @json_option
 def convert(amount: float, currency: str, on: date | None, as_json: bool) -> None:
     """Convert an amount to euros at the rate of a day."""
-    from mercato.rumours.rates import load_rates
-
     if not 0 <= amount < float("inf"):
         raise Misused(f"{amount} is no amount of money. Give a number from 0 on, such as 45000000.")
     found = load_rates(rates_path()).to_euros(amount, currency.upper(), on or date.today())
@@ -81,8 +79,6 @@ def _read(path: Path) -> bytes:
 
 
 def _fetched(address: str) -> bytes:
-    from mercato.sources.fetch import ask
-
     try:
         answer = ask(address, _LIMIT, types=_TYPES)
     except DocumentSkipped as skipped:
@@ -94,8 +90,6 @@ def _fetched(address: str) -> bytes:
 
 def _keep(new: Mapping[date, Mapping[str, float]]) -> None:
     """Over the rates that are there, whole or not at all: past fees are converted by those of their day."""
-    from mercato.rumours.rates import load_rates
-
     path = rates_path()
     try:
         old = load_rates(path).daily

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -21,11 +21,11 @@ from mercato.interfaces.cli.output import cost_told, print_json, print_lines, pr
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.interfaces.ingest import Event, Ingested, Report
-    from mercato.interfaces.wording.claims import Mark
-    from mercato.sources import Declared
+lazy from mercato.interfaces.ingest import Event, Ingested, Report, ingest
+lazy from mercato.interfaces.wording.claims import Mark, document_head, headline, marks
+lazy from mercato.model import claims_to_row
+lazy from mercato.sources import Declared, open_source
+lazy from mercato.sources.dates import check_date
 
 
 @click.command()
@@ -64,9 +64,7 @@ def read(
     ledger goes by the reader that read a text last, also where that one had read it before. What can't be read is
     passed over, named and counted.
     """
-    from mercato.interfaces.ingest import Ingested, ingest
     from mercato.interfaces.readers import make_reader
-    from mercato.sources import open_source
 
     reader = make_reader(reader_name)
     declared = _declared(language, date, outlet)
@@ -95,8 +93,6 @@ def read(
 
 def as_record(event: Ingested) -> dict[str, Any]:
     """A document's claims as one JSON row, and what of it was new to the ledger."""
-    from mercato.model import claims_to_row
-
     row = claims_to_row(event.document.key, event.claims)
     return row | {
         "document": {
@@ -161,17 +157,12 @@ def summary(report: Report, place: Path | str) -> Iterator[str]:
 
 
 def _declared(language: str | None, date: str | None, outlet: str | None) -> Declared:
-    from mercato.sources import Declared
-    from mercato.sources.dates import check_date
-
     check_date(date, "--date")
     return Declared(language=language, date=date, outlet=outlet)
 
 
 def _show(event: Ingested) -> None:
     """The document's head, its claims, and the parts of its text that they rest on."""
-    from mercato.interfaces.wording.claims import document_head, headline, marks
-
     document = event.document
     print_lines([one_line(document_head(document)) + _news(event)])
     print_lines(f"  {one_line(headline(claim))}" for claim in event.claims)

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import shlex
+from collections.abc import Mapping, Sequence
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING
+lazy import difflib
 
 import click
 
@@ -24,11 +25,13 @@ from mercato.interfaces.forecasting import (
     records_of,
 )
 from mercato.interfaces.opening import book_of, ledger_place, open_ledger
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from mercato.forecasting.records import Count, Record
+lazy from mercato.forecasting.records import Count, Record
+lazy from mercato.interfaces.claims import claims_asked
+lazy from mercato.ledger import ClaimFilter
+lazy from mercato.model.folding import fold
+lazy from mercato.register import load_register
+lazy from mercato.rumours.meant import sources_meant
+lazy from mercato.rumours.names import Names
 
 _SHOWN = 12
 
@@ -70,13 +73,6 @@ def source(
     ledger_file: Path | str | None, as_json: bool, by_date: bool, name: str, since: date | None, until: date | None
 ) -> None:
     """The record of one outlet or journalist: counts, rate, interval, first and later, by club, stage and month."""
-    import difflib
-
-    from mercato.model.folding import fold
-    from mercato.register import load_register
-    from mercato.rumours.meant import sources_meant
-    from mercato.rumours.names import Names
-
     found = _all(ledger_file, by_date, since, until)
     keys = sources_meant(Names(load_register()), {record.source: record.name for record in found}, name)
     record = next((one for one in found if one.source in keys), None)
@@ -106,9 +102,6 @@ def source(
 
 
 def _has_claims(ledger_file: Path | str | None, name: str) -> bool:
-    from mercato.interfaces.claims import claims_asked
-    from mercato.ledger import ClaimFilter
-
     with book_of(ledger_file) as book:
         return bool(claims_asked(book, ClaimFilter(outlet=name, limit=1)))
 

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -16,11 +16,12 @@ from mercato.interfaces.cli.output import print_json, print_lines, print_table, 
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model.counting import counted
 from mercato.settings import REGISTER, register_path
-
-if TYPE_CHECKING:
-    from mercato.register import Register
-    from mercato.register.imports import ImportReport
-    from mercato.register.store import RegisterStore, Source
+lazy from mercato.interfaces.cli.register_text import as_record, record_lines, shared_note
+lazy from mercato.register import Register, load_register
+lazy from mercato.register.imports import ImportReport, import_file
+lazy from mercato.register.lookup import meanings
+lazy from mercato.register.sheets import kind_of
+lazy from mercato.register.store import RegisterStore, Source
 
 _FIRST = 5  # unreadable rows and conflicts that are listed without --verbose
 
@@ -70,8 +71,6 @@ def import_(files: tuple[Path, ...], register_file: Path | None, as_json: bool, 
     id, country, league, aliases, gender, tm_id. Transfer windows: country (ENG), season (2025/26), kind (summer or
     winter), opens, closes (YYYY-MM-DD). A file that is imported again takes the place of its earlier rows.
     """
-    from mercato.register.store import RegisterStore
-
     failed: list[str] = []
     with RegisterStore(_place(register_file)) as store:
         # Clubs first: a person's club is then known by its name too.
@@ -88,8 +87,6 @@ def import_(files: tuple[Path, ...], register_file: Path | None, as_json: bool, 
 
 
 def _comes_later(path: Path) -> bool:
-    from mercato.register.sheets import kind_of
-
     try:
         with path.open("rb") as file:
             return kind_of(path, file.read(100_000)) == "people"
@@ -98,8 +95,6 @@ def _comes_later(path: Path) -> bool:
 
 
 def _import_one(path: Path, store: RegisterStore, licence: str) -> ImportReport:
-    from mercato.register.imports import import_file
-
     with progress(f"importing {one_line(path.name, 40)}") as step:
         return import_file(path, store, licence, step)
 
@@ -164,10 +159,6 @@ def show(name: str, register_file: Path | None, as_json: bool) -> None:
 
     NAME is a name in any spelling or language, a nickname, an id (Q1422), a handle (@ManUtd) or a domain.
     """
-    from mercato.interfaces.cli.register_text import as_record, record_lines, shared_note
-    from mercato.register import load_register
-    from mercato.register.lookup import meanings
-
     known = load_register(path=_present(register_file))
     found = meanings(known, name)
     if as_json:
@@ -184,9 +175,6 @@ def show(name: str, register_file: Path | None, as_json: bool) -> None:
 @json_option
 def stats(register_file: Path | None, as_json: bool) -> None:
     """Count what the register holds, by table and by country, shipped and imported."""
-    from mercato.register import load_register
-    from mercato.register.store import RegisterStore
-
     place = _present(register_file)
     known = load_register(path=place)
     tables, countries = _by_table(known), _by_country(known)
@@ -250,7 +238,6 @@ def _by_country(known: Register) -> dict[str, tuple[int, int, int, int]]:
 @json_option
 def check(register_file: Path | None, as_json: bool) -> None:
     """Check that the tables agree with each other: ids, nations, leagues, spells, shared names, windows."""
-    from mercato.register import load_register
     from mercato.register.checks import imported_problems, problems, repeated_ids
 
     known = load_register(path=_present(register_file))

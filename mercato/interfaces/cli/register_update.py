@@ -6,21 +6,24 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import asdict
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
+lazy import httpx2
 
 from mercato.errors import Misused, SourceUnusable
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.cli.register import register_option
 from mercato.settings import REGISTER_SOURCE, home, register_path
-
-if TYPE_CHECKING:
-    import httpx2
-
-    from mercato.register.files import Brought, Fetch
-    from mercato.register.imports import ImportReport
+lazy from mercato.register.files import Brought, Fetch, bring, local_files
+lazy from mercato.register.imports import ImportReport
+lazy from mercato.register.update import update_register
+lazy from mercato.register.wikidata import ENTITY_ADDRESS, checked_id
+lazy from mercato.settings import allowed_hosts
+lazy from mercato.sources.download import Stream, open_stream
+lazy from mercato.sources.fetch import ask, make_client
+lazy from mercato.sources.files import max_bytes
 
 _HOUR = 3600.0
 _MEGABYTE = 1_000_000
@@ -52,9 +55,6 @@ def update(
     register takes the place of the old. Verdicts and other imports stay. With --wikidata, what Wikidata knows of single
     people is added: names in each language, date of birth, clubs with their times.
     """
-    from mercato.register.update import update_register
-    from mercato.register.wikidata import ENTITY_ADDRESS, checked_id
-
     place = source or REGISTER_SOURCE.value
     digests = dict(_sum(one) for one in sums)
     wanted = [checked_id(one) for one in ids]
@@ -78,8 +78,6 @@ def update(
 
 def _files(place: str, digests: dict[str, str], client: httpx2.Client) -> list[Brought]:
     """The register's files: from a folder as they are, from an address into the user's folder."""
-    from mercato.register.files import bring, local_files
-
     if "://" not in place:
         return local_files(Path(place).expanduser(), digests)
     with progress("fetching") as step:
@@ -93,9 +91,6 @@ def _files(place: str, digests: dict[str, str], client: httpx2.Client) -> list[B
 
 
 def _fetch_with(client: httpx2.Client) -> Fetch:
-    from mercato.settings import allowed_hosts
-    from mercato.sources.download import Stream, open_stream
-
     @contextmanager
     def fetch(address: str, start: int, validator: str | None) -> Iterator[Stream]:
         with open_stream(address, start, validator, client, allowed_hosts()) as stream:
@@ -107,18 +102,11 @@ def _fetch_with(client: httpx2.Client) -> Fetch:
 @contextmanager
 def _network() -> Iterator[httpx2.Client]:
     """The guarded client, with an hour for each file."""
-    from mercato.settings import allowed_hosts
-    from mercato.sources.fetch import make_client
-
     with make_client(allowed_hosts(), seconds=_HOUR) as client:
         yield client
 
 
 def _entity(address: str, client: httpx2.Client) -> bytes:
-    from mercato.settings import allowed_hosts
-    from mercato.sources.fetch import ask
-    from mercato.sources.files import max_bytes
-
     answer = ask(address, max_bytes(), client=client, allowed=allowed_hosts())
     if not 200 <= answer.status < 300:
         raise SourceUnusable(f"{address}: answered with status {answer.status}. Check the id; nothing was changed.")

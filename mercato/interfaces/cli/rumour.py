@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -18,11 +17,22 @@ from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.windows import assumed_close
 from mercato.model import ClaimKind, Stage
 from mercato.model.counting import counted
-
-if TYPE_CHECKING:
-    from mercato.model.rumours import Rumour
-    from mercato.rumours.book import RumourBook
-    from mercato.rumours.status import Standing
+lazy from mercato.interfaces.wording.claims import SHORT_ID
+lazy from mercato.interfaces.wording.rumours import (
+    fee_words,
+    lead_words,
+    path_tree,
+    record,
+    said_fee,
+    said_terms,
+    what,
+    when,
+)
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.chain_parts import EventState
+lazy from mercato.rumours.filters import RumourFilter
+lazy from mercato.rumours.status import Standing
 
 
 @click.command()
@@ -36,8 +46,6 @@ def rumour(asked: str, ledger_file: Path | str | None, as_json: bool, as_of: dat
     ID is the beginning of an id that `mercato rumours` shows. NAME is whole words of a person's name, or
     his id; where it fits several rumours, they are listed to choose from.
     """
-    from mercato.interfaces.wording.rumours import record
-
     with open_book(ledger_file, as_of) as book:
         found = _meant(book, asked)
         standing = book.standing(found)
@@ -56,8 +64,6 @@ def rumour(asked: str, ledger_file: Path | str | None, as_json: bool, as_of: dat
 
 def _meant(book: RumourBook, asked: str) -> Rumour:
     """The only rumour on a person, else that of an id: "Ba" is a name first. Raises NotFound, Misused for several."""
-    from mercato.rumours.filters import RumourFilter
-
     his = book.rumours(RumourFilter(person=asked)) if asked.strip() else []
     if len(his) > 1:
         for one in his:
@@ -70,16 +76,10 @@ def _meant(book: RumourBook, asked: str) -> Rumour:
 
 
 def _title(found: Rumour) -> str:
-    from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.interfaces.wording.rumours import what
-
     return f"{found.id[:SHORT_ID]} · {found.person_name} · {what(found)} · {found.window}"
 
 
 def _head(found: Rumour, standing: Standing) -> Iterator[str]:
-    from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.interfaces.wording.rumours import lead_words, when
-
     yield _title(found)
     closes = f"{found.closes}" if found.closes_certain else f"about {found.closes}"
     left = f"{counted(standing.days_left, 'day')} left" if standing.days_left >= 0 else "closed"
@@ -118,8 +118,6 @@ def _head(found: Rumour, standing: Standing) -> Iterator[str]:
 
 
 def _path(found: Rumour) -> Iterator[str]:
-    from mercato.interfaces.wording.rumours import path_tree
-
     yield ""
     yield "timeline"
     yield from (f"  {point.at}  {point.stage.value}  {point.outlet}" for point in found.timeline)
@@ -129,8 +127,6 @@ def _path(found: Rumour) -> Iterator[str]:
 
 
 def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
-    from mercato.interfaces.wording.rumours import fee_words, said_fee, said_terms, when
-
     if found.contract:
         whose = f" with {found.contract_club}" if found.contract_club else ""
         yield from ("", f"contract{whose} until {found.contract} ({', '.join(found.contract_origins)})")
@@ -161,9 +157,6 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
 
 def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
     """What it hangs on, is swapped for and competes with, and what has become of those."""
-    from mercato.interfaces.wording.claims import SHORT_ID
-    from mercato.rumours.chain_parts import EventState
-
     if found.conditions:
         yield from ("", "conditions", *dict.fromkeys(f"  {said.text} ({said.origin})" for said in found.conditions))
         key = f"rumour {found.id}"
@@ -182,8 +175,6 @@ def _others(book: RumourBook, found: Rumour) -> Iterator[str]:
 
 def _evidence(book: RumourBook, found: Rumour) -> Iterator[str]:
     """The words of each report that its claim rests on."""
-    from mercato.interfaces.wording.claims import SHORT_ID
-
     yield from ("", "evidence (`mercato explain CLAIM` shows it in its text)")
     for report in found.reports:
         for claim_id in report.claims:

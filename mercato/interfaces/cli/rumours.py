@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -14,11 +13,12 @@ from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_opti
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.model import ClaimKind, Stage
 from mercato.model.rumours import RumourStatus
-
-if TYPE_CHECKING:
-    from mercato.model.rumours import Rumour
-    from mercato.rumours.book import RumourBook
-    from mercato.rumours.filters import RumourFilter
+lazy from mercato.interfaces.finding import doubts_about, doubts_about_person
+lazy from mercato.interfaces.wording.rumours import COLUMNS, record, row
+lazy from mercato.model.rumours import Rumour
+lazy from mercato.register.seasons import check_name
+lazy from mercato.rumours.book import RumourBook
+lazy from mercato.rumours.filters import RumourFilter
 
 _SHOWN = 100
 _KINDS = ("move", "exit", "stay")
@@ -62,10 +62,6 @@ def rumours(
     rebuild: bool,
 ) -> None:
     """List rumours, those with the latest news first. `mercato rumour ID` tells one from its beginning."""
-    from mercato.interfaces.finding import doubts_about, doubts_about_person
-    from mercato.register.seasons import check_name
-    from mercato.rumours.filters import RumourFilter
-
     if window is not None:
         check_name(window)
     asked = RumourFilter(
@@ -102,8 +98,6 @@ def _nothing(ledger_file: Path | str | None, asked: RumourFilter, as_of: datetim
 
 def show(book: RumourBook, found: list[Rumour], as_json: bool) -> None:
     """Print rumours as a table, or as JSON lines."""
-    from mercato.interfaces.wording.rumours import COLUMNS, record, row
-
     if as_json:
         for rumour in found:
             print_json(record(rumour, book.standing(rumour)))

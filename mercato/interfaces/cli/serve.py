@@ -5,9 +5,12 @@ from __future__ import annotations
 import gc
 from contextlib import closing, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy import asyncio
 
 import click
+lazy import uvicorn
+lazy from fastapi import FastAPI
 
 from mercato.errors import MercatoError, needing
 from mercato.interfaces.cli import ending
@@ -16,9 +19,10 @@ from mercato.interfaces.cli.options import ledger_option
 from mercato.interfaces.cli.output import say
 from mercato.interfaces.opening import ledger_place, rates_path
 from mercato.settings import HOSTS, TOKEN
-
-if TYPE_CHECKING:
-    from fastapi import FastAPI
+lazy from mercato.interfaces.desk import Desk
+lazy from mercato.register import load_register
+lazy from mercato.register.renewal import Renewal
+lazy from mercato.rumours.rates import load_rates
 
 _SHORTEST_TOKEN = 16
 
@@ -52,10 +56,6 @@ def make_app(ledger_file: Path | str | None, host: str = "127.0.0.1") -> FastAPI
         )
     with needing("The web server", extra="web"):
         from mercato.interfaces.api.app import create_app
-    from mercato.interfaces.desk import Desk
-    from mercato.register import load_register
-    from mercato.register.renewal import Renewal
-    from mercato.rumours.rates import load_rates
 
     own, renewal = ledger_file is None, Renewal()
     place, rates = ledger_place(ledger_file), load_rates(rates_path())
@@ -81,10 +81,6 @@ def hosts_for(host: str) -> frozenset[str]:
 
 
 def _run(app: Any, host: str, port: int) -> None:
-    import asyncio
-
-    import uvicorn
-
     class Server(uvicorn.Server):
         """Waits for no client that has stalled. `timeout_graceful_shutdown` would log a traceback for each."""
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 import click
 
@@ -13,10 +13,9 @@ from mercato.interfaces.cli.options import json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
-
-if TYPE_CHECKING:
-    from mercato.interfaces.wording.claims import Field
-    from mercato.ledger import Ledger, StoredClaim, StoredDocument
+lazy from mercato.interfaces.claims import as_meant
+lazy from mercato.interfaces.wording.claims import SHORT_ID, Field, as_record, clubs, document_head, fields
+lazy from mercato.ledger import Ledger, StoredClaim, StoredDocument
 
 ENGLISH = "en"
 
@@ -39,9 +38,6 @@ def show(what: str, language: str, ledger_file: Path | str | None, as_json: bool
     CLAIM is the id of a claim or its beginning; TEXT the id of a text of the ledger, its address or its path.
     """
     if as_json:
-        from mercato.interfaces.claims import as_meant
-        from mercato.interfaces.wording.claims import as_record
-
         with book_of(ledger_file) as book:
             claims = find(book.ledger, what.strip()).claims
             say_if_superseded(book.ledger, claims)
@@ -106,8 +102,6 @@ def _language(asked: str, source: StoredDocument) -> str:
 
 
 def _show(claims: list[StoredClaim], source: StoredDocument, language: str) -> None:
-    from mercato.interfaces.wording.claims import SHORT_ID, clubs, document_head, fields
-
     document = source.document
     print_lines([one_line(document_head(document)), one_line(document.address or document.key)])
     in_english = language == ENGLISH

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import dataclasses
 import sys
+from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
+from urllib.parse import urlsplit
+lazy import difflib
 
 import click
 
@@ -17,13 +20,18 @@ from mercato.interfaces.cli.watch import list_option, state_option
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.settings import sources_path, watch_path
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from mercato.engines.watch import Health
-    from mercato.forecasting.records import Record
-    from mercato.sources.watchlist import Source, WatchList
+lazy from mercato.engines.watch import Health, WatchState
+lazy from mercato.errors import MercatoError
+lazy from mercato.forecasting.records import Record
+lazy from mercato.interfaces.forecasting import needs_numbers, open_store, open_world, records_of
+lazy from mercato.interfaces.watching import asker, watched
+lazy from mercato.model.folding import fold
+lazy from mercato.rumours.spellings import Spellings
+lazy from mercato.sources.canonical import canonical_address
+lazy from mercato.sources.discovery import find_source
+lazy from mercato.sources.files import max_bytes
+lazy from mercato.sources.opml import opml_of
+lazy from mercato.sources.watchlist import STARTER_FILE, Source, WatchList, read_list, write_list
 
 
 @click.group(invoke_without_command=True)
@@ -64,10 +72,6 @@ def add(
     address: str, list_file: Path | None, as_json: bool, name: str | None, outlet: str, code: str | None, under: str
 ) -> None:
     """Add a source: URL is a feed, a sitemap, or a page of a site whose feed is then looked for."""
-    from mercato.interfaces.watching import asker
-    from mercato.sources.discovery import find_source
-    from mercato.sources.files import max_bytes
-
     if "://" not in address:
         raise Misused(f"{address} is no whole address. Write it with https:// in front.")
     limit = max_bytes()
@@ -103,9 +107,6 @@ def add(
 @state_option
 def remove(source: str, list_file: Path | None, state_file: Path | None) -> None:
     """Remove a source from the list. What was read from it stays in the ledger."""
-    from mercato.engines.watch import WatchState
-    from mercato.interfaces.watching import watched
-
     watch_list, place = watched(list_file)[0], list_file or sources_path()
     address = _address_of(source, watch_list, place)
     del watch_list.sources[address]
@@ -133,10 +134,6 @@ def health(list_file: Path | None, state_file: Path | None, as_json: bool, faili
 @click.option("--out", metavar="FILE", type=click.Path(path_type=Path), help="Write the list there; - is the screen.")
 def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
     """Take in the feeds of an OPML FILE, or write the list as OPML with --out."""
-    from mercato.interfaces.watching import watched
-    from mercato.sources.opml import opml_of
-    from mercato.sources.watchlist import read_list
-
     if (file is None) == (out is None):
         raise click.UsageError("Give an OPML file to take in, or --out FILE to write the list.")
     if file is not None:
@@ -157,10 +154,6 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
 
 def _address_of(given: str, watch_list: WatchList, place: Path) -> str:
     """The address of the one source that is meant by its address or its name. Raises NotFound, Misused."""
-    import difflib
-
-    from mercato.sources.canonical import canonical_address
-
     sources, address = watch_list.sources.values(), canonical_address(given)
     meant = [one.address for one in sources if one.address == address or one.name.casefold() == given.casefold()]
     if len(meant) > 1:
@@ -180,9 +173,6 @@ def _show(
     records: Callable[[str], Record | None] | None = None,
 ) -> None:
     """Print how each source of the list does; with `records` (by outlet) also what came of what it told."""
-    from mercato.engines.watch import WatchState
-    from mercato.interfaces.watching import watched
-
     watch_list, _ = watched(list_file)
     known: dict[str, Health] = {}
     memory = state_file or watch_path()
@@ -205,10 +195,6 @@ def _show(
 
 def _records(ledger_file: Path | str | None) -> Callable[[str], Record | None]:
     """The record of an outlet by its id, domain or name, going by dates of publication; none without a ledger."""
-    from mercato.errors import MercatoError
-    from mercato.interfaces.forecasting import needs_numbers, open_store, open_world, records_of
-    from mercato.rumours.spellings import Spellings
-
     place = ledger_place(ledger_file)
     try:
         needs_numbers()
@@ -226,10 +212,6 @@ def _records(ledger_file: Path | str | None) -> Callable[[str], Record | None]:
 
 def _record_of(row: dict[str, Any], records: Callable[[str], Record | None]) -> dict[str, Any] | None:
     """What the outlet of a row told: rumours with a known outcome, those that came true, and the words for it."""
-    from urllib.parse import urlsplit
-
-    from mercato.model.folding import fold
-
     host = (urlsplit(row["address"]).hostname or "").removeprefix("www.")
     record = records(row["outlet"]) or records(fold(row["outlet"])) or records(host)
     if record is None:
@@ -239,8 +221,6 @@ def _record_of(row: dict[str, Any], records: Callable[[str], Record | None]) -> 
 
 def _own_list(path: Path | None) -> tuple[WatchList, Path]:
     """The list to add to; where the user has none yet, it begins empty, unless he has watched the shipped one."""
-    from mercato.sources.watchlist import STARTER_FILE, WatchList, read_list
-
     place = path or sources_path()
     if place.exists():
         return read_list(place), place
@@ -254,8 +234,6 @@ def _own_list(path: Path | None) -> tuple[WatchList, Path]:
 
 def _was_watched(watch_list: WatchList) -> bool:
     """Whether the watch remembers most of a list: another list may share a few sources with it."""
-    from mercato.engines.watch import WatchState
-
     if not watch_path().exists():
         return False
     with WatchState(watch_path()) as state:
@@ -264,9 +242,6 @@ def _was_watched(watch_list: WatchList) -> bool:
 
 def _write(watch_list: WatchList, place: Path) -> None:
     """Write the list in the form that its file has."""
-    from mercato.sources.opml import opml_of
-    from mercato.sources.watchlist import write_list
-
     if place.suffix.lower() == ".opml":
         with written_whole(place) as beside:
             beside.write_bytes(opml_of(watch_list.sources.values()))

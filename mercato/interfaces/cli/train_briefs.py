@@ -11,6 +11,8 @@ from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets
 from mercato.interfaces.cli.train_terms import share
+lazy from mercato.extraction import RuleReader
+lazy from mercato.register import load_register
 
 _SHOWN = ("all claims", "stage", "silent")
 
@@ -38,8 +40,6 @@ def train_briefs(
     with needing("Fitting", extra="forecast"):
         from mercato.evaluation.brief_fitting import fit_briefs, lessons
     from mercato.evaluation.cases import case_files, case_set
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
 
     cases = list(map(case_set, case_files()))
     taught = lessons([*cases, *annotated_sets(golds, elsewhere)], new, (*stress, *(some.name for some in cases)))

@@ -11,6 +11,9 @@ from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import FOLDER
 from mercato.interfaces.cli.train_terms import share
+lazy from mercato.extraction import RuleReader
+lazy from mercato.extraction.learned.judge import CIRCUMSTANCES_FILE
+lazy from mercato.register import load_register
 
 
 @click.command()
@@ -28,9 +31,6 @@ def train_circumstances(golds: tuple[Path, ...], target: Path | None, as_json: b
     """
     with needing("Fitting", extra="forecast"):
         from mercato.evaluation.circumstance_fitting import examples_of, fit_circumstances, judged, labelled_moves
-    from mercato.extraction import RuleReader
-    from mercato.extraction.learned.judge import CIRCUMSTANCES_FILE
-    from mercato.register import load_register
 
     moves = [move for folder in golds for move in labelled_moves(folder)]
     with progress("moves", len(moves)) as step:

@@ -11,6 +11,9 @@ from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets
 from mercato.interfaces.cli.train_terms import share
+lazy from mercato.extraction import RuleReader
+lazy from mercato.extraction.learned.hanging import CONDITIONS_FILE
+lazy from mercato.register import load_register
 
 
 @click.command()
@@ -29,9 +32,6 @@ def train_conditions(golds: tuple[Path, ...], elsewhere: Path | None, target: Pa
     """
     with needing("Fitting", extra="forecast"):
         from mercato.evaluation.condition_fitting import fit_conditions, lessons
-    from mercato.extraction import RuleReader
-    from mercato.extraction.learned.hanging import CONDITIONS_FILE
-    from mercato.register import load_register
 
     texts = lessons(list(annotated_sets(golds, elsewhere)))
     with progress("texts", len(texts)) as step:

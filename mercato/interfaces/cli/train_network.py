@@ -10,6 +10,8 @@ import click
 from mercato.interfaces.cli.options import Share, json_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.cli.train_reader import FOLDER, annotated_sets, judged_lines
+lazy from mercato.extraction import RuleReader
+lazy from mercato.register import load_register
 
 
 @click.command()
@@ -52,8 +54,6 @@ def train_network(
     articles. Needs PyTorch; reading doesn't. Set MERCATO_NETWORK to the folder to read with it.
     """
     from mercato.evaluation.network.fitting import Recipe, train_network
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
 
     reader = RuleReader(load_register(user=False), judge=False)
     trained = train_network(list(annotated_sets(golds, texts)), reader, Recipe(**recipe), say)

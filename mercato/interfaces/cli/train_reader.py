@@ -5,16 +5,15 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_lines, say
-
-if TYPE_CHECKING:
-    from mercato.evaluation.runner import GoldSet
-    from mercato.evaluation.training import Fit
+lazy from mercato.evaluation.runner import GoldSet, gold_folder_sets, sample_set
+lazy from mercato.evaluation.training import Fit, fit, gather
+lazy from mercato.extraction import RuleReader
+lazy from mercato.register import load_register
 
 FOLDER = click.Path(exists=True, file_okay=False, path_type=Path)
 
@@ -32,10 +31,6 @@ def train_reader(golds: tuple[Path, ...], texts: Path | None, target: Path | Non
     Prints how far confidence can be trusted on texts that were kept aside: each fifth of the texts by the others, and
     the latest third by the earlier two. Set MERCATO_CONFIDENCE to the file to read with it.
     """
-    from mercato.evaluation.training import fit, gather
-    from mercato.extraction import RuleReader
-    from mercato.register import load_register
-
     gathered = gather(annotated_sets(golds, texts), RuleReader(load_register(user=False), judge=False))
     fitted = fit(gathered)
     if as_json:
@@ -50,8 +45,6 @@ def train_reader(golds: tuple[Path, ...], texts: Path | None, target: Path | Non
 
 def annotated_sets(golds: tuple[Path, ...], texts: Path | None) -> Iterator[GoldSet]:
     """The samples that are not held out, and the sets of each folder."""
-    from mercato.evaluation.runner import gold_folder_sets, sample_set
-
     samples = sample_set()
     if samples is not None:
         yield samples

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
@@ -12,9 +11,10 @@ from mercato.errors import needing
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import FOLDER
-
-if TYPE_CHECKING:
-    from mercato.evaluation.term_labels import LabelledText
+lazy from mercato.evaluation.term_labels import LabelledText, labelled_texts
+lazy from mercato.extraction import RuleReader
+lazy from mercato.extraction.learned.further.model import TERMS_FILE
+lazy from mercato.register import load_register
 
 
 @click.command()
@@ -32,10 +32,6 @@ def train_terms(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> 
     """
     with needing("Fitting", extra="forecast"):
         from mercato.evaluation.term_fitting import fit_terms
-    from mercato.evaluation.term_labels import labelled_texts
-    from mercato.extraction import RuleReader
-    from mercato.extraction.learned.further.model import TERMS_FILE
-    from mercato.register import load_register
 
     texts = [text for folder in golds for text in labelled_texts(folder)]
     fitted = fit_terms(texts, RuleReader(load_register(user=False)), _shown)

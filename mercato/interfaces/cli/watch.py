@@ -8,7 +8,7 @@ import sys
 from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -20,9 +20,9 @@ from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model.counting import counted
 from mercato.settings import SOURCES, WATCH, watch_path
-
-if TYPE_CHECKING:
-    from mercato.engines.watch import Event, Totals, Watch
+lazy from mercato.engines.watch import Event, EventKind, Totals, Watch, WatchState
+lazy from mercato.interfaces.readers import RenewedReader
+lazy from mercato.interfaces.watching import names_no_contact, open_watch, watched
 
 _DURATION = re.compile(r"(\d{1,6}(?:\.\d{1,3})?)\s?([smhd]?)")
 _UNITS = {"": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86_400.0}
@@ -87,10 +87,6 @@ def watch(
     robots.txt, asks a host one thing at a time, and asks the less often the less changes. `mercato sources health`
     tells how each source does. Give sites a way to reach you: MERCATO_USER_AGENT="name (you@example.org)".
     """
-    from mercato.engines.watch import EventKind, WatchState
-    from mercato.interfaces.readers import RenewedReader
-    from mercato.interfaces.watching import names_no_contact, open_watch, watched
-
     watch_list, place = watched(list_file)
     sources = list(watch_list.sources.values())
     if not sources:
@@ -129,8 +125,6 @@ def _named(place: Path | str) -> str:
 
 def summary(totals: Totals) -> str:
     """What a run did, in one line."""
-    from mercato.engines.watch import EventKind
-
     kinds = totals.kinds
     failed = kinds[EventKind.FAILED] + kinds[EventKind.ENDED]
     looks = kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED] + failed
@@ -160,8 +154,6 @@ def _print_event(event: Event) -> None:
 
 
 def _show_event(event: Event) -> None:
-    from mercato.engines.watch import EventKind
-
     if event.kind is EventKind.UNCHANGED:
         return
     moment = datetime.fromtimestamp(event.at, UTC)

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
-from typing import TYPE_CHECKING
+
+lazy from icalendar import Event
 
 from mercato.errors import Misused, needing
-
-if TYPE_CHECKING:
-    from icalendar import Event
-
-    from mercato.register import Register, Window
+lazy from mercato.register import Register, Window
 
 _STAMP = datetime(2026, 1, 1, tzinfo=UTC)
 """Written into every event, as the same windows must give the same file."""
@@ -52,8 +49,6 @@ def calendar(register: Register, windows: Iterable[Window], note: str = "") -> b
 
 
 def _event(window: Window, summary: str, what: str, day: date) -> Event:
-    from icalendar import Event
-
     event = Event()
     event.add("uid", f"{window.country}-{window.season.replace('/', '-')}-{window.kind.value}-{what}@mercato")
     event.add("summary", summary)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from mercato.errors import Misused
 from mercato.forecasting.kept import Kept
@@ -15,15 +15,13 @@ from mercato.register.records import wikidata_id
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.names import is_plain
 from mercato.rumours.whose import people_of_claims
-
-if TYPE_CHECKING:
-    from mercato.forecasting.hits import Hits
-    from mercato.ledger import StoredClaim
-    from mercato.model import Claim, Money
-    from mercato.model.reports import Report
-    from mercato.model.rumours import Rumour, SaidFee
-    from mercato.register import Register, Window
-    from mercato.rumours.book import RumourBook
+lazy from mercato.forecasting.hits import Hits
+lazy from mercato.ledger import StoredClaim
+lazy from mercato.model import Claim, Money
+lazy from mercato.model.reports import Report
+lazy from mercato.model.rumours import Rumour, SaidFee
+lazy from mercato.register import Register, Window
+lazy from mercato.rumours.book import RumourBook
 
 Row = dict[str, Any]
 
@@ -110,7 +108,6 @@ def _hits(book: RumourBook) -> Hits | None:
     moves = book.listed.moves(book.moment) if isinstance(book.listed, Kept) else []
     if not moves or not find_spec("scipy"):
         return None
-    from mercato.forecasting.hits import Hits
 
     return Hits(book, moves)
 

@@ -32,6 +32,7 @@ from mercato.register.tables import LINE_UP
 from mercato.rumours.book import RumourBook
 from mercato.rumours.corrections import Corrections
 from mercato.rumours.names import is_plain
+lazy from mercato.rumours.club_view import club_view, earliest_open
 
 _SOON = timedelta(days=365)
 _STAFF = "staff"
@@ -117,8 +118,6 @@ def _evidence(book: RumourBook, reports: Sequence[Report]) -> list[dict[str, Any
 @router.get("/club/{name:path}")
 def club(visit: Asked, name: Part, over: bool = False) -> Response:
     """A club's ins, outs and stays by position, its contracts, and the chains it takes part in."""
-    from mercato.rumours.club_view import club_view, earliest_open
-
     with visit.desk.book(visit.moment) as book:
         view = club_view(book, name, open_only=not over)
         closed = view.is_empty and not over

@@ -13,6 +13,7 @@ from fastapi import Depends, Query, Request
 from fastapi import Path as InPath
 from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
+lazy from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from mercato.errors import Misused
 from mercato.interfaces.api.answers import last_chances
@@ -37,8 +38,6 @@ _SILENCE = timedelta(minutes=30)
 
 @cache
 def _templates() -> Any:
-    from jinja2 import Environment, FileSystemLoader, StrictUndefined
-
     environment = Environment(
         loader=FileSystemLoader(_HERE / "templates"), autoescape=True, finalize=show.finalize,
         undefined=StrictUndefined, trim_blocks=True, lstrip_blocks=True, auto_reload=False,
