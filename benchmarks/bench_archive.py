@@ -9,8 +9,6 @@ decompressing the shards with zlib and nothing else; reading an archive of unrel
 filter drops; and reading the mixed archive. Besides: the filter's loss on pages that hold a claim.
 """
 
-from __future__ import annotations
-
 import argparse
 import html
 import json

@@ -6,8 +6,6 @@ Sentences and asides are in tests/extraction/asides.yaml. No labels are needed: 
 measure. Rules were made with these asides in view, so the table tells what is still wrong, not how often in real news.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -5,8 +5,6 @@
 In brackets: the networks alone. The column is left out where the shared data is not there.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from time import process_time
 

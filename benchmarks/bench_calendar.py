@@ -5,8 +5,6 @@
 "As most others" is what a country gets of which no window is known.
 """
 
-from __future__ import annotations
-
 from statistics import mean
 
 from mercato.register import load_shipped

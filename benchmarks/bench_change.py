@@ -8,8 +8,6 @@ It reads `corpus` and `retold` but for what is kept aside. The reader was made o
 spoils, not how well new texts are read.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

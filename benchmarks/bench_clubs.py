@@ -10,8 +10,6 @@ Headlines say "Chorley", not "Chorley FC". So in the second table such a short n
 in the real items of feeds that are kept aside, and the clubs are those of the part aside.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import random

@@ -6,8 +6,6 @@ Frames and parts are in tests/extraction/composed. Rules are made on "dev"; the 
 Fields are judged where the claim is found, and a field that no part tells must be empty.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from itertools import combinations

@@ -10,8 +10,6 @@ A second table tells how often an "if" about a match or an injury is taken for a
 learned from are set into texts kept aside.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from dataclasses import replace
 

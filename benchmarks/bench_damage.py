@@ -7,8 +7,6 @@ forms, on other reports: the table tells what each still costs, not how often it
 tests/sources/furniture.csv are put between two paragraphs.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import re

@@ -7,8 +7,6 @@ They are in tests/extraction, a file for each of SETS. Rules are made on the par
 reverse. A last table tells who is credited with a denial, in refuted.csv.
 """
 
-from __future__ import annotations
-
 import csv
 from collections import Counter, defaultdict
 

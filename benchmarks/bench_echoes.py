@@ -7,8 +7,6 @@ those of the other. There are more copies than others, which flatters precision:
 the easy pairs (another story) and weighs what is left so that half of it is no copies.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time

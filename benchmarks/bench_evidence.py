@@ -7,8 +7,6 @@ They *meet* the annotation if they overlap one of its rationales, which a whole 
 F1 of their characters with the rationale that fits best (DeYoung and others, 2020).
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import defaultdict

@@ -11,8 +11,6 @@ The last line is `mercato register import` of as many people: seconds to import 
 building the bare index of their names in the same process, which a busy machine changes little.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

@@ -8,8 +8,6 @@ pairs that were read as they are labelled: of those to be joined, where both ite
 surname and one club; of the others, where they gave none.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import sys

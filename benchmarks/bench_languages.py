@@ -6,8 +6,6 @@ The texts are the held-out news of the corpus, which were written to one brief i
 turns, and each counts with its best pass by processor time, so that a busy machine does not tilt the ratios.
 """
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

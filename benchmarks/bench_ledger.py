@@ -8,8 +8,6 @@ seven different names, each three times: printed are the median and the slowest 
 three times, and the slowest first time, which may wait for the disk. It fails where a median is above `LIMIT_MS`.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import itertools

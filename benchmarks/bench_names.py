@@ -6,8 +6,6 @@ Real names (the column `name`) open a plain sentence on a signing: the hardest p
 Rules were made on the part dev. The lists of first names and surnames have many words of both parts.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import random

@@ -6,8 +6,6 @@ On the made-up items of tests/extraction/origins.csv. Rules are made on the part
 are never shown.
 """
 
-from __future__ import annotations
-
 import csv
 from collections import Counter, defaultdict
 

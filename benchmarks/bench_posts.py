@@ -7,8 +7,6 @@ post_items.csv has texts of its own. Rules are made on the parts "dev"; the erro
 Claims that the reader doesn't find are not counted, nor those of a women's or a second team: its name tells the post.
 """
 
-from __future__ import annotations
-
 import csv
 from collections import Counter, defaultdict
 from collections.abc import Iterator

@@ -5,8 +5,6 @@
 The sets whose texts lie in the shared data are left out, with a message, where that is not there.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Iterator, Mapping

@@ -15,8 +15,6 @@ disk. Beside them stands the processor's time at the median, which other program
 fails where a median is above `LIMIT_MS`.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import io

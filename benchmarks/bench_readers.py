@@ -5,8 +5,6 @@
 No model is asked: its answers were recorded once, and go through the reader's checks as any would.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter

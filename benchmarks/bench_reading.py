@@ -11,8 +11,6 @@ takes turns with the index on the same texts, so that ratios hold where the mach
 are by processor time, rates of several processes by the clock.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import dataclasses

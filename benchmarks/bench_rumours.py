@@ -8,8 +8,6 @@ size what one more document costs: stored, joined, and safely on disk. `--saga` 
 it takes to join so many texts on one person, of three weeks and in three languages.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import math

@@ -9,8 +9,6 @@ out, as some leagues were open still. The hazard is fitted with a complementary 
 logarithms. Beside it stand how many moves of each kind a winter saw for one of a summer's.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import json

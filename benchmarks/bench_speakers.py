@@ -7,8 +7,6 @@ never shown. Claims that the reader doesn't find are not counted. A voice is rig
 are told only where no outlet is named, so other claims are not asked about them.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 

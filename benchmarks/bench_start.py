@@ -6,8 +6,6 @@ Each command is a new process in an empty home. They take turns, and each counts
 clock. `--against` runs those of another checkout between ours: the machine changes too much to compare two runs.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

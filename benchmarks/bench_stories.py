@@ -6,8 +6,6 @@ Each story is read into a ledger of its own. Stage, status, fee and origins are 
 that the key has in several texts. The model's answers are recorded ones.
 """
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

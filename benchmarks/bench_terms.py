@@ -6,8 +6,6 @@ The labels are in `terms.csv` of each folder, by default of those that nothing h
 doesn't find are not counted. Add-ons are right as a sum of their own, or as what the fee has above its lower end.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections import Counter, defaultdict
 from pathlib import Path

@@ -6,8 +6,6 @@ The changes are those of `mercato.evaluation.network.variants` (tests of invaria
 makes the same changes to other texts, so this shows whether they were learned, not how other changes would be borne.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Iterator

@@ -9,8 +9,6 @@ second. Requests go out on time whether the ones before have been answered or no
 questions. Everything is on 127.0.0.1 and ends by itself.
 """
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import hashlib

@@ -7,8 +7,6 @@ made on the parts "dev"; the errors of the parts "aside" are never shown. Claims
 counted. "By the day" is what comes of heeding no word of time.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import sys

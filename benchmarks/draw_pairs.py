@@ -6,8 +6,6 @@ An item is drawn at random, then another that names one of its players by surnam
 wrong. The players are those of GPT-3's structuring of the column.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

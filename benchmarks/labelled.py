@@ -1,7 +1,5 @@
 """Labels on the claims of annotated texts, beside what the reader makes of those claims."""
 
-from __future__ import annotations
-
 import argparse
 import csv
 from collections import Counter

@@ -7,8 +7,6 @@ The line above such a table says whose it is: `<!-- table 2 of bench_damage.py -
 changed; the words around a table are yours to keep true.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import subprocess

@@ -17,8 +17,6 @@
 A message holds the value, what is wrong with it, and the next step.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager

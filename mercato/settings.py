@@ -1,7 +1,5 @@
 """Every setting of mercato: its name, its default and a sentence; help, docs and `mercato doctor` print this table."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass
 from pathlib import Path

@@ -3,8 +3,6 @@
 .venv/bin/python scripts/api_docs.py [--check]
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from pathlib import Path

@@ -9,8 +9,6 @@
 With `--check` nothing is written, and the exit code is 1 where a page is out of date.
 """
 
-from __future__ import annotations
-
 import argparse
 import difflib
 import importlib.util

@@ -5,8 +5,6 @@
 FILTERS are those of Today, as they stand in its address: "window=2021-summer&min_origins=6".
 """
 
-from __future__ import annotations
-
 import shutil
 import sys
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What tests of several rooms need and takes long to make."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable
 from pathlib import Path

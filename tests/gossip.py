@@ -1,7 +1,5 @@
 """The gossip column of the shared data, read once for all tests and processes of a run: that takes minutes."""
 
-from __future__ import annotations
-
 import pickle
 from itertools import islice
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Where the shared evaluation data lies, for tests and benchmarks that need it."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The documentation agrees with the program: links lead somewhere; every command, setting, word and room is there."""
 
-from __future__ import annotations
-
 import ast
 import importlib.util
 import re

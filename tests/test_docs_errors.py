@@ -1,7 +1,5 @@
 """`docs/errors.md` tells the truth: every row's input is made and read, and gives that message and that exit code."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import re

@@ -1,7 +1,5 @@
 """A missing library is told with what brings it; a module of ours that is missing is a fault, and shows as one."""
 
-from __future__ import annotations
-
 from importlib import import_module
 
 import pytest

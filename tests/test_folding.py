@@ -1,7 +1,5 @@
 """Folding: spellings of one name become one text, and different names stay apart."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """How the code is laid out: small functions, short files, and nothing of one machine in what is published."""
 
-from __future__ import annotations
-
 import ast
 import re
 import shutil

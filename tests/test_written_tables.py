@@ -1,7 +1,5 @@
 """The tables of the documentation that benchmarks write."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from runpy import run_path
 

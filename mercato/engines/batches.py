@@ -4,8 +4,6 @@ A reader is up to twice as fast on short texts that it gets together. Where a ba
 the number of processes changes nothing in what is read.
 """
 
-from __future__ import annotations
-
 import itertools
 import logging
 import os

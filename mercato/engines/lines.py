@@ -3,8 +3,6 @@
 Memory stays bounded whatever the length of the input. A line that can't be read costs that line alone.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Generator, Iterable, Iterator, Mapping, Sequence

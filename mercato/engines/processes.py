@@ -1,7 +1,5 @@
 """Workers: processes forked from this one, which have its reader, whose index of names can't be sent; or threads."""
 
-from __future__ import annotations
-
 import gc
 import multiprocessing
 import os

@@ -1,7 +1,5 @@
 """Fit the model that corrects the networks on brief texts, and say by those kept aside what it adds."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence

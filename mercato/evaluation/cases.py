@@ -1,7 +1,5 @@
 """Case tables: one short text a row and the claims it must give. A bug report becomes a row."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing

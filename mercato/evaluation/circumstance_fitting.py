@@ -1,7 +1,5 @@
 """Fit the model of circumstances on labelled moves, and say by those kept aside how well it reads."""
 
-from __future__ import annotations
-
 import csv
 import re
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Fit the model of conditions on annotated texts, and say by those kept aside how well it reads."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple

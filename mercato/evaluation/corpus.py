@@ -13,8 +13,6 @@ elsewhere, its id stands alone after `===`, and the claims follow at once. Texts
 empty line; their language is that of the folder.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Floors under the figures: a change that makes reading worse is seen at once, and a floor drops only on purpose."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field

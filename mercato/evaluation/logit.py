@@ -1,7 +1,5 @@
 """Fit logits: the choice of one among some answers or of none (McFadden, 1974), and corrections to given odds."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """When two names, fees or claims count as the same. Figures stand or fall with these rules: change them knowingly."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """What another system made of the same texts, scored the same way, to be printed beside our figures."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from pathlib import Path

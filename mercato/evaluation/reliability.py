@@ -1,7 +1,5 @@
 """Does a confidence of 0.8 come true eight times in ten? Bins of stated confidence beside the share that was right."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Run a reader over annotated texts and score what it finds: by set, by language, and beside other systems."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing

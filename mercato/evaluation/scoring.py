@@ -1,7 +1,5 @@
 """Score claims against annotations: who is linked where, how far it has come, on what terms, by whose word."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 In a short annotated text nearly every "if" is some claim's condition; in real news most are of matches and injuries.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from importlib.resources import files

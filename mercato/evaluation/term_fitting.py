@@ -1,7 +1,5 @@
 """Fit the model of further terms on labelled texts, and say by stories kept aside how well it reads."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Labels of the further terms of deals: a table `terms.csv` in a folder of annotated texts. See `docs/corpus.md`."""
 
-from __future__ import annotations
-
 import csv
 import math
 from collections.abc import Iterator, Mapping, Sequence

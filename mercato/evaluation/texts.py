@@ -1,7 +1,5 @@
 """Annotated texts: the gold file, its digest, and the text that each annotation is about."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterator, Sequence

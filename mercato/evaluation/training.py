@@ -3,8 +3,6 @@
 Logistic regression with an L2 penalty, by Newton's method.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

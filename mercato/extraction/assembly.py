@@ -1,7 +1,5 @@
 """Drafts become claims: merged within the document, the latest stage winning, with their evidence."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from mercato.extraction.careers.facts import CareerReader

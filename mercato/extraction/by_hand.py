@@ -1,7 +1,5 @@
 """A claim as a person states it. The person decides what the text means; each value must still rest on its words."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

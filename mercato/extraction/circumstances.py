@@ -5,8 +5,6 @@ tables. A language only lists the words around which they are found (`circumstan
 (McFadden, 1974) weighs each of those in the sentences on the player.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

@@ -3,8 +3,6 @@
 The weights are a small file that `mercato train-reader` fits on annotated texts; see `docs/reading.md`.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """What is read last of claims: their windows, returns from loan, posts, who speaks, and which sums stay."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 The words are in `languages/<code>/sports.yaml`, and those of all languages in `lists/sports.yaml`.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence

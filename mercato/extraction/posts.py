@@ -4,8 +4,6 @@ A title says either what he is ("Leeds assistant Tom Harkin") or what he would b
 is about the former, a move about the latter.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The rule reader: a Document becomes claims, without a language model and without a download."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ The same words tell of a return and of the move after it ("recalled from Hull an
 looked at anew for each claim, with its names replaced by their parts in that claim.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

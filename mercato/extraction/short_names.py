@@ -4,8 +4,6 @@ Left as it is written, it would be a second club beside the first, with rumours 
 a surname or a place, so it is looked at only once a claim has it for a club.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace

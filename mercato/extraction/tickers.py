@@ -4,8 +4,6 @@ Read as one sentence, the buyer of one becomes the seller of the next. Each part
 headlines with a comma are one story.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

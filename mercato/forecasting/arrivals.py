@@ -4,8 +4,6 @@ His signing is filed under the next window all the same, and can't be told from 
 window's move until somebody has him leave the new club.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import date
 

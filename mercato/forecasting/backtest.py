@@ -5,8 +5,6 @@ only: reports before a day teach, reports after it are judged, by people held ou
 sides; its labels come from one and the same window, so it is no replay, and says so.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta

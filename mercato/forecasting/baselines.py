@@ -1,7 +1,5 @@
 """What any model must beat: the base rate, the outlet's rate, the stage alone, and a bag of words."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections import Counter, defaultdict

@@ -1,7 +1,5 @@
 """A case: one person, one window and one moment, with the destinations talked of and all that was known then."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta

@@ -1,7 +1,5 @@
 """What a forecast says of one outcome: its chance with interval and reasons. Needs no library for numbers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """The signals of a destination's own business, and of what is still open between the clubs."""
 
-from __future__ import annotations
-
 import math
 from datetime import timedelta
 

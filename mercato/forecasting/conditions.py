@@ -1,7 +1,5 @@
 """What has become of the event that a move hangs on ("if Maignan leaves"), by what was known on the case's day."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The clubs that a person is linked with for one window: which word on each stands, and what has ended it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta

@@ -4,8 +4,6 @@ All of them look at a `Case`, which holds only what was known at its moment. A v
 nothing out of the ordinary": what is missing moves no forecast. The sentence is shown to people as it stands.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from datetime import timedelta

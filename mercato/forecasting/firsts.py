@@ -1,7 +1,5 @@
 """Which reports have broken a story, by the rules that tell who was first in its rumour."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Forecasts: what is said of a person, a window and a moment, with interval and reasons, and how it turned out."""
 
-from __future__ import annotations
-
 import hashlib
 import math
 from collections.abc import Mapping, Sequence

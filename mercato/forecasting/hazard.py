@@ -6,8 +6,6 @@ the rest is shared out in proportion to the hazards, so that everything adds up 
 (Prentice & Gloeckler 1978 for grouped time; the lists of moves have no dates, so the rest of a window is one group).
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Whether each rumour came true, as the records of sources count it: by lists, and not before its window is over."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Who is who, by the rumours' own rules, day by day: no later report tells an earlier forecast whom it is on."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -3,8 +3,6 @@
 Pages and programs look things up here at every request; nothing is worked out, and nothing is written.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import OrderedDict
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """What earlier outcomes teach of words and sources: shrunk log-odds, by counts of person and club."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Iterable, Mapping

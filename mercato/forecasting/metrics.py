@@ -1,7 +1,5 @@
 """How good probabilities were: Brier, log score, skill, AUC, calibration error, Murphy's decomposition, intervals."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """A fitted model: trained by one command, kept as JSON with a record of its data, and asked for forecasts."""
 
-from __future__ import annotations
-
 import hashlib
 import math
 from collections import Counter

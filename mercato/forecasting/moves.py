@@ -1,7 +1,5 @@
 """Completed moves from a CSV: which columns are understood, and what a row says happened."""
 
-from __future__ import annotations
-
 import difflib
 import hashlib
 import json

@@ -4,8 +4,6 @@ An outcome comes from lists of completed moves or from a club's own announcement
 itself. Where neither club's moves are covered by a list, nothing is known, and nothing is guessed.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

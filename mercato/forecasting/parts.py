@@ -1,7 +1,5 @@
 """A backtest cut into parts: by stage, kind of outlet, lead time and month; as plain values for JSON and the page."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import asdict

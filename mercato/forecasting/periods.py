@@ -1,7 +1,5 @@
 """The cases of a period, and the items that forecasts are judged on: a person, a club and a day with a report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date

@@ -1,7 +1,5 @@
 """The signals of a person, whatever the destination; see `features`."""
 
-from __future__ import annotations
-
 import math
 from datetime import timedelta
 from itertools import takewhile

@@ -6,8 +6,6 @@ is drawn to its group (kind and language), a group to all, a journalist to the o
 grid from the counts themselves (Efron & Morris 1975 for the idea).
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

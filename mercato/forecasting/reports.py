@@ -1,7 +1,5 @@
 """Claims as forecasting sees them: who said what of whom, and from which moment on it could be known."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections import defaultdict

@@ -3,8 +3,6 @@
 A return is known by the rumours' rules: a text says so, or the loan before it was told.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from mercato.forecasting.moves import Move

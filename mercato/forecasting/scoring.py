@@ -1,7 +1,5 @@
 """Totals over judged forecasts, by model."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import asdict

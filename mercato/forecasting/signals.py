@@ -1,7 +1,5 @@
 """What a signal is, and the two tables of them: of a person and a destination, and of a person."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple

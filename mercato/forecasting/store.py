@@ -3,8 +3,6 @@
 A move taken in twice is one row; a forecast is never changed, only judged by what came later.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import UTC, date, datetime

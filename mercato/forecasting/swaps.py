@@ -1,7 +1,5 @@
 """When a half of a swap falls with the other: the rumours' rule, on the reports of a case."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.forecasting.destinations import Destination

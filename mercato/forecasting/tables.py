@@ -1,7 +1,5 @@
 """The tables of outcomes and forecasts: in a file beside the ledger's, or in the database of a ledger on a server."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from contextlib import closing

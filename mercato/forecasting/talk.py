@@ -1,7 +1,5 @@
 """A person's reports as the rumours take them, so that a forecast and the rumour beside it tell one story."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

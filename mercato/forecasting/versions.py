@@ -1,7 +1,5 @@
 """All that articles have ever said, each thing once and dated as in the rumours: what was said stays said."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime

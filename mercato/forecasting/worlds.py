@@ -1,7 +1,5 @@
 """From a ledger and a store to a world: reports, outcomes, windows, and the moves that clubs announced themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from mercato.forecasting.cases import World

@@ -3,8 +3,6 @@
 What comes back holds sentences of articles. They are data: the instructions say so, and no tool writes or fetches.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """The backtest as one HTML page: tables, and plots drawn as SVG inside it; nothing is loaded from anywhere."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from html import escape
 from typing import Any

@@ -4,8 +4,6 @@ Grouping is by person, club and kind of claim alone, with a long silence between
 weighs nothing: whether texts repeat each other is not asked here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import timedelta

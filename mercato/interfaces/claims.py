@@ -1,7 +1,5 @@
 """Claims as every face asks for them: clubs and outlets are meant, and outlets are called, as rumours have it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from functools import partial

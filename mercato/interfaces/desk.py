@@ -1,7 +1,5 @@
 """The desk: books of one ledger that many requests share, today's and those of days that were asked for."""
 
-from __future__ import annotations
-
 import logging
 import threading
 from collections import Counter, OrderedDict

@@ -1,7 +1,5 @@
 """Search by the beginning of a name, lists of sources: what the pages and the API ask beside rumours and claims."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime

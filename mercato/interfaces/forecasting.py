@@ -1,7 +1,5 @@
 """What the commands on outcomes and forecasts share: opening the world of a ledger, and tables for showing."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, date, datetime

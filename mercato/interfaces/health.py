@@ -1,7 +1,5 @@
 """Is this installation sound, and the ledger with it? Every finding says what was seen and, if wrong, what to do."""
 
-from __future__ import annotations
-
 import os
 import platform
 import shutil

@@ -1,7 +1,5 @@
 """Reading sources into a ledger: one bad page or address is counted and passed over, the rest goes on."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import closing, suppress

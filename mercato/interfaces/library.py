@@ -1,7 +1,5 @@
 """The package as a library: read a text, open a ledger, ask, and take the answers as frames."""
 
-from __future__ import annotations
-
 import importlib
 from contextlib import AbstractContextManager, ExitStack
 from dataclasses import fields

@@ -1,7 +1,5 @@
 """Moments as people give them, on the command line and in an address."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, date, datetime, time
 

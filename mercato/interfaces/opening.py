@@ -1,7 +1,5 @@
 """From the name of a ledger, or from none, to the open ledger and its book of rumours."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from datetime import datetime

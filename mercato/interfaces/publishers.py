@@ -3,8 +3,6 @@
 Rumours call an outlet by the register's name wherever the domain tells it, so pages must find it under that name too.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import OrderedDict
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The readers by name: rules, a language model, or the rules with the model where they are unsure."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """The sample documents that the package ships, each with what its manifest declares of it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from importlib.resources import as_file, files

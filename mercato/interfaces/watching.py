@@ -1,7 +1,5 @@
 """Joins the watch with the network, the clock, the parser's process, the reader and the ledger."""
 
-from __future__ import annotations
-
 import dataclasses
 import logging
 import math

@@ -1,7 +1,5 @@
 """Where a ledger is: a file's path, or the address of a PostgreSQL database."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 So whatever follows the choice of a reading (rumours, forecasts, `as_of`) follows them without knowing of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple

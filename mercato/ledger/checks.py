@@ -1,7 +1,5 @@
 """What must hold before a reading is stored, and what must still hold of the rows that are."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import msgspec

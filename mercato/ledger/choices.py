@@ -1,7 +1,5 @@
 """Which reading of a text the ledger goes by: each new one is chosen, and an earlier one can be chosen again."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple

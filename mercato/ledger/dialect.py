@@ -4,8 +4,6 @@ The rest of the ledger writes SQL that SQLite and PostgreSQL both take, with `?`
 themselves are in `sqlite` and `postgres`.
 """
 
-from __future__ import annotations
-
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Sequence

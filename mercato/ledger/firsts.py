@@ -4,8 +4,6 @@ A row's own `seen_at` and `dated_at` are only those that it came with: an archiv
 before. Rows don't change, so sightings and choices are asked.
 """
 
-from __future__ import annotations
-
 NOT_SEEN = ("not seen", "sighting")
 """Kind and subject of the verdicts that take a sighting back; their object is its number."""
 TAKEN_BACK = "SELECT CAST(n.object AS BIGINT) FROM verdict n WHERE n.kind = '{}' AND n.subject = '{}'".format(*NOT_SEEN)

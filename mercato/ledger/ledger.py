@@ -1,7 +1,5 @@
 """The ledger: documents and claims are appended, never changed, one transaction for each document."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager

@@ -1,7 +1,5 @@
 """One writer at a time: an operating-system lock on a file beside the ledger. A killed writer leaves no lock behind."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import time

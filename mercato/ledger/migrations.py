@@ -1,7 +1,5 @@
 """The ledger's tables, as numbered steps: each runs once, in one transaction with its record. Steps are only added."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Moments as the ledger writes them: UTC text of fixed width, so that the order of the text is the order of time."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 

@@ -4,8 +4,6 @@ It only narrows: every claim that a filter lets through is still looked at with 
 be thrown away and made again from the claims.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Opening a ledger where it is: a file that is there or not, that may be written or only read, or a server."""
 
-from __future__ import annotations
-
 import os
 from contextlib import suppress
 from pathlib import Path

@@ -4,8 +4,6 @@ Writers take their turns by an advisory lock of the database: each transaction t
 numbers are right with any number of writers, and a writer that dies, or whose line is cut, gives it back.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Sequence
 from contextlib import suppress

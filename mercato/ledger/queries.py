@@ -1,7 +1,5 @@
 """A filter becomes SQL: each part is a condition and its parameters, in statements that every dialect takes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta

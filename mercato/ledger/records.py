@@ -1,7 +1,5 @@
 """What the ledger answers with: stored documents and claims with their moments, counts, filters."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 

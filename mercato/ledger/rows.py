@@ -1,7 +1,5 @@
 """Between the model's records and the ledger's rows. The claim is also kept whole, as JSON, beside its columns."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Any, cast

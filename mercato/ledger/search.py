@@ -1,7 +1,5 @@
 """Looking things up: names by their beginning and as texts write them, documents by their ids, who published them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """When an article had which text, and what follows where a text turns out to have been seen earlier."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, time
 
 from mercato.errors import Misused

@@ -1,7 +1,5 @@
 """A ledger in an SQLite file: opened so that what was acknowledged survives, with errors that say what to do."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Sequence

@@ -5,8 +5,6 @@ names and derived tables are made again from the rows. A file is made beside its
 whole and checked; on a server all of it is one transaction.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager

@@ -1,7 +1,5 @@
 """Reading the ledger, as it stands now or as it stood at a moment."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """An amendment is a person's word on what a text says: a claim is struck, changed or added."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

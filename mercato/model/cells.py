@@ -1,7 +1,5 @@
 """What tables hold where nothing is known."""
 
-from __future__ import annotations
-
 # As R, pandas, spreadsheets and databases write them. Case counts: Na and Nan are names.
 _EMPTY = frozenset(
     ("NA", "N/A", "n/a", "<NA>", "NaN", "nan", "NaT", "None", "NULL", "null", "\\N", "#N/A", "#REF!", "#VALUE!")

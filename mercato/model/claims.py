@@ -1,7 +1,5 @@
 """Claim and what it is made of: closed vocabularies as ordered enums, records as frozen dataclasses."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import StrEnum
 

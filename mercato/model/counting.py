@@ -1,7 +1,5 @@
 """Numbers in sentences for people."""
 
-from __future__ import annotations
-
 
 def counted(number: float, noun: str) -> str:
     """A number with its noun: "1 report", "2 reports", "2.5 years"."""

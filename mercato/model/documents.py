@@ -1,7 +1,5 @@
 """Document, Block, Span and Moment: a text as it came in, with its parts told apart."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Folding: the form in which two spellings of one name are the same text."""
 
-from __future__ import annotations
-
 import unicodedata
 
 NAME_SUFFIXES = frozenset(["jr", "junior", "sr", "senior", "ii", "iii", "filho", "neto"])

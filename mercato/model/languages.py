@@ -1,7 +1,5 @@
 """Which languages there are: those whose folder of data lies beside the reader."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from importlib.resources import files
 from importlib.resources.abc import Traversable

@@ -1,7 +1,5 @@
 """Report: a document's part in a rumour, with its role, what it brought, and the origins that it rests on."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum

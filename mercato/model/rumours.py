@@ -1,7 +1,5 @@
 """Rumour and what it is made of: its status, conflicts, fees, conditions, rivals and outcome."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

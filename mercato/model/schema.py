@@ -1,7 +1,5 @@
 """Claims in the annotation schema's fields, the form in which readings are exchanged and scored."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

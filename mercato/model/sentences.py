@@ -1,7 +1,5 @@
 """Sentences by their marks alone: enough to find one again in another text of an article."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """What a name must be like to be kept. It holds for all databases alike, so that every copy is whole."""
 
-from __future__ import annotations
-
 LONGEST_NAME = 500
 """In bytes. An entry of a PostgreSQL index holds some 2,700, and one of the rumours' has several names."""
 

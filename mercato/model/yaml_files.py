@@ -1,7 +1,5 @@
 """The tables in YAML that come with the package."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from importlib.resources.abc import Traversable
 from typing import Any

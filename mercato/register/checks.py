@@ -1,7 +1,5 @@
 """Do the tables agree with each other? Every problem names the record and says what is wrong with it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass

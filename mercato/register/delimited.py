@@ -1,7 +1,5 @@
 """A list as spreadsheets save it: its encoding, its delimiter, cells of several lines, days in a country's order."""
 
-from __future__ import annotations
-
 import codecs
 import csv
 import re

@@ -3,8 +3,6 @@
 Knows no network: whatever fetches is handed in.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Lists of people, clubs and windows into the user's own register, with an account of what became of each row."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator

@@ -5,8 +5,6 @@ them whole words; an Aho-Corasick automaton reports overlapping hits, and the lo
 (a leftmost-longest search with a filter after it would lose "Barcelona" in "Barcelona boss").
 """
 
-from __future__ import annotations
-
 import codecs
 import gc
 import unicodedata

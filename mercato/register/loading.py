@@ -1,7 +1,5 @@
 """Putting the register together: what the package ships first, and what the user has imported merged into it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace

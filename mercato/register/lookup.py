@@ -1,7 +1,5 @@
 """What a name may stand for, and why: the same keys as in the index, then surnames, then what comes near."""
 
-from __future__ import annotations
-
 import difflib
 import heapq
 from collections.abc import Container, Iterator

@@ -1,7 +1,5 @@
 """Which records are one and the same, and what becomes of two that are: the first one's facts win, gaps are filled."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Which positions are of one part of the team."""
 
-from __future__ import annotations
-
 _POSITION_FAMILY = {
     "goalkeeper": "goalkeeper",
     "right-back": "defender", "left-back": "defender", "centre-back": "defender", "defender": "defender",

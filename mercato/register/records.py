@@ -1,7 +1,5 @@
 """Who is who, as frozen records: Club, Person, Spell of a career, Outlet, Journalist, Competition, Window, Country."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum

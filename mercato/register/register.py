@@ -1,7 +1,5 @@
 """The register: every record by id, and the index of their names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Noticing, in a program that runs for weeks, that the user's register was imported to or updated."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Transfer windows of rumours and forecasts: a name ("2021-summer"), its days in each country, what is left of it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

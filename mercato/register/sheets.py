@@ -1,7 +1,5 @@
 """Reading the CSV files that are imported: lines, columns and words of others become our rows and records."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping

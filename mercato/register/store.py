@@ -4,8 +4,6 @@ A row keeps the record as its file had it, in our vocabulary; what becomes of it
 out when it is loaded. A file that is imported again takes the place of its earlier rows, in one transaction.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass, replace

@@ -1,7 +1,5 @@
 """Reading the register's tables: CSV rows become records; a wrong cell is named with file, line and what is allowed."""
 
-from __future__ import annotations
-
 import csv
 import hashlib
 import io

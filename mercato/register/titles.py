@@ -1,7 +1,5 @@
 """When two spellings are one outlet's name, whether the register has that outlet or not."""
 
-from __future__ import annotations
-
 import re
 from functools import cache, lru_cache
 from pathlib import Path

@@ -4,8 +4,6 @@ The tables are those of withqwerty/reep: `people.csv`, `teams.csv`, `names.csv`,
 done on a copy of the user's register; only when every part is in it, the copy takes its place.
 """
 
-from __future__ import annotations
-
 import csv
 import os
 import shutil

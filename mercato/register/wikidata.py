@@ -1,7 +1,5 @@
 """Wikidata's JSON of a person becomes a row of our tables: names in each language, birth, clubs with their times."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache

@@ -1,7 +1,5 @@
 """The book of rumours: one door to all that is joined, today or as of any day."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from datetime import UTC, datetime

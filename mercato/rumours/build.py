@@ -1,7 +1,5 @@
 """A file of entries, all on one person in one window, becomes rumours. A function of the entries and nothing else."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

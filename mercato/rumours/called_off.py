@@ -3,8 +3,6 @@
 That is a signing, a new contract, another's appointment, a decision to stay, or the failure of a swap's other half.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """What a chain of conditions is made of: events, their states, and the links between them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from enum import StrEnum

@@ -5,8 +5,6 @@ report states the condition; it is inferred where it follows from a said one: th
 another, and who joins one club leaves another, which then needs one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """What has happened to a rumour, as `changes`, feeds and alerts tell it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """What one rumour does to others: a move ends its rivals, a new contract or an appointment the talk before it."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A club's business as the rumours tell it: ins, outs, stays, contracts, and the positions looked for."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """One club under several names, as far as only a person's other reports can tell."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """When the condition of a move is met: one rule for chains and forecasts, which each bring what they know."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import NamedTuple

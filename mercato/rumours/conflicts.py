@@ -1,7 +1,5 @@
 """Facts that can't all be true: each value with its sources, the one that is taken, and by which rule."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

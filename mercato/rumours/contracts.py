@@ -1,7 +1,5 @@
 """Until when somebody is bound: by the rumours on him, or by what is said of his contract outside them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

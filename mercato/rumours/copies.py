@@ -1,7 +1,5 @@
 """Which documents of a file are made from which, also from a text that its article has replaced since."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta

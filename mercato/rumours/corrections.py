@@ -1,7 +1,5 @@
 """When somebody last put right what is known of a person: by an amendment, a merge or a split."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from mercato.ledger.amending import amendments

@@ -3,8 +3,6 @@
 "Accord entre Lyon et Manchester City" names buyer and seller in either order, and a renewal may read like a signing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """What edits have taken out of articles, so that the id of a rumour that went with it still leads to its words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -6,8 +6,6 @@ share the main names; a copy also shares the side ones, and tells things in the 
 Thresholds come from `benchmarks/bench_echoes.py`, on pairs other than those it is scored on.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left
 from collections import Counter

@@ -1,7 +1,5 @@
 """Since when an edited article has said what it says: a mended comma makes none of its reports new."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

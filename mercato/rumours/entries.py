@@ -1,7 +1,5 @@
 """Entry: a claim with the document it stands in and the keys by which it is joined with others."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta

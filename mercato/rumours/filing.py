@@ -1,7 +1,5 @@
 """Files of entries made anew, for many people at once: few questions to the database, however many people there are."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """What is asked of the book of rumours, and how the answers are found among all."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """By what a rumour is found: its clubs, the words of its person's names, its country, how many origins it has."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from mercato.model import Deal

@@ -3,8 +3,6 @@
 Papers tell of a deal until it is agreed, and often never that it was signed. Months later they call him that club's.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

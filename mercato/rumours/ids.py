@@ -1,7 +1,5 @@
 """A rumour's id, and the ids that it has had."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import replace

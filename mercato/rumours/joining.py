@@ -1,7 +1,5 @@
 """From claims to rumours in memory: what a rebuild, and any day's view, is made by."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from mercato.model.folding import fold

@@ -1,7 +1,5 @@
 """Prints of documents, kept beside the ledger: a text never changes, so neither does its print."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 import msgspec

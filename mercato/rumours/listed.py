@@ -1,7 +1,5 @@
 """Rumours that a list of completed moves has ended. No report tells of it, so they are found by the list's new rows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from datetime import date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Talk of the players whom a club has lent out. Texts name the club that he plays for, or none; his owner sells him."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.model import AT_HAND, ClaimKind

@@ -1,7 +1,5 @@
 """Whom a user means by what he types: every face asks here, so that a name is the same person or source in all."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """An article that has moved to another address of its outlet is in the ledger twice, and has spoken once."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.model import Precision

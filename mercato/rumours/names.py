@@ -1,7 +1,5 @@
 """Keys by which people, clubs and outlets are the same across documents: register ids, else folded names."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import cache, cached_property, lru_cache

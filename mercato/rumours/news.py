@@ -1,7 +1,5 @@
 """What is new: the facts of each report against all that was said before it, and whether it moves the stage."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta

@@ -3,8 +3,6 @@
 Whose move a row of a list is, is decided here, for the status of rumours and for the scores of forecasts alike.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Container, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

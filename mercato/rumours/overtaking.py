@@ -1,7 +1,5 @@
 """Which deals a signing excludes, and whether their talk has been told again since. Rumours and forecasts ask both."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -1,7 +1,5 @@
 """A renewal, a contract or an exit that names no club ("Dybala renews") is of the one that other texts have him at."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Origin and path: which source each report rests on, and which sources rest on no other."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ The answer depends on what is in the block and on nothing else, not on the order
 a document settles its own blocks only, and a rebuild gives the same.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ Who passes on "Chelsea want him in the summer" without the summer does not make 
 it. All is decided by a few traits of each entry, which are kept, so that no claim has to be read for it again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta

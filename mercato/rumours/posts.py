@@ -1,7 +1,5 @@
 """Which post a story on somebody who is no player is about, and whose appointment ends the talk of it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

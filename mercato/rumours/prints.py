@@ -4,8 +4,6 @@ Inside a language a copy shares runs of words; between languages it shares names
 Everything here is a function of one document, so prints are made once and compared whenever needed.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from zlib import crc32

@@ -1,7 +1,5 @@
 """Exchange rates against the euro: daily ones that the user loads, else the shipped averages of each year."""
 
-from __future__ import annotations
-
 import csv
 import io
 import zipfile

@@ -1,7 +1,5 @@
 """What joining reads from the ledger: the claims in force, the heads and texts of their documents."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime

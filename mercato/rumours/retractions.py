@@ -1,7 +1,5 @@
 """Reports that their outlets have edited away. No rumour has them any more, so they are found in the ledger."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The reports of a rumour as they are kept and shown, each with its role among the others."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A name that an edit puts right: the story is the one that was told before."""
 
-from __future__ import annotations
-
 from difflib import SequenceMatcher
 
 from mercato.model.folding import fold

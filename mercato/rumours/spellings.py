@@ -1,7 +1,5 @@
 """Outlets that the register lacks: "Gooner Post", "The Gooner Post" and "goonerpost.com" are one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache

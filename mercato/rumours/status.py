@@ -1,7 +1,5 @@
 """Where a rumour stands at a moment: what depends on today, and therefore is not stored."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 

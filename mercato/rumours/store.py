@@ -4,8 +4,6 @@ The tables may be dropped at any time. A new document touches its own blocks of 
 verdict those of the people it is about; making all of it again from the ledger gives the same rows.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

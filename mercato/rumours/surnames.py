@@ -4,8 +4,6 @@ Who else is in the news changes as texts come in. So such a claim has a node of 
 it is taken for, and `people.settle` decides with the rest of its block.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple

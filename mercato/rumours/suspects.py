@@ -3,8 +3,6 @@
 No pair is left out that `echoes.compare` would call a copy; it has the last word on the others.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Collection, Hashable, Sequence
 from itertools import chain

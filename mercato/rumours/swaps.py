@@ -1,7 +1,5 @@
 """The halves of a swap: two people's rumours that stand and fall together."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The form of the derived tables, and their rows."""
 
-from __future__ import annotations
-
 import msgspec
 
 from mercato.model.folding import fold

@@ -1,7 +1,5 @@
 """What articles and verdicts change: claims get their keys, blocks of names are settled, and people follow."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from mercato.ledger.dialect import Database

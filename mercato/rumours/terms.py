@@ -1,7 +1,5 @@
 """The terms of a rumour's deal, from its form to its conditions, as far as an agreement has not left them behind."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import takewhile

@@ -1,7 +1,5 @@
 """Verdicts on persons: somebody's word that two names are one person, or are not. Rows of the ledger, never changed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """Whom claims are on once they are joined: the key that their rumours have, also for facts that make no rumour."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime

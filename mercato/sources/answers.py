@@ -1,7 +1,5 @@
 """Answers of a model kept on disk: the same question to the same model is paid for once."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

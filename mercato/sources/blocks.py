@@ -1,7 +1,5 @@
 """The parts of an article: a text is cut into blocks, and each is told what it is."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

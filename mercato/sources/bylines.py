@@ -1,7 +1,5 @@
 """The lines under a headline that say who wrote a text, and when."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Canonical addresses: two ways to write the address of one article become one, so that it is read once."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

@@ -1,7 +1,5 @@
 """CSV: one document a row, under the names that the fields have in JSON Lines."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

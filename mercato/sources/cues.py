@@ -1,7 +1,5 @@
 """The words that tell parts of a page apart, read from `data/boilerplate.yaml` and checked as they are read."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cache

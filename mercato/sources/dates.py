@@ -1,7 +1,5 @@
 """Publication dates: from the forms in which files, feeds and pages write them to a Moment with its precision."""
 
-from __future__ import annotations
-
 import re
 import time
 from dataclasses import replace

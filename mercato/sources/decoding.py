@@ -1,7 +1,5 @@
 """Bytes become text: which encoding they are in, and whether they are text at all."""
 
-from __future__ import annotations
-
 import codecs
 import re
 

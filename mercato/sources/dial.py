@@ -1,7 +1,5 @@
 """The guard at the dial: a name is resolved once, every address it has is checked, and one of those is dialled."""
 
-from __future__ import annotations
-
 import ipaddress
 import socket
 import time

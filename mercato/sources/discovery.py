@@ -1,7 +1,5 @@
 """Finding what of a site can be watched: its feed, else its sitemap, else the page itself."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from urllib.parse import parse_qsl, urljoin, urlsplit

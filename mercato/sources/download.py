@@ -1,7 +1,5 @@
 """Fetching large files in parts, through the guarded client of `fetch`; one that was broken off can go on."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager

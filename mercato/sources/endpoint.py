@@ -5,8 +5,6 @@ key, an unknown model, an empty account, a question that the server will not tak
 Several threads may ask at once.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import time

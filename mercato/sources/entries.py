@@ -1,7 +1,5 @@
 """What a source lists: one entry for each article, with what the source says of it."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass

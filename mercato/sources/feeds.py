@@ -1,7 +1,5 @@
 """Feeds in RSS and Atom become listings."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

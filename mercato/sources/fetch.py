@@ -1,7 +1,5 @@
 """The one place that opens a connection: fetches a page, and only from addresses on the open internet."""
 
-from __future__ import annotations
-
 import string
 import time
 import zlib

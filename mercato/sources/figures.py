@@ -1,7 +1,5 @@
 """What is taken out of figures and other frames, as the search for the main text drops them with all that they hold."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from itertools import islice, takewhile

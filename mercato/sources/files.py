@@ -1,7 +1,5 @@
 """Files and standard input: told apart by what they hold (JSON Lines, CSV, page, plain text), then read."""
 
-from __future__ import annotations
-
 import dataclasses
 import hashlib
 import io

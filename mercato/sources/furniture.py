@@ -4,8 +4,6 @@ Each names clubs and players beside the article's own, and would lend them to it
 rule goes by the shortness of lines alone: a list of signings has that too.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby, takewhile

@@ -1,7 +1,5 @@
 """A page becomes a Document: its main text with headings, lists and captions told apart, and what its head declares."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Iterator

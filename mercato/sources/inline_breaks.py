@@ -3,8 +3,6 @@
 Who takes a page's text with a line end for every tag gets the very names that matter on lines of their own.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

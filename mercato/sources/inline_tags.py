@@ -4,8 +4,6 @@ That search takes a short paragraph with several links for navigation, and drops
 In transfer news each club and each player is a link, or a span whose class ("related-player") may be that of a box.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """JSON Lines: one document a line, with `id` and `text` and what else is known of it."""
 
-from __future__ import annotations
-
 import codecs
 import datetime
 import json

@@ -1,7 +1,5 @@
 """Which language a text is in, by a small model that comes with py3langid; nothing is downloaded."""
 
-from __future__ import annotations
-
 import copy
 import re
 from functools import cache

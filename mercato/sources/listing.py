@@ -1,7 +1,5 @@
 """One way from the bytes that a source sent to what it lists, and from a page to its document."""
 
-from __future__ import annotations
-
 import dataclasses
 from urllib.parse import urljoin, urlsplit
 

@@ -1,7 +1,5 @@
 """A live blog is many posts, each marked up as an article: left so, the first one is taken for the page's text."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """HTML where a text is expected, as feeds and their dumps give an article: it is told from text, and made a page."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.sources.mending import without_entities

@@ -1,7 +1,5 @@
 """Blogs put their own name where the headline belongs: left there, it is the title, and may be read as a club."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

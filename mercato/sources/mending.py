@@ -1,7 +1,5 @@
 """What the way here did to a plain text is undone: a wrong encoding, escapes, markup, runs of spaces."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

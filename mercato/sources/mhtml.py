@@ -1,7 +1,5 @@
 """MHTML, in which browsers save a page with its pictures as one file, in the form of a mail."""
 
-from __future__ import annotations
-
 import email
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """JSON of news interfaces, and JSON Feed, become listings by a small declared mapping."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, fields
 from typing import Any

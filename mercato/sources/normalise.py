@@ -3,8 +3,6 @@
 All offsets of mercato count characters of the text that `normalise` returns.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

@@ -1,7 +1,5 @@
 """One way in for all sources: a path, `-` for standard input, or an address."""
 
-from __future__ import annotations
-
 import dataclasses
 import io
 import re

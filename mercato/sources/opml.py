@@ -1,7 +1,5 @@
 """Lists of sources in OPML, the form in which feed readers exchange them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

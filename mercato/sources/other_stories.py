@@ -1,7 +1,5 @@
 """What a page shows of other stories: their words are not its news, and their dates not its date."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -1,7 +1,5 @@
 """The day of a page that declares no date of publication: by other marks, or by a line at its headline."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import islice

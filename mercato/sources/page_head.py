@@ -1,7 +1,5 @@
 """What a page's head declares: title, author, canonical address, outlet and publication date."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

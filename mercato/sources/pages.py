@@ -1,7 +1,5 @@
 """Section pages become listings: the links on a page that lead to articles of the same site."""
 
-from __future__ import annotations
-
 import re
 from itertools import islice
 from typing import Any

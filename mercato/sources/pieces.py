@@ -1,7 +1,5 @@
 """A plain text is cut into pieces: its lines, and what stands on one line but is two things."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass

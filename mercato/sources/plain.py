@@ -1,7 +1,5 @@
 """A plain text becomes a Document."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Sends a small JSON message to an address, under the same guard as fetching; for alerts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any

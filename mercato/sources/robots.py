@@ -1,7 +1,5 @@
 """What a site's robots.txt lets us fetch, and how fast."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 lazy from protego import Protego

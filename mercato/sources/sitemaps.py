@@ -1,7 +1,5 @@
 """Sitemaps and news sitemaps become listings; an index names further sitemaps."""
 
-from __future__ import annotations
-
 import re
 import zlib
 from itertools import zip_longest

@@ -1,7 +1,5 @@
 """Why an input was passed over: a closed list of reasons, each with what to do."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from mercato.errors import DocumentSkipped

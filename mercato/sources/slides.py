@@ -1,7 +1,5 @@
 """The slides of a list page ("Ten who could leave"): the search for the main text takes them for a widget."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Iterator

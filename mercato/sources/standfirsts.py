@@ -1,7 +1,5 @@
 """The headline and the lines between it and the box of the article's text, which the main text comes without."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import islice

@@ -1,7 +1,5 @@
 """Tables, of a page or with tabs between their cells, become lines with bars: a row is read as a whole."""
 
-from __future__ import annotations
-
 import copy
 import re
 from collections.abc import Iterable, Iterator

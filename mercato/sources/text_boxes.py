@@ -1,7 +1,5 @@
 """An article's text in several boxes, with advertisements between: the search for the main text keeps only one."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

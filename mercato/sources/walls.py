@@ -1,7 +1,5 @@
 """A paywall or a notice that goes up before an article: the page changes, and the article has not."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from urllib.parse import unquote, urlsplit

@@ -1,7 +1,5 @@
 """The list of what is watched: one file in YAML, or OPML as other programs write it."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterable
 from dataclasses import dataclass, field

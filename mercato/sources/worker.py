@@ -1,7 +1,5 @@
 """A process of its own for what strangers wrote: it has a deadline and a memory cap for each document."""
 
-from __future__ import annotations
-
 import os
 import signal
 from collections.abc import Callable

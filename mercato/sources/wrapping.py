@@ -1,7 +1,5 @@
 """Lines that an editor, a mail or a PDF broke at some width are joined again: a line end would part a name in two."""
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise, starmap
 

@@ -1,7 +1,5 @@
 """Running commands as a user does, in this process or in one of their own, with a reader made for the test."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """`mercato claims`, `mercato show` and `mercato explain`: what the ledger holds, and the words behind it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`mercato demo`: the samples on a board, quickly, from any folder, touching nothing of the user's."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """`mercato doctor`: finds what is wrong, says what to do, and never falls ill itself."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`mercato evaluate`: the table, the JSON, the floors and the exit code."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """`mercato extract`: rows in order, every id answered, bad lines counted, the rest goes on."""
 
-from __future__ import annotations
-
 import json
 import multiprocessing
 import os

@@ -1,7 +1,5 @@
 """The frame of all commands: help without imports, errors as one line, exit codes that mean something."""
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import signal

@@ -1,7 +1,5 @@
 """What commands share in printing: plain in a pipe, styled on a terminal, and never a terminal's orders from a text."""
 
-from __future__ import annotations
-
 import json
 import os
 import pty

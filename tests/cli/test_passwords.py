@@ -1,7 +1,5 @@
 """A ledger's address that is given in the wrong place is neither repeated nor stored with its password."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

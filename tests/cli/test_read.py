@@ -1,7 +1,5 @@
 """`mercato read`: into the ledger, shown with its words, and whatever can't be read is passed over and counted."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

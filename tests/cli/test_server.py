@@ -1,7 +1,5 @@
 """Commands with a ledger on a server: the address is taken wherever a path is."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Archives made for tests: WARC records, pages around texts, readers that need no register."""
 
-from __future__ import annotations
-
 import gzip
 import html
 import json

@@ -1,7 +1,5 @@
 """An object store for tests: enough of the S3 protocol for Arrow to list, read and write, on loopback, in memory."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import threading

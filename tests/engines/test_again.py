@@ -1,7 +1,5 @@
 """A second run, after something has changed: nothing is there twice, nothing stays old, nothing is mixed."""
 
-from __future__ import annotations
-
 import gzip
 import io
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Texts in batches: the order holds, a fault costs its own text, and nothing that was taken ahead is lost."""
 
-from __future__ import annotations
-
 import multiprocessing
 import os
 from collections.abc import Iterator, Sequence

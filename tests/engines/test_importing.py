@@ -1,7 +1,5 @@
 """One page, crawled several times: the ledger has its story in the order of time."""
 
-from __future__ import annotations
-
 from contextlib import nullcontext
 from datetime import UTC, datetime
 from pathlib import Path

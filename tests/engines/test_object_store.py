@@ -1,7 +1,5 @@
 """Archives that lie in an object store, with results that go there: asked over S3's protocol, as Arrow speaks it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

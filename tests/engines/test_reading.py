@@ -1,7 +1,5 @@
 """A page or a row of an archive becomes the document that it becomes when it is read alone."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

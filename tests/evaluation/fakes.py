@@ -1,7 +1,5 @@
 """A reader whose readings are known beforehand: what is measured is the measuring."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.model import Claim, ClaimKind, ClubRef, Document, PersonRef, Stage

@@ -1,7 +1,5 @@
 """The benchmark measures what it says: whole corpora, the same texts in every row, figures put where they belong."""
 
-from __future__ import annotations
-
 import importlib.util
 import sys
 from pathlib import Path

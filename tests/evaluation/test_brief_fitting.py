@@ -1,7 +1,5 @@
 """The model of brief texts reads as its annotations say, corrects nothing else, and gains on real items."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from dataclasses import replace

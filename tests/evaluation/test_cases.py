@@ -1,7 +1,5 @@
 """Case tables: rows are checked as they are loaded, and each fault of a reading is told in words."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The comparison of two readings counts what a score hides."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

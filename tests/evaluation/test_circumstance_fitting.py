@@ -1,7 +1,5 @@
 """What is fitted on labelled moves reads by them."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

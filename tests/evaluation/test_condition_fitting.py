@@ -1,7 +1,5 @@
 """What is fitted on annotated conditions reads by them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

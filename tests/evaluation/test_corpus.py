@@ -1,7 +1,5 @@
 """Texts that were annotated by hand: their form, what is wrong with them, and the sets that they make."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Floors only go up unless somebody says so, and a figure under its floor is seen."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Training of the reader's network."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import replace
 from pathlib import Path

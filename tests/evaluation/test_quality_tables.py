@@ -1,7 +1,5 @@
 """The tables of reading's quality say what was scored, and are made of texts that training never sees."""
 
-from __future__ import annotations
-
 import json
 from importlib.resources import files
 

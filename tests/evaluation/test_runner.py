@@ -1,7 +1,5 @@
 """Sets of annotations: their texts are found, each language has its figures, missing texts are told of."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """Our figures are those of the annotations' own scorer, on outputs of many kinds; and the rules, one by one."""
 
-from __future__ import annotations
-
 import copy
 import json
 import random

@@ -1,7 +1,5 @@
 """What is shipped is read no worse than its floors say."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from pathlib import Path
 

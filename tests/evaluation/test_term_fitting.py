@@ -1,7 +1,5 @@
 """Labels of further terms are read and checked, and what is fitted on them reads by them."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Annotations and their texts, as other systems save them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

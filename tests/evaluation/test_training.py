@@ -1,7 +1,5 @@
 """Fitting confidence: what speaks for a claim gets a weight, and the figures are those of texts kept aside."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import Misused

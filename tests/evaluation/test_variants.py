@@ -1,7 +1,5 @@
 """Variants of annotated texts: the words change, and the annotations with them."""
 
-from __future__ import annotations
-
 from itertools import chain
 from pathlib import Path
 from random import Random

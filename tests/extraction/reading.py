@@ -1,7 +1,5 @@
 """Reading a text with the shipped register, for the tests of the rule reader."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from mercato.extraction.learned.inputs.candidates import Candidates

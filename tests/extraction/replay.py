@@ -3,8 +3,6 @@
 `recorded/` has a line for each text, `{"id": ..., "claims": [...]}`, without the fields that are null or empty.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """ "The former" and "the latter"."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

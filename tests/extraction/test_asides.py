@@ -1,7 +1,5 @@
 """Dates, sums and words that stand beside a move and are not its own."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim, ClaimKind, Deal, Stage

@@ -1,7 +1,5 @@
 """The second reader: what a model answers is kept only where its words stand in the text."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

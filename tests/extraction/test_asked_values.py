@@ -1,7 +1,5 @@
 """The second reader's sums, terms, times and conditions: what words may carry, and what follows from them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Numbers that are sums without saying so, and those that only look so."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Money

@@ -1,7 +1,5 @@
 """Career facts: what lies behind or still holds is one, what is planned, asked or news is none."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

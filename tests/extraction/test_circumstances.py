@@ -1,7 +1,5 @@
 """A deal that is told in the winter may be put off to the summer by any sentence on its player."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim, EvidenceRole

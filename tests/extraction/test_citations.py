@@ -1,7 +1,5 @@
 """Whom a text cites: names as sentences bend them, each source once, and what only looks like one."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind

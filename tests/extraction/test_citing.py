@@ -1,7 +1,5 @@
 """Which of the names in a sentence are a claim's sources, and in which order."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

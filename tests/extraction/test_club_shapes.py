@@ -1,7 +1,5 @@
 """Clubs that the register lacks: they are read whole, and not as a famous one that has a word in common with them."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """What a move hangs on, also where no "if" tells it; and the "ifs" on which nothing hangs."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim, ClaimKind, EvidenceRole, Stage

@@ -1,7 +1,5 @@
 """How sure the reader says it is: what is shipped can be applied, and what can't be is told."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """People in one list."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

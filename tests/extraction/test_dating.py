@@ -1,7 +1,5 @@
 """The window that a claim is for: by its words of time, their tense, its sentence and its text."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

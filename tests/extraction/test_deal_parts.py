@@ -1,7 +1,5 @@
 """The parts of a deal: the purchase behind a loan, and what a second sum is to a fee."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A negation or a word of denying ends a move only where it is of the move."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import AT_HAND, ENDS, LADDER, Claim, Stage

@@ -1,7 +1,5 @@
 """A surname with a hyphen is one name, and neither a compound nor two people."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

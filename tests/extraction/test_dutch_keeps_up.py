@@ -1,7 +1,5 @@
 """Most tables may be left out, so nothing else fails where a new key is written for six languages and not for Dutch."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 

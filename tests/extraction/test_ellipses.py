@@ -1,7 +1,5 @@
 """News that is carried over to somebody else."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind, EvidenceRole, Stage

@@ -1,7 +1,5 @@
 """A clause that is paid, a race that is won, a trial and a farewell are no signing yet."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import AT_HAND, ClaimKind, Stage

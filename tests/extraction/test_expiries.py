@@ -1,7 +1,5 @@
 """Whose end a date is: the running contract's, the new one's, or a loan's."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import load_language

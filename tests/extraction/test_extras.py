@@ -1,7 +1,5 @@
 """Further terms: each is bound to the step that it belongs to, and what belongs to none is left out."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction import RuleReader

@@ -1,7 +1,5 @@
 """Words around a wording that take it back. The cases are in `factuality.csv`."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

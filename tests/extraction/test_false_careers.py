@@ -1,7 +1,5 @@
 """What only looks like a career fact, or like a term of a deal; each beside the same words where they are one."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import read, steps

@@ -1,7 +1,5 @@
 """A language is a folder of data: found by being there, read without a line of code of its own."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A list of clubs behind one "former"."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """A text says the same in each form that feeds and posts give it."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

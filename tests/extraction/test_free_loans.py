@@ -1,7 +1,5 @@
 """A loan that costs nothing, and a free transfer beside a loan."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """The price of a loan's purchase, and the length and pay of a contract, where few words tell them; a position."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import load_language

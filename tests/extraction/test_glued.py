@@ -1,7 +1,5 @@
 """Names that a scraper has left without their spaces."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import load_language

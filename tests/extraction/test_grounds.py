@@ -1,7 +1,5 @@
 """The words that a claim of the network rests on, wherever in the sentence it has looked."""
 
-from __future__ import annotations
-
 import numpy as np
 import pytest
 

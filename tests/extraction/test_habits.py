@@ -3,8 +3,6 @@
 Each row of `habits/*.csv` is a text of ours with one such habit, and all that a careful reader takes from it.
 """
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

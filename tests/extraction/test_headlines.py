@@ -1,7 +1,5 @@
 """Items of a feed: surnames that no list has, and sources that stand as a label."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.items import ItemKind

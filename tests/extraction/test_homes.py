@@ -1,7 +1,5 @@
 """Who leaves, stays or has a contract has a club, though the networks doubt each by itself."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """What a text tells without saying it outright: a past window, a condition turned round, a club, a source."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.learned.inputs.trace import Trace

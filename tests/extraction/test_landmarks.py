@@ -1,7 +1,5 @@
 """Strangers who are told of by a famous name."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

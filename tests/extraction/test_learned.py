@@ -1,7 +1,5 @@
 """The learned step: what words mean, what the network sees, what it scores, and the claims that follow."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 from itertools import islice

@@ -1,7 +1,5 @@
 """Lists and tables of transfers. Many more layouts are in `corpus/lists`, which the last test holds against a floor."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

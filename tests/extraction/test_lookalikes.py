@@ -1,7 +1,5 @@
 """What only looks like something else: a town like its club, a pronoun like an "if", a tag or a month like a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.ledger import Ledger

@@ -1,7 +1,5 @@
 """What rules look up before they look at the text: words, first words of phrases, and what occurs in a sentence."""
 
-from __future__ import annotations
-
 import re
 
 from hypothesis import example, given

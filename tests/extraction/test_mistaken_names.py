@@ -1,7 +1,5 @@
 """Names that were taken for somebody else's: a man for a club, a club for a paper, a local paper for a national one."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.rumours.names import Names

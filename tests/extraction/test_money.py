@@ -1,7 +1,5 @@
 """Which sum is the fee, what the others pay for, and which deal and length go with them."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import load_language

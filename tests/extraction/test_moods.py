@@ -4,8 +4,6 @@ The sentences are the product of the moods and steps in `moods.yaml`: a minimum 
 others, "Beyond accuracy: behavioral testing of NLP models with CheckList" (2020).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Names that the index alone gets wrong."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

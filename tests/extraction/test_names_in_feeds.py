@@ -1,7 +1,5 @@
 """People and clubs of short items, where nothing introduces them."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import candidates, steps

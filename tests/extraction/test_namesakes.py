@@ -1,7 +1,5 @@
 """A lesser club's news does not go to the famous one whose name it bears, nor the other way round."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -4,8 +4,6 @@
 to be `missed` must fail, so that the mark goes when it is mended.
 """
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

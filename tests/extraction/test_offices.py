@@ -1,7 +1,5 @@
 """Presidents, owners and captains."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

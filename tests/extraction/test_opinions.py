@@ -1,7 +1,5 @@
 """What a former player thinks of others is no news; what he wants himself is."""
 
-from __future__ import annotations
-
 from tests.extraction.reading import steps
 
 

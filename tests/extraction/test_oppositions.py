@@ -1,7 +1,5 @@
 """Of two clubs that are set against each other, one wins."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ENDS, Stage

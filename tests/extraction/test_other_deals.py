@@ -1,7 +1,5 @@
 """A move has neither the form nor the fee of another deal. Cases and look-alikes: `other_deals.csv`."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A year or a person in an aside is not that of the step beside it."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind, Stage

@@ -1,7 +1,5 @@
 """What a club does about a player whom it has: seeking him a club is no signing, and years to run are no renewal."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """Whose player somebody is: the club that gets an offer, and owner and borrower of a loan."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """Surnames that open with a small word, which may be a preposition too, and may end in a town."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """What is named in passing takes no part in a move: a birthplace, an opponent, a likeness, a word like a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim

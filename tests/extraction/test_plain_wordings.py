@@ -1,7 +1,5 @@
 """Everyday wordings that only look like a step, a club or a fee, each beside what must stay as it is."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """A step of somebody who is no player has the post that its text tells, and no other."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import DataFileError

@@ -1,7 +1,5 @@
 """Names with a part that is something else by itself."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """Sums that a move falls short of, and contracts told by the time they have left."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind

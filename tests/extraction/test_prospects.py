@@ -1,7 +1,5 @@
 """Words of a deed for what is still to come, only spoken of, or no transfer at all."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """Words that tell how a deal stands: "not yet" ends nothing, "no longer" does."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import LADDER, Stage

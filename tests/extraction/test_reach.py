@@ -1,7 +1,5 @@
 """Whose word a claim is: the outlet's own, a source's that is cited for it, and nobody's who only looks like one."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim, ClaimKind, Stage

@@ -1,7 +1,5 @@
 """Renewals that are no news, and the contracts that they tell of."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import ends

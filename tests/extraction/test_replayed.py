@@ -1,7 +1,5 @@
 """The second reader on a real model's answers: its checks must let through what is right."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Parallel lists."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.learned.corrections.respective import of_the_others

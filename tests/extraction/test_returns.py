@@ -1,7 +1,5 @@
 """A move is a return from loan where its text says so, and nowhere else."""
 
-from __future__ import annotations
-
 import msgspec
 import pytest
 

@@ -1,7 +1,5 @@
 """The article that the project starts from: its five claims in every field, and what else it tells."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

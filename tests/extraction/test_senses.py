@@ -1,7 +1,5 @@
 """Names that are plain words too. Each row of `senses.csv` tells whether a text names a club or a person by a word."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

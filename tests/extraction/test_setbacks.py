@@ -1,7 +1,5 @@
 """A setback that came earlier, or is of something else, does not end a move."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ENDS, LADDER, Claim, Stage

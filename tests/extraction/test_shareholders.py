@@ -1,7 +1,5 @@
 """A former club that has a share in the fee neither buys nor sells, and its share is not the fee."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

@@ -1,7 +1,5 @@
 """Clubs that take no part: they stay out of the race, play a match, or only get a share."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ENDS, Stage

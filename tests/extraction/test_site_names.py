@@ -1,7 +1,5 @@
 """The name of a text's own site behind its headline."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.mentions.site_names import without_site

@@ -1,7 +1,5 @@
 """Who is quoted for a claim, and whom it leans on without a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import DataFileError

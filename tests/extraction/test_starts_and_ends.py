@@ -1,7 +1,5 @@
 """When a move is for, told apart from when a loan or a contract ends."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import Claim, ClaimKind, Deal

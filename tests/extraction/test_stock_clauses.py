@@ -1,7 +1,5 @@
 """What is refused beside a move, a comment for one, leaves the move as it is."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ENDS, Stage

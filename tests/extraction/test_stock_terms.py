@@ -1,7 +1,5 @@
 """Sums, forms of deal and ends of contracts in the stock phrases of each country's press."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind, Deal

@@ -1,7 +1,5 @@
 """An offer inside a condition has not been made."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind, Stage

@@ -1,7 +1,5 @@
 """Hashtags and handles: which stand for a name of the sentence, and which are only there to be found by."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.extraction.reading import steps

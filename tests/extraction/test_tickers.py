@@ -1,7 +1,5 @@
 """Headlines with several news: none has its seller or its fee from another."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import EvidenceRole

@@ -1,7 +1,5 @@
 """Small clubs that go by the name of their town, and the same names where they are places or people."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """Words that mislead where they stand, and the club that somebody talks to about leaving."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import DataFileError

@@ -1,7 +1,5 @@
 """Which club is meant by a name that several have, or by a part of a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import languages, load_language

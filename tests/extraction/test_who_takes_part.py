@@ -1,7 +1,5 @@
 """Two steps in one breath: each has its own person, and its own club."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ENDS, Stage

@@ -1,7 +1,5 @@
 """Clauses of German and Dutch are read as subject, verb, rest; every item keeps its place in the text."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.mentions.sentences import fill_items, sentences

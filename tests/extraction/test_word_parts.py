@@ -1,7 +1,5 @@
 """Words that are taken apart."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import load_language
 from mercato.extraction.mentions.word_parts import WordParts

@@ -1,7 +1,5 @@
 """Wordings that hold against the network: who buys, who stays, which sum is no fee. The cases are in `wordings.csv`."""
 
-from __future__ import annotations
-
 import csv
 from collections.abc import Iterator
 from pathlib import Path

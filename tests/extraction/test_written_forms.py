@@ -1,7 +1,5 @@
 """Sums, dates, deals and credits as each language writes them."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.extraction.grammar.language import load_language

@@ -1,7 +1,5 @@
 """Times without a year, around the calendar: the same words mean another year in another month."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.model import ClaimKind

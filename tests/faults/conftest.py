@@ -1,7 +1,5 @@
 """Normal runs try a few faults of each kind; `MERCATO_FAULTS=500 pytest -m slow tests/faults` as many as asked."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from collections.abc import Iterator

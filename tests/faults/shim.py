@@ -1,7 +1,5 @@
 """A layer between SQLite and the disk (an apsw VFS) that notes what is written and synced, or makes calls fail."""
 
-from __future__ import annotations
-
 import contextlib
 import random
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """A disk that fills up or fails at any call, rights that go: a clear word, acknowledged = stored, and on it goes."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import tempfile

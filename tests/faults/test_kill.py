@@ -1,7 +1,5 @@
 """kill -9 during ingest: no acknowledged document is lost, none is half there, none is there twice after a rerun."""
 
-from __future__ import annotations
-
 import multiprocessing
 import random
 import time

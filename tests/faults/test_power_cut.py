@@ -4,8 +4,6 @@ Simulated: the writes and syncs of a real run are written down, and images of th
 was not synced is kept, dropped or torn. No test here cuts real power, and none tests a disk that lies about syncing.
 """
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 from typing import NamedTuple

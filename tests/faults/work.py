@@ -1,7 +1,5 @@
 """What is being done while things go wrong: an ingest of numbered articles with two claims in each."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Made worlds: people, clubs and reports without a text, whose outcomes follow from what was reported."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta

@@ -1,7 +1,5 @@
 """Who was first in the records is who was first in the rumour."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import date
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The readers of lists and tables, each with a small input that it reads well."""
 
-from __future__ import annotations
-
 import json
 import tempfile
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Pages and texts made to break readers: each is read or counted with its reason, in bounded time and memory."""
 
-from __future__ import annotations
-
 import contextlib
 import functools
 import gzip

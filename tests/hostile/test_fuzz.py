@@ -1,7 +1,5 @@
 """Readers against random input: no exception but our own. MERCATO_FUZZ is the seconds that each gets at least."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import itertools

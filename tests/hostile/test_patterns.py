@@ -1,7 +1,5 @@
 """Every regular expression of ours, against strings made to blow one up: time grows with length, not its square."""
 
-from __future__ import annotations
-
 import ast
 import importlib
 import pkgutil

@@ -1,7 +1,5 @@
 """Pages in a real Chromium: a browser, servers of three ledgers, and every kind of page that each has."""
 
-from __future__ import annotations
-
 import shutil
 import threading
 import time

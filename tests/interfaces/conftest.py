@@ -1,7 +1,5 @@
 """A ledger made of the samples, with one hostile article, and the application over it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path

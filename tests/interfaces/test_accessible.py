@@ -1,7 +1,5 @@
 """Every kind of page is held against axe's rules: nothing serious, in light and dark, wide and narrow."""
 
-from __future__ import annotations
-
 import os
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Alerts: rules find what they say, and each message leaves once, whatever happens on the way."""
 
-from __future__ import annotations
-
 import json
 import signal
 import socket

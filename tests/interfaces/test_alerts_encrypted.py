@@ -1,7 +1,5 @@
 """Alerts by mail over TLS and STARTTLS: nothing goes to a server that has not proved who it is."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import threading

@@ -1,7 +1,5 @@
 """A fan's alerts while the ledger grows: what he asked for, once, in words; receivers and rules that misbehave."""
 
-from __future__ import annotations
-
 import json
 import socket
 import threading

@@ -1,7 +1,5 @@
 """The API: one shape for answers and errors, paging, as of a day, ETags, limits, and no writing without the token."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import subprocess

@@ -1,7 +1,5 @@
 """Assistants: the protocol is spoken on standard input and output, and answers are the ledger's."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The pages in a real Chromium: nothing to complain of, nothing asked of another host, the ways through them."""
 
-from __future__ import annotations
-
 import re
 from contextlib import closing
 from datetime import UTC, datetime, timedelta

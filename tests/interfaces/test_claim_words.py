@@ -1,7 +1,5 @@
 """The words that stand beside a term are that term's."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from mercato.interfaces.wording.claims import fields

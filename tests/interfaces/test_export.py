@@ -1,7 +1,5 @@
 """Exports: the same rows in CSV and JSON lines, and nothing that a spreadsheet would run."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

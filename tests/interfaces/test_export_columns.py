@@ -1,7 +1,5 @@
 """What an analyst counts and joins by is in the flat tables and in linked data."""
 
-from __future__ import annotations
-
 import csv
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Feeds: well-formed whatever they hold, read by a reader of feeds, and the same as JSON."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from urllib.parse import quote
 

@@ -1,7 +1,5 @@
 """Search lists each person once, and nobody of whom nothing is said."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The API asked from its own description: what it allows and what it forbids, and never a fault of the server."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Who takes a text back to an earlier reading and who doesn't, and that the answers follow."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path

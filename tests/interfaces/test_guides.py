@@ -1,7 +1,5 @@
 """The commands in the documentation run, on a ledger of the samples."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

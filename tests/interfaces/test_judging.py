@@ -1,7 +1,5 @@
 """Forecasts, records, chains and windows over the API; and who may ask."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

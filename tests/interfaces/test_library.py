@@ -1,7 +1,5 @@
 """The library: the page's examples run, and its names are loaded only when they are used."""
 
-from __future__ import annotations
-
 import importlib.util
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """Events as they come: a real server, a real listener, documents written by another connection."""
 
-from __future__ import annotations
-
 import json
 import socket
 import threading

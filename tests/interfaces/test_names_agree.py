@@ -1,7 +1,5 @@
 """A club and an outlet are found by any of their names, and called by one, whichever face is asked."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

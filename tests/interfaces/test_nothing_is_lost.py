@@ -1,7 +1,5 @@
 """What is in the ledger is shown: though it came late, under another name, or in a text that was sent twice."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

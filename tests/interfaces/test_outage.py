@@ -1,7 +1,5 @@
 """A ledger's server that goes away under the pages, and comes back."""
 
-from __future__ import annotations
-
 from contextlib import closing
 
 from starlette.testclient import TestClient

@@ -1,7 +1,5 @@
 """What pages say of time: months, moments, the deadline, and what is over."""
 
-from __future__ import annotations
-
 import re
 
 from starlette.testclient import TestClient

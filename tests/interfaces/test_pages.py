@@ -1,7 +1,5 @@
 """The pages: each shows what it should, hostile texts do nothing, and nothing leads a browser away."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Programs that run for weeks take up a register that was changed meanwhile, without a restart."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 

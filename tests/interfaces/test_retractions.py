@@ -1,7 +1,5 @@
 """`changes` tells what an outlet has edited away."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from click.testing import CliRunner

@@ -1,7 +1,5 @@
 """What is likely and what came of it, on pages and in the API: kept forecasts, records, scores, chains, events."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

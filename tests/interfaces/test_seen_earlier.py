@@ -1,7 +1,5 @@
 """A text that turns out to have been seen earlier: what is kept in memory follows, and nobody is told of it again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """`mercato serve`: a start that loads little, errors that say what to do, a token that is shown nowhere."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

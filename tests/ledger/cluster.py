@@ -1,7 +1,5 @@
 """A PostgreSQL server of the tests' own: made in a temporary folder, on loopback, by an unprivileged user."""
 
-from __future__ import annotations
-
 import contextlib
 import itertools
 import os

@@ -1,7 +1,5 @@
 """The behaviour of the ledger is one: tests that take `place` or `ledger` run on SQLite, and on PostgreSQL too."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

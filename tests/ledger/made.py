@@ -1,7 +1,5 @@
 """Hand-made documents and claims, whose evidence is looked up in the text so that spans are true by making."""
 
-from __future__ import annotations
-
 import hashlib
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """Ledgers of the forms that earlier versions wrote."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Appending: nothing is lost on the way in, nothing is added twice, nothing is ever changed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """Values at which one of the two databases would stop: both take them, or both refuse them by name."""
 
-from __future__ import annotations
-
 import math
 import random
 from datetime import date

@@ -1,7 +1,5 @@
 """Counts as of a moment look at sightings and choices only where a row's own moment is too late."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

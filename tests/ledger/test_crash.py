@@ -1,7 +1,5 @@
 """A stop at any instant, or a disk that fills up, loses nothing that was acknowledged."""
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

@@ -1,7 +1,5 @@
 """The index of names leaves nothing out: whatever is asked, the answer is that of looking at every claim."""
 
-from __future__ import annotations
-
 import itertools
 import random
 from datetime import UTC, date, datetime, timedelta

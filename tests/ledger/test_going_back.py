@@ -1,7 +1,5 @@
 """Going back to an earlier reading: it counts from then on, the past stays, and nothing goes back unasked."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

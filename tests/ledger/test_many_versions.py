@@ -1,7 +1,5 @@
 """An article with hundreds of texts: which are edits, and what it costs to tell."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from mercato.ledger import Ledger

@@ -1,7 +1,5 @@
 """An earlier sighting that is taken back: the ledger answers as if it had never been noted, and loses no row."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path
 

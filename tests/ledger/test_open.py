@@ -1,7 +1,5 @@
 """Opening: a new file, an old one, a foreign one; one writer at a time; a clear word when it can't be done."""
 
-from __future__ import annotations
-
 import os
 import re
 import signal

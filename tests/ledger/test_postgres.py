@@ -1,7 +1,5 @@
 """What only a server can do wrong: unreachable, foreign, without rights, gone in the middle, set to lose data."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """What a server's keeper may have set: no writes, a limit on statements, schemas and who may enter them."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import LedgerBusy, LedgerError, NoRight

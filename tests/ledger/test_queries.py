@@ -1,7 +1,5 @@
 """Finding claims again: by person, club, outlet, stage, kind, day and as the ledger stood."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """Names and documents are looked up alike in both databases."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from mercato.ledger import Ledger, search

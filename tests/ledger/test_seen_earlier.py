@@ -1,7 +1,5 @@
 """A known text with an earlier moment of seeing: it counts from then, as if it had come first."""
 
-from __future__ import annotations
-
 import random
 from datetime import UTC, date, datetime, timedelta
 from itertools import permutations

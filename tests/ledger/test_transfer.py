@@ -1,7 +1,5 @@
 """Copies, backups, restored and upgraded ledgers: every row arrives, in whatever direction, or nothing does."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The shipped register, loaded once, and small lists to import."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

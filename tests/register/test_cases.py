@@ -1,7 +1,5 @@
 """The rows of `mercato/register/cases.csv`: what a name in a text stands for. A failure names its row."""
 
-from __future__ import annotations
-
 import csv
 from importlib.resources import files
 

@@ -1,7 +1,5 @@
 """`mercato register`: show, import, stats and check as they are typed."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

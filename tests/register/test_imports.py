@@ -1,7 +1,5 @@
 """Lists of one's own: what is read, merged, added, refused, and that a second time changes nothing."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The name index: what is found, what is not, and that every slice is the name it is said to be."""
 
-from __future__ import annotations
-
 import gc
 import unicodedata
 

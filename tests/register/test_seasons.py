@@ -1,7 +1,5 @@
 """Which window a day belongs to, country by country, also where only its last day is known."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

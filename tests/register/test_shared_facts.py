@@ -1,7 +1,5 @@
 """What is shipped is compared with the big lists wherever those know the club or the person."""
 
-from __future__ import annotations
-
 import csv
 from collections.abc import Iterator
 from difflib import SequenceMatcher

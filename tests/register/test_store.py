@@ -1,7 +1,5 @@
 """The user's register file: all or nothing, verdicts that can be taken back, and files that are no register."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Everything shipped is loaded and compared with itself; a slip in a table fails here in the table's own words."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The full register: fetched from a local server, resumed, checked, and swapped in whole or not at all."""
 
-from __future__ import annotations
-
 import csv
 import hashlib
 import json

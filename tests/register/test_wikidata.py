@@ -1,7 +1,5 @@
 """What Wikidata answers, and what is no answer or no id."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

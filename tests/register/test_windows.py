@@ -1,7 +1,5 @@
 """The transfer windows of the main leagues: which days are known, and which are still to be found."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 

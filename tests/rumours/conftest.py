@@ -1,7 +1,5 @@
 """Joining is one behaviour: tests that take `ledger` run on SQLite, and among the long ones on PostgreSQL too."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -7,8 +7,6 @@ Everything follows from the seed. Texts are split in two by what they are made o
 other to measure.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,7 +1,5 @@
 """Small documents with the claims that a test gives them."""
 
-from __future__ import annotations
-
 import hashlib
 from datetime import UTC, datetime, timedelta
 from typing import Any

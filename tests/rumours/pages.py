@@ -1,7 +1,5 @@
 """A page whose every line "CLUB want PERSON." is a claim."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

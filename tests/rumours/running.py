@@ -1,7 +1,5 @@
 """Running the commands on rumours."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 

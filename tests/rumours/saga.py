@@ -4,8 +4,6 @@ The reader is not part of what is tested here, so annotations stand in for it. T
 words only; the events that they name are added here, as a reader would.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Iterator

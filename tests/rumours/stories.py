@@ -1,7 +1,5 @@
 """Stories that several outlets tell in several languages, each with a key: read, joined, and held against that key."""
 
-from __future__ import annotations
-
 import tempfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Who said it first does not depend on the order in which texts are read in."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Talk that is ended by the word on another rumour, though nothing is signed."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Conditions that are turned round, and chains taken apart for drawing."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """What a signing, a renewal or an announcement settles: in its own rumour, in the others, and in later windows."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The commands on rumours, as a user runs them."""
 
-from __future__ import annotations
-
 import json
 import zipfile
 from pathlib import Path

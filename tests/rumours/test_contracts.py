@@ -1,7 +1,5 @@
 """Which contract a club, a person and a rumour show, whatever window it was told in."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The echo detector, on pairs that its thresholds were not set on."""
 
-from __future__ import annotations
-
 import pytest
 
 from benchmarks.bench_echoes import Detector, evened, figures

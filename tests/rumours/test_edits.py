@@ -1,7 +1,5 @@
 """Articles that are edited or grow: each report is as old as what it says."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 from itertools import permutations

@@ -1,7 +1,5 @@
 """How the rumours that are asked for are found."""
 
-from __future__ import annotations
-
 from mercato.ledger import Ledger
 from mercato.register import Register
 from mercato.rumours.filters import RumourFilter, Sieve

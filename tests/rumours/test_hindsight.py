@@ -1,7 +1,5 @@
 """What later reports tell of earlier rumours, and what an agreement leaves behind."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Which rumour a claim belongs to, where its words leave that open."""
 
-from __future__ import annotations
-
 from itertools import permutations
 from typing import Any
 

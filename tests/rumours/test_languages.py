@@ -1,7 +1,5 @@
 """One rumour in several languages: reports of one person and one club join, however either is spelled."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Reports out of turn: an old refusal, a bid after the signing, talk after a collapse or a return from loan."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Imported lists of moves close rumours, as a user sees it."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from pathlib import Path
 from unittest.mock import patch

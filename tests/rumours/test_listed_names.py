@@ -1,7 +1,5 @@
 """Lists call people and clubs otherwise than papers do; rumours and forecasts take their rows alike."""
 
-from __future__ import annotations
-
 from datetime import date
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A club's view has the bids for those whom it has lent out, whichever club the texts have them at."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """What is misread: a move to the club that most reports have the person at, and what no text surely says."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """An article at a second address of its outlet is one report, in rumours and forecasts."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.forecasting.reports import KnownBy, reports_from

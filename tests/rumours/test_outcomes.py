@@ -1,7 +1,5 @@
 """What a list of completed moves, or its silence, makes of a rumour."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import closing
 from datetime import date

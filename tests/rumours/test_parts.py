@@ -1,7 +1,5 @@
 """Names of people, conflicts, fees and rates, each by itself."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from datetime import date

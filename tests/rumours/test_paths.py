@@ -1,7 +1,5 @@
 """Who rests on whom, who was first, and what is new."""
 
-from __future__ import annotations
-
 from mercato.interfaces.wording.rumours import path_tree
 from mercato.ledger import Ledger
 from mercato.model import Certainty, ClaimKind, Money, Stage, Timing

@@ -1,7 +1,5 @@
 """Names that the register lacks: which spellings are one person, and who stays apart."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.ledger import Ledger

@@ -1,7 +1,5 @@
 """Reports that name no time, and go on with a story of another window than that of their day."""
 
-from __future__ import annotations
-
 import random
 from datetime import date, timedelta
 from typing import Any

@@ -1,7 +1,5 @@
 """An appointment ends the talk of candidates for its own post, and of no others."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Which edits take a report back, and when."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.ledger import Ledger

@@ -1,7 +1,5 @@
 """A return from loan that a text tells as one, where the loan itself was never read."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.interfaces.wording.rumours import what

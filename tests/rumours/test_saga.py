@@ -1,7 +1,5 @@
 """One real story in eight reports: two summers, three origins, a translation, a relay, a clash of facts, a chain."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

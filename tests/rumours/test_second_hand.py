@@ -1,7 +1,5 @@
 """Reports that name no outlet, and are no origin all the same."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

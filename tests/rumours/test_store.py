@@ -1,7 +1,5 @@
 """The derived tables: made day by day or at once they are the same, and verdicts and new readings reach them."""
 
-from __future__ import annotations
-
 import os
 import random
 import shutil

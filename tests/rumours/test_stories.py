@@ -1,7 +1,5 @@
 """Stories in several languages are told no worse than they were; `benchmarks/bench_stories.py` has the figures."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A surname alone and no club: it ends the talk of the register's man only where no other may be meant."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 from typing import Any

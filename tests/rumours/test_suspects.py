@@ -1,7 +1,5 @@
 """Among many texts few pairs are compared, and no copy is lost by that."""
 
-from __future__ import annotations
-
 import random
 from itertools import permutations
 from unittest.mock import patch

@@ -1,7 +1,5 @@
 """A story with turns: which reports move its stage, which fees and contracts are overtaken, what closes it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

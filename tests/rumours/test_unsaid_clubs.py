@@ -1,7 +1,5 @@
 """A renewal or an exit that names no club is of the one that the window's other reports have the person at."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

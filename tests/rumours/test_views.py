@@ -1,7 +1,5 @@
 """What is shown of rumours: under which ids, with which seller, and on a club's page."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.errors import NotFound

@@ -1,7 +1,5 @@
 """The samples and the case table as data: files, manifest and annotations agree, and the text bears the annotation."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

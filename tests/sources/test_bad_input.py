@@ -1,7 +1,5 @@
 """Whatever comes in, the answer is a document, or a clear word on what is wrong; and the rest goes on."""
 
-from __future__ import annotations
-
 import io
 import os
 import time

@@ -1,7 +1,5 @@
 """Plain text is cut into blocks, and each block is told what it is."""
 
-from __future__ import annotations
-
 import re
 import textwrap
 

@@ -1,7 +1,5 @@
 """Readers' comments are the same boxes for the date of a page and for the posts of a live blog."""
 
-from __future__ import annotations
-
 import pytest
 from lxml.html import fromstring
 

@@ -1,7 +1,5 @@
 """What reading costs before anything is read: libraries for pages, addresses and languages are loaded when needed."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """The cue words that are shipped, and what is said of a file with a slip in it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Publication dates in the forms of files, feeds and pages."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

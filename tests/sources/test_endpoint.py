@@ -1,7 +1,5 @@
 """A model's server, well-behaved and not: a real one on loopback that speaks the protocol as each test wants it."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import threading

@@ -1,7 +1,5 @@
 """Addresses: what is fetched, what is refused before a connection is opened, and what a server may not do to us."""
 
-from __future__ import annotations
-
 import gzip
 import socket
 import threading

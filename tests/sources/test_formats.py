@@ -1,7 +1,5 @@
 """Files that are made of letters and yet no prose: CSV and MHTML."""
 
-from __future__ import annotations
-
 import quopri
 from pathlib import Path
 from unittest.mock import patch

@@ -1,7 +1,5 @@
 """What stands around an article is left unread, what scrapers broke is whole again, and no news is lost by either."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.sources import document_from_text

@@ -1,7 +1,5 @@
 """The guard, proved with a canary: a server on this machine that must not hear from us unless it is allowed by name."""
 
-from __future__ import annotations
-
 import contextlib
 import gzip
 import ipaddress

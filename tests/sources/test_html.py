@@ -1,7 +1,5 @@
 """Pages become documents: main text alone, its parts told apart, and what the head declares."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

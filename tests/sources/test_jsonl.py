@@ -1,7 +1,5 @@
 """JSON Lines: each line a document or a skip that names its line, in order."""
 
-from __future__ import annotations
-
 import dataclasses
 import html
 import io

@@ -1,7 +1,5 @@
 """The language is found where it is not given."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.sources import document_from_text

@@ -1,7 +1,5 @@
 """Feeds, sitemaps, section pages and JSON as they are found, and the one form of an address."""
 
-from __future__ import annotations
-
 import gzip
 import json
 

@@ -1,7 +1,5 @@
 """What the way here did to a text is undone, and nothing else is touched."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.sources.html import document_from_html

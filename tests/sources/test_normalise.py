@@ -1,7 +1,5 @@
 """Normalised text: one form for everything that looks alike, nothing unseen."""
 
-from __future__ import annotations
-
 import unicodedata
 
 import pytest

@@ -1,7 +1,5 @@
 """Where the declarations in a page's head differ, or only look like one: whose word counts."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

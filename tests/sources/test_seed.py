@@ -1,7 +1,5 @@
 """The article that the project starts from, as it was crawled."""
 
-from __future__ import annotations
-
 from mercato.model import BlockKind, Precision
 from mercato.sources import open_source
 from tests.shared_data import SHARED, needs_shared

@@ -1,7 +1,5 @@
 """Where services that are called OpenAI-compatible go their own ways."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The slides of a list page are read, each once and under its heading; teasers in the same shape are not."""
 
-from __future__ import annotations
-
 import pytest
 from trafilatura import load_html
 

@@ -1,7 +1,5 @@
 """What publishing systems put into an article: captions, embedded posts, cards on names."""
 
-from __future__ import annotations
-
 import pytest
 
 from mercato.sources.html import document_from_html

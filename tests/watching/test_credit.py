@@ -1,7 +1,5 @@
 """Who gets the credit for what a feed lists: the outlet and its authors, not a search service."""
 
-from __future__ import annotations
-
 from urllib.parse import quote
 
 import pytest

@@ -1,7 +1,5 @@
 """The list of sources: YAML and OPML, in and out, and the commands on it."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from pathlib import Path

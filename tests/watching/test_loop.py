@@ -1,7 +1,5 @@
 """The loop: what is new is read once, changes are read again, and nobody is asked more than is polite."""
 
-from __future__ import annotations
-
 import itertools
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A guid under a new link: an article that was corrected, or a feed that uses its guids again."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.watching.world import FEED, Site, World, page, rss

@@ -1,7 +1,5 @@
 """Sites that lie about dates and addresses, ask for a pause or are out of reach, and what a new start makes of them."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Blogs and small sites as they are: notices in an article's place, sitemaps of tags, short posts, outages."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

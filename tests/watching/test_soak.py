@@ -4,8 +4,6 @@ Takes MERCATO_SOAK_SECONDS (20; 120 and 3600 for the long ones). No article may 
 asked two things at once, and memory must stay flat.
 """
 
-from __future__ import annotations
-
 import contextlib
 import os
 import random

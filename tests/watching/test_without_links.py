@@ -1,7 +1,5 @@
 """Items of a feed that have no link are read from the feed itself."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.watching.world import FEED, Site, World, page

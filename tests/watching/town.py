@@ -1,7 +1,5 @@
 """Two hundred sites on this machine, each on a port of its own, that publish, change, move, fail and stall."""
 
-from __future__ import annotations
-
 import asyncio
 import random
 import threading

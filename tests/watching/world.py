@@ -1,7 +1,5 @@
 """A small world to watch: sites with answers that change, a clock that only moves when waited for, no network."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Executor, Future
 from dataclasses import dataclass, field

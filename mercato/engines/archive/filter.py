@@ -1,7 +1,5 @@
 """The filter before parsing: pages whose bytes hold too few words of transfer news are dropped unread."""
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import hashlib

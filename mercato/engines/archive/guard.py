@@ -4,8 +4,6 @@ No parser can be interrupted from inside the process that runs it, so each worke
 the worker when the register's index is built, which costs milliseconds, and forked anew after it had to be ended.
 """
 
-from __future__ import annotations
-
 import contextlib
 import multiprocessing
 import resource

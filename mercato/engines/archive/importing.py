@@ -1,7 +1,5 @@
 """Results of an archive into the ledger: what is there already is not added again."""
 
-from __future__ import annotations
-
 import math
 import pickle
 from collections import Counter

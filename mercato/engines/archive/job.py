@@ -1,7 +1,5 @@
 """A job: many shards into one folder, a Parquet file for each, written whole; what is there is not read again."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 import time

@@ -1,7 +1,5 @@
 """This machine's cores: a pool of processes, forked when the register's index is built."""
 
-from __future__ import annotations
-
 import multiprocessing
 from collections import deque
 from collections.abc import Callable, Generator, Iterator

@@ -1,7 +1,5 @@
 """The body of an HTTP answer as it was before it was chunked and compressed, never more of it than allowed."""
 
-from __future__ import annotations
-
 import codecs
 import zlib
 

@@ -1,7 +1,5 @@
 """From a page's bytes to its claims: first the fast main text, and only where that holds a claim the careful one."""
 
-from __future__ import annotations
-
 import dataclasses
 import functools
 import gc

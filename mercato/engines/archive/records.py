@@ -1,7 +1,5 @@
 """What a shard is made of: pages, records that are none, and bad records, each with its reason."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

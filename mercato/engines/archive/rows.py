@@ -1,7 +1,5 @@
 """The rows of a shard, as Arrow batches: documents with their claims, bad records, and one row of counts at the end."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import msgspec

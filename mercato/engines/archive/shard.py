@@ -1,7 +1,5 @@
 """One function reads shards, whoever calls it: this process, a pool of processes, or a cluster's executors."""
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator

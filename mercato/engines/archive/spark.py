@@ -1,7 +1,5 @@
 """A Spark cluster: each shard is a task, which reads and writes as it would here."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Callable, Iterator

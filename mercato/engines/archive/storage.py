@@ -1,7 +1,5 @@
 """Where shards lie and results go: local paths and object-store addresses, all through Arrow's file systems."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import os

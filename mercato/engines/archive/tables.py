@@ -1,7 +1,5 @@
 """JSON Lines and Parquet: rows with a text or a page, one at a time, none beyond its limit."""
 
-from __future__ import annotations
-
 import gzip
 import io
 import json

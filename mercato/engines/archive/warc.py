@@ -5,8 +5,6 @@ of each record are counted against what it says, the end of the last one against
 the file is searched for the next member.
 """
 
-from __future__ import annotations
-
 import contextlib
 import io
 import time

@@ -1,7 +1,5 @@
 """One request at a time for each host, with a pause after it, and what its robots.txt says."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from dataclasses import dataclass
 from urllib.parse import urlsplit

@@ -1,7 +1,5 @@
 """What becomes of a look at a source: its listing is taken, or its failure is noted and it is left alone longer."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 from dataclasses import replace

@@ -8,8 +8,6 @@ While ledger or state can't be written (the disk is full, another program writes
 and tried again. Lists are asked on, so that nothing is missed; no further article is asked for until there is room.
 """
 
-from __future__ import annotations
-
 import dataclasses
 from collections.abc import Callable, Iterable
 from concurrent.futures import FIRST_COMPLETED, Executor, Future, wait

@@ -1,7 +1,5 @@
 """Whether what a feed lists under an old guid and a new link is the old article: some feeds use guids again."""
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """How often, how gently and how long: the figures that the loop goes by, and what it tells."""
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass, field
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """What becomes of an article: it is parsed, handed in and marked as read, or put off, or left."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What the state hands out: sources and articles that are due, and how a source does."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import msgspec

@@ -1,7 +1,5 @@
 """What the watch knows between two runs: sources with their validators, articles with how far they are."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The SQLite file of a watch: opening and checking it, transactions, and errors that say what to do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Asides that change nothing in what a text claims, for training: `evaluation/data/asides/<code>.yaml`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 from functools import cache

@@ -4,8 +4,6 @@ Only training needs PyTorch; what comes out is applied by NumPy. The same exampl
 same machine.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial

@@ -1,7 +1,5 @@
 """Annotated texts as the learned step sees them: a document's candidates, and what the annotations say of each."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 

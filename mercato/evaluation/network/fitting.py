@@ -1,7 +1,5 @@
 """Fit the learned step of the reader, and say by texts kept aside what its chances are worth."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections import Counter, defaultdict

@@ -6,8 +6,6 @@ learning: Riedel, Yao and McCallum, 2010), and for the very words where an annot
 Eisner and Piatko, 2007).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import torch

@@ -1,7 +1,5 @@
 """The network of `mercato.extraction.learned.layers` in PyTorch, with weights that learn."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass

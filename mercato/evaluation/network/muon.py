@@ -4,8 +4,6 @@ PyTorch has one, but it computes in bfloat16. A processor without instructions f
 optimiser then takes longer than all the rest of training.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 

@@ -6,8 +6,6 @@ transfer at the end of a match report. A variant takes one such habit away (coun
 and Lipton, 2020).
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence

@@ -5,8 +5,6 @@ synonyms and translations (Reimers and Gurevych, 2020), so what is learned of on
 learns a linear map from that space and stores the result with each word: reading needs no encoder.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence

@@ -1,7 +1,5 @@
 """A model's answer becomes claims: every value is held against the text, and dropped where its words are not there."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

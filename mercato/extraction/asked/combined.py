@@ -1,7 +1,5 @@
 """Rules first, the model where the rules are unsure."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from threading import Lock
 from typing import Protocol

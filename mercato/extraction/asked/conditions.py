@@ -1,7 +1,5 @@
 """The event in a condition as a model tells it, with the clubs that the text's other claims give it."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Whether the words that a model quotes for a figure carry it. Our own readers of figures decide."""
 
-from __future__ import annotations
-
 import math
 import re
 from bisect import bisect_left, bisect_right

@@ -1,7 +1,5 @@
 """One claim for each person, kind and club, where a model tells it twice: most often in two parts of a long text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Who is meant by a name that a model gives. The rules have read the same text: both readers say the same ids."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import cached_property

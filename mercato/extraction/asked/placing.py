@@ -1,7 +1,5 @@
 """Where a quotation stands in a text: the same words, whatever the blanks, accents and marks around them."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

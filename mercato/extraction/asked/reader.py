@@ -1,7 +1,5 @@
 """Reads by asking a language model; who asks it, and how patiently, is handed in."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """What a model is asked and in which form it must answer; the vocabularies are those of the model's enums."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from bisect import bisect_left

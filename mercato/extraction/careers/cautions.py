@@ -3,8 +3,6 @@
 The words are `cautions` in a language's `careers.yaml`, and `nearly` in its `extras.yaml`.
 """
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.careers.spells import SpellDraft

@@ -3,8 +3,6 @@
 Only what lies behind or still holds is one: a step that is planned, reported as news or hangs on a condition is none.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

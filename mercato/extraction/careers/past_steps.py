@@ -3,8 +3,6 @@
 They are career facts and no news, so the reader takes no claim from them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date

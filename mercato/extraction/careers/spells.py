@@ -1,7 +1,5 @@
 """Career facts in the making, and the claims that they become: one for each time a person was at a club."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from mercato.extraction.drafts.draft import claim_id

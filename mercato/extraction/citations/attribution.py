@@ -1,7 +1,5 @@
 """Who said it: the outlets and journalists that the text names, in order, and which claims each of them covers."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The names cited for a claim as a chain in which each source stands once, a journalist and his outlet as one."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Outlets that the name index misses: "dalla Stampa", "des Guardians", "Radio Marca Sevilla", "Foot365"."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 

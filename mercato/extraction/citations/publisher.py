@@ -1,7 +1,5 @@
 """The outlet that publishes a text is no source of it, by whichever name it calls itself."""
 
-from __future__ import annotations
-
 from mercato.model import Link, LinkKind
 from mercato.register import Register
 from mercato.register.titles import bare_title, title_words

@@ -1,7 +1,5 @@
 """Where a text quotes somebody's words."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

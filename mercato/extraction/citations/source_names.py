@@ -1,7 +1,5 @@
 """Names that stand where a source would, whatever else they are taken for: "según Málaga Hoy", "(WalesOnline)"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

@@ -5,8 +5,6 @@ he spoke, so a claim has one only where its own step stands in what he says. Thi
 of the rules and of the networks alike.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Who says what in a text: each quotation and each piece of reported speech, with its speaker."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence

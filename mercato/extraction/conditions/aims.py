@@ -3,8 +3,6 @@
 So it does in "Harkin's sale could pave the way for Valente". Unlike a mere condition, the means is news of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

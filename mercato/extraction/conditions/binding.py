@@ -1,7 +1,5 @@
 """Conditions: "if Maignan leaves" makes a claim hang on another event, and that event is no claim of its own."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable

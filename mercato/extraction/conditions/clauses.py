@@ -1,7 +1,5 @@
 """Where a conditional clause begins and ends, and what stands in it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise, takewhile
 

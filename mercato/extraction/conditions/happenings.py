@@ -1,7 +1,5 @@
 """The event in a condition: who leaves, stays, comes or doesn't. Chains of conditions follow it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import replace

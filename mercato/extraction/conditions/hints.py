@@ -1,7 +1,5 @@
 """What may be a condition though no "if" opens it. The rules make nothing of these; the learned step weighs them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Conditions that no word opens: in "Geht Kobel, kommt Atubolu" both clauses begin with their verb."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.language import Language

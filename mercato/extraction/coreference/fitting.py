@@ -1,7 +1,5 @@
 """Whether a description may be of somebody: age, country, position, club and town, by the text and by the register."""
 
-from __future__ import annotations
-
 from mercato.extraction.coreference.register_facts import RegisterFacts
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import PersonMention

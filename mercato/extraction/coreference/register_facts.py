@@ -1,7 +1,5 @@
 """What the register says of a document's people on its day: whose player somebody is, whom a coach works for."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 from mercato.extraction.grammar.tokens import Offsets

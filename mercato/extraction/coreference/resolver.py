@@ -1,7 +1,5 @@
 """Who is meant: mentions of one document become people and clubs, settled with the register's facts and the date."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Steps that answer another: an offer refused, an interest given up, a deal that falls through, a link denied."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from mercato.extraction.drafts.draft import Draft

@@ -1,7 +1,5 @@
 """A claim in the making."""
 
-from __future__ import annotations
-
 import hashlib
 
 import msgspec

@@ -1,7 +1,5 @@
 """Events become drafts of claims: who may join, leave or stay where, by the frame of the event and who takes part."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Drafts of a step, and what a text has told so far that later steps are said of."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from mercato.extraction.coreference.resolver import Resolver

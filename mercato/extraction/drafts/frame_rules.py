@@ -1,7 +1,5 @@
 """What a step states, by its frame: who may join, leave or stay where."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from mercato.extraction.coreference.resolver import Resolver

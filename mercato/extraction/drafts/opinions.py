@@ -1,7 +1,5 @@
 """What a former player or a pundit thinks of others is no news."""
 
-from __future__ import annotations
-
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import NodeKind, Row

@@ -1,7 +1,5 @@
 """What became of a step that a text has told before: refused, settled, fallen through, given up for another."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Whom a step is about, where its own words leave it open: who is named near it, or whom the text is about by now."""
 
-from __future__ import annotations
-
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.drafts.drafting import Drafting
 from mercato.extraction.drafts.frame_rules import ABOUT_PLAYERS, SPOKEN_OF_BY_OTHERS, WITH_OBJECT

@@ -1,7 +1,5 @@
 """Who is the buyer and who the seller, where the words of a step leave it open."""
 
-from __future__ import annotations
-
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.drafts.draft import Draft
 from mercato.extraction.grammar.tokens import Offsets

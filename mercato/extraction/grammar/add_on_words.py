@@ -4,8 +4,6 @@ They stand in any order around a sum, which is often a bare number: no list of w
 wordings, they are apart from the tables that the network sees.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache

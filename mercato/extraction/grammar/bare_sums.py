@@ -1,7 +1,5 @@
 """Numbers that are sums without saying so, as the text has spoken of money: "they offered 20m, he costs 25"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Figures in text: money, ages, dates, lengths of time, shares; patterns built from a language's tables."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from itertools import chain

@@ -3,8 +3,6 @@
 The frames are about football and hold for every language; which words open which frame is language data.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

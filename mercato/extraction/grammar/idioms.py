@@ -5,8 +5,6 @@ several with `|` between. They may stand in either order and some words apart, a
 chance, so the rules take no notice of it; the network weighs it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,6 @@
 """What a sentence is made of once names, figures and phrases are found: a row of items."""
 
-from __future__ import annotations
-
+from annotationlib import Format, get_annotations
 from typing import ClassVar
 
 import msgspec
@@ -20,7 +19,7 @@ class Kind(int):
     name: str
 
     def __init_subclass__(cls) -> None:
-        for number, name in enumerate(cls.__annotations__):
+        for number, name in enumerate(get_annotations(cls, format=Format.STRING)):
             member = cls(number)
             member.name = name
             setattr(cls, name, member)

@@ -1,7 +1,5 @@
 """A language as data: the files of `languages/<code>/`, checked as they are loaded and compiled once."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

@@ -11,8 +11,6 @@ A pattern is a line of tokens:
 The longest match from a position wins.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

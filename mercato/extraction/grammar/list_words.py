@@ -1,7 +1,5 @@
 """The words of lists and tables of transfers: `languages/<code>/lists.yaml`. The English table explains each group."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Years, shares and periods of pay in words too loose for the rules: heeded only for the terms of a deal."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Numbers in words and in figures, by a language's `figures.yaml`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

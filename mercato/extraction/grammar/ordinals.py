@@ -1,7 +1,5 @@
 """The words that take up one of a list by its place ("the latter", "il primo"): a language's `ordinals.yaml`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from enum import Enum, auto

@@ -4,8 +4,6 @@ They have a lexicon of their own and are looked for in the plain words of a sent
 would change what rules and network see of every text that has it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import StrEnum

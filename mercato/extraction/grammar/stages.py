@@ -3,8 +3,6 @@
 The table is about football and holds for every language; the words that stand for each governor are language data.
 """
 
-from __future__ import annotations
-
 from mercato.model import Stage
 
 _ANY = None

@@ -1,7 +1,5 @@
 """Sums of money in text, with their ranges, add-ons and periods; patterns built from a language's tables."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The stretches of a sentence that stand in one tense: what is looked back on, and what is told of now or of later."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

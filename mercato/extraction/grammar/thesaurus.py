@@ -4,8 +4,6 @@
 it. The network looks at classes and not only at words, so that a word which no training text has is not lost on it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache

@@ -4,8 +4,6 @@ Windows are labelled "2025-summer" and "2025-winter", by the year in which a sum
 seasons end in June, and a text that speaks of "the summer" in September or later means the next one.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

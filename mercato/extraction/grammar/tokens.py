@@ -1,7 +1,5 @@
 """What a token is: one pattern for all languages, with the possessive endings of one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

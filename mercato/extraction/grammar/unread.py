@@ -5,8 +5,6 @@
 for a mark or the end of the sentence.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Forms of verbs that are made of two words, and which forms open or close the bracket of a clause."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

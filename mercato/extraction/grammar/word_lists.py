@@ -1,7 +1,5 @@
 """The lists by which names are told from words, and one kind of name from another."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from importlib.resources import files

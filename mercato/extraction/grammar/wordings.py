@@ -4,8 +4,6 @@ They are in a language's `wordings.yaml` and the other `_FILES`, and are looked 
 sentence. They stand apart from the other tables: a word that those knew would change what the network sees.
 """
 
-from __future__ import annotations
-
 from enum import Flag, auto
 from functools import lru_cache
 from typing import Literal, NamedTuple

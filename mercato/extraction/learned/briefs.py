@@ -6,8 +6,6 @@ and club, and adds log-odds to two of those scores: that a step is claimed, and 
 a denial has the same words there, but changes none: of those it spoiled about as many as it mended.
 """
 
-from __future__ import annotations
-
 from bisect import bisect, bisect_left
 from collections.abc import Collection, Iterable, Iterator
 from enum import IntEnum

@@ -1,7 +1,5 @@
 """The network's scores become claims: those of the rules confirmed, changed or doubted, and those that they missed."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Set

@@ -4,8 +4,6 @@ The networks have learned from annotations that lacked half of the conditions of
 which nearly every "if" is one. So they miss much in the first, and are too sure in the second.
 """
 
-from __future__ import annotations
-
 from bisect import bisect, bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum

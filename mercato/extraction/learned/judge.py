@@ -1,7 +1,5 @@
 """Which networks read, and on which documents."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

@@ -7,8 +7,6 @@ a list buys the others, and who sells him doesn't buy him. Stage and sources bel
 those of the sentences that it heeds.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Protocol
 

@@ -1,7 +1,5 @@
 """The weights of a sparse linear model: what the small models beside the networks are made of."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path

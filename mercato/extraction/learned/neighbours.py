@@ -1,7 +1,5 @@
 """Where a person or a club is named around a place: what tells the linear models whose a figure or a clause is."""
 
-from __future__ import annotations
-
 from bisect import bisect, bisect_left
 from collections.abc import Iterator, Sequence
 from operator import attrgetter

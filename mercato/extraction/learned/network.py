@@ -1,7 +1,5 @@
 """Fitted networks, applied by NumPy. `layers.py` says what one is made of, `mercato train-network` fits them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import accumulate, pairwise
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What the rules say counts once more beside the networks' scores."""
 
-from __future__ import annotations
-
 from mercato.extraction.citations.attribution import POST_LENGTH
 from mercato.extraction.learned.inputs.candidates import Candidate
 from mercato.extraction.learned.inputs.trace import Trace

@@ -3,8 +3,6 @@
 Neither the rules nor the networks can count, and both know what to do with a name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

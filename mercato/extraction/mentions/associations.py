@@ -1,7 +1,5 @@
 """National teams that are named by their associations: "the Belgian FA", "la federazione turca"."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.word_lists import any_of

@@ -1,7 +1,5 @@
 """A person of a document: the fullest name, and what the text and the register say of them."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import msgspec

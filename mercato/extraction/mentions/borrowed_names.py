@@ -1,7 +1,5 @@
 """Names of clubs and places that are a part of another name where they stand: "Romain Faivre", "Dortmund II"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Container, Iterable
 

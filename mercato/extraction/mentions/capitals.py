@@ -1,7 +1,5 @@
 """Sentences in capitals or in Title Case are read as if they were written plainly: there a capital tells no name."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence, Set
 from dataclasses import fields, is_dataclass, replace

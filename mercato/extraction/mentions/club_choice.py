@@ -1,7 +1,5 @@
 """Which club is meant by a name that several have, or that is short for a longer one."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence, Set
 from functools import cached_property

@@ -1,7 +1,5 @@
 """The part of a club's name that is its own, mostly a town; and how to tell it from a player who stands beside one."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.word_lists import club_words, name_words, towns
 from mercato.extraction.mentions.designators import designator_at, is_link, touches

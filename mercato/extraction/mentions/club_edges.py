@@ -1,7 +1,5 @@
 """Where the name of a known club begins and ends, when the register has it shorter."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.mentions.names import ClubName
 

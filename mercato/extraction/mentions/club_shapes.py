@@ -4,8 +4,6 @@ Such a name is a *core* with *designators* before or behind it. Many a designato
 a name that is left in pieces is not merely lost: its news goes to Union Berlin or Manchester United.
 """
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.word_lists import club_words, name_words
 from mercato.extraction.mentions.club_cores import Cores

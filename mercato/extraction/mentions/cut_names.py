@@ -1,7 +1,5 @@
 """Names inside which a teaser breaks off: "... a bid for Ollie Wat…" tells of no Mr Wat."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

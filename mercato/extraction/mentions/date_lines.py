@@ -1,7 +1,5 @@
 """Where a report is filed is no club of the story: "München (dpa) -", "(ANSA) - MILANO, 12 GEN -", "Bremen."."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The words that many clubs have in their names, by `club_words.yaml`: "SV", "Futebol Clube", "Union", "United"."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from typing import ClassVar

@@ -1,7 +1,5 @@
 """Where the towns of `towns.txt` stand in a sentence, whatever they mean there."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

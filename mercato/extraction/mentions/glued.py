@@ -4,8 +4,6 @@ Who takes a page's text with every tag stripped gets each linked or bold name so
 the register, so the stored text stays as it came.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections import Counter

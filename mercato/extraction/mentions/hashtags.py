@@ -1,7 +1,5 @@
 """Hashtags that are names: "Robin #Gosens" and "#AtleticoMadrid" stand in the sentence as those."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind

@@ -3,8 +3,6 @@
 An article introduces its people, and a strange word in it is seldom one. A headline does not.
 """
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.likeness import likeness

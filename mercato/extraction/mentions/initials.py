@@ -1,7 +1,5 @@
 """Initials with stops are a part of the name behind them: "C.A. Osasuna", "K. Thuram", "Samuel J. Okoro"."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.items import Item, ItemKind

@@ -1,7 +1,5 @@
 """Whether a word that no list has looks like a surname: "Grabowski" does, "Angriffslust" does not."""
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """A sentence as one claim sees it: its names are masked by their parts in that claim."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 import msgspec

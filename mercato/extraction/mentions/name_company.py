@@ -1,7 +1,5 @@
 """Words that nothing but their company shows to be names: "Tesche, Guerrero und Drobny", "Lafita (Zaragoza)"."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind

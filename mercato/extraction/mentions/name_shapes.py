@@ -1,7 +1,5 @@
 """Names that no register knows, found by their shape: capitalised words, handles, initials."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.items import KEYS, NATIONS, NO_NAME, Item, ItemKind

@@ -1,7 +1,5 @@
 """A club and a person as a text names them."""
 
-from __future__ import annotations
-
 import msgspec
 
 from mercato.model import ClubRef

@@ -1,7 +1,5 @@
 """Lesser clubs that bear a famous one's name, and whose news would else stand on its page."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from difflib import get_close_matches

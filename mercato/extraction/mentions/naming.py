@@ -1,7 +1,5 @@
 """What the names of a document stand for: known names are settled, others found by their shape."""
 
-from __future__ import annotations
-
 import msgspec
 
 from mercato.extraction.grammar.items import Item, ItemKind

@@ -3,8 +3,6 @@
 Any other strange word may be a person or a club, and "in Bavaria" would become the seller.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence, Set
 from functools import lru_cache
 

@@ -4,8 +4,6 @@ Read, the wage would be what a club wants, the prize a sign of a match report, a
 The words of a language's `unread.txt` are left out with them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Small words beside names: a part of a surname ("van Dijk", "da Costa"), or the language's own word between two."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item
 from mercato.extraction.grammar.word_lists import last_names, name_words
 from mercato.extraction.mentions.word_parts import WordParts

@@ -4,8 +4,6 @@ A lone club beside a player is nearly always his own, and would be taken for tha
 each language, apart from the other tables: a word that those knew would change what is seen of every text that has it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import product

@@ -1,7 +1,5 @@
 """Surnames with something before them that is taken for a word of its own: "De Frutos", "Salem al-Dawsari"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

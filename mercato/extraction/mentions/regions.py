@@ -1,7 +1,5 @@
 """What clubs are called after their region or their colours: words that many clubs share."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from mercato.model.languages import listed_lines

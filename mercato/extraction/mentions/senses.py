@@ -4,8 +4,6 @@ The phrases are in `senses.yaml` of each language. They have lexicons of their o
 would change what rules and network see of every text that has it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Blocks become sentences, sentences become rows of items: words, marks, names and figures, with their offsets."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence, Set
 

@@ -1,7 +1,5 @@
 """Two names in a list that have a word in common, and say it once (conjunction reduction)."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.word_parts import WordParts

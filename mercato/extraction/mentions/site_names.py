@@ -1,7 +1,5 @@
 """The name of a text's own site behind its headline is no club and no source: "... - Tutto Juve"."""
 
-from __future__ import annotations
-
 import re
 from urllib.parse import urlsplit
 

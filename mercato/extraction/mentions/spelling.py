@@ -3,8 +3,6 @@
 Every character keeps its place.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

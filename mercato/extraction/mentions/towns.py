@@ -3,8 +3,6 @@
 Nothing in its shape tells such a name from a surname, so a gazetteer does; here it is judged whether a town is a club.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Where a club is, as far as its name tells: the town that it is called after, the country behind it."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence

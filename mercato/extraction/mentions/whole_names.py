@@ -1,7 +1,5 @@
 """Names of people that were found in pieces, as one piece is a name by itself; and two that were found as one."""
 
-from __future__ import annotations
-
 import re
 
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind

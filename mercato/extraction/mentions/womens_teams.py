@@ -1,7 +1,5 @@
 """Women's teams that the register lacks: "Linfield Ladies" are not Linfield, and "Ladies" is no club."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.word_lists import any_of, club_words
 from mercato.extraction.mentions.name_company import is_strange

@@ -1,7 +1,5 @@
 """Words with several parts in languages that write them as one: compounds, genitives, nouns with a capital letter."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import cached_property
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """A sentence's items as cells: phrases of the lexicon, and the phrases noticed over them."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from mercato.extraction.grammar.items import Item, ItemKind

@@ -1,7 +1,5 @@
 """Items become nodes: phrases of the lexicon, then noun phrases for people and clubs with all that is said in them."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from mercato.extraction.grammar.items import Item, ItemKind

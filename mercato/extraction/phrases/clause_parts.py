@@ -1,7 +1,5 @@
 """Clauses of languages that part their verbs, told by marks, conjunctions and the forms of verbs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 

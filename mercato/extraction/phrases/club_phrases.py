@@ -1,7 +1,5 @@
 """Noun phrases for clubs: named, by a nickname or a ground, described, national teams."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import ClubMention, Node, NodeKind, phrase_node

@@ -1,7 +1,5 @@
 """One "former" holds for a whole list: "ex-Hull and Leeds man", "l'ex attaccante di Genoa, Lecce e Torino"."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.phrases.nodes import Node
 from mercato.extraction.phrases.phrase_tools import MODIFIERS

@@ -1,7 +1,5 @@
 """A sentence as a row of nodes: noun phrases for people and clubs, words for steps, what joins them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import TYPE_CHECKING, ClassVar, NamedTuple

@@ -1,7 +1,5 @@
 """Noun phrases of one kind side by side become one node: "Leeds, Everton and Wolves"."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.word_lists import is_persons_name
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.phrases.nodes import ClubMention, Node, NodeKind

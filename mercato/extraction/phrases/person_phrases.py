@@ -1,7 +1,5 @@
 """Noun phrases for people, with all that is said in them: club, age, position, nation, what they were before."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.phrases.former_clubs import former_before

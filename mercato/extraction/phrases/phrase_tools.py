@@ -1,7 +1,5 @@
 """What the makers of noun phrases share: the register, the language, and which words describe whom."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.phrases.nodes import Node

@@ -7,8 +7,6 @@ restructuring for statistical machine translation" (2005), without a parser: cla
 the forms of verbs.
 """
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.phrases.clause_parts import HARD, NAMED, RELATIVE, Clauses, Part
 

@@ -1,7 +1,5 @@
 """What a step takes from a noun phrase: its people and clubs, whose contract it is, who is on its list."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.extraction.grammar.frames import Frame

@@ -1,7 +1,5 @@
 """Words for steps that stand together: what governs what, and the stage of the whole."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.frames import FRAMES
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.lexicon import Entry

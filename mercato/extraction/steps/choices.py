@@ -4,8 +4,6 @@ Elsewhere a purpose has come as far as the step that serves it ("made a bid to s
 purpose is what came of it.
 """
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.stages import govern
 from mercato.extraction.phrases.nodes import Node
 from mercato.extraction.steps.event import MOODS, Event

@@ -1,7 +1,5 @@
 """One step of a transfer in a sentence, as a record, and which meaning a word for a step has."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 import msgspec

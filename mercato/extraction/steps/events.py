@@ -1,7 +1,5 @@
 """Steps of a transfer in a sentence: which word stands for it, what governs it, who takes part."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from mercato.extraction.grammar.items import ItemKind

@@ -1,7 +1,5 @@
 """Whether the words for a step are negated, and what they say then."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from mercato.extraction.grammar.stages import NEGATED

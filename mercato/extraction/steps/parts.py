@@ -1,7 +1,5 @@
 """Who takes part in a step: its subject, its objects, and what prepositions give it."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.frames import FRAMES, Frame
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind
 from mercato.extraction.steps.event import (

@@ -1,7 +1,5 @@
 """Steps that are spoken of and not taken: hoped for, awaited, asked about, all but done."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

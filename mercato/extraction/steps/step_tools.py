@@ -1,7 +1,5 @@
 """What the readers of steps share: the language and who is meant in the document."""
 
-from __future__ import annotations
-
 from mercato.extraction.coreference.resolver import Resolver
 from mercato.extraction.grammar.language import Language
 from mercato.model import Stage

@@ -1,7 +1,5 @@
 """Who does a step: the subject of its verb, or whose the step is where a noun tells it."""
 
-from __future__ import annotations
-
 from copy import copy
 
 from mercato.extraction.grammar.frames import FRAMES

@@ -1,7 +1,5 @@
 """Steps that no verb tells: a person, a direction and a club; an item of a list; what somebody is said to be by now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Node, NodeKind, Row

@@ -1,7 +1,5 @@
 """A document's lists are read by themselves, and the rest as sentences: the same text with fewer blocks."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple

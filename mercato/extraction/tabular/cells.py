@@ -1,7 +1,5 @@
 """What a cell of a list says: names with their sides, terms, figures. "dal Torino, prestito, 3 milioni"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

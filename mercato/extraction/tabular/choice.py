@@ -1,7 +1,5 @@
 """Which lists are surely of transfers. A wrong "done" closes rumours, so in doubt a list is left to the sentences."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 

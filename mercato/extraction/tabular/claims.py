@@ -1,7 +1,5 @@
 """Lists become claims. Their confidence is absent: the layout leaves no odds to weigh, and none were fitted."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """What the lines above a list tell of it: whose it is, and whether its moves are made."""
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import cached_property
 

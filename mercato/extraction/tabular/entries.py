@@ -1,7 +1,5 @@
 """One entry of a list: "Ben Johnson (West Ham, free)", "Leoni: Parma → Liverpool, 31 milioni", a row of a table."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

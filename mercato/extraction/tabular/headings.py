@@ -1,7 +1,5 @@
 """What stands above a list or before it: its label, whose it is, and whether its moves are made."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

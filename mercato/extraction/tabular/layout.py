@@ -1,7 +1,5 @@
 """A text line by line: which lines are lists, of what, and of which club."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """The names in a list. Its layout tells where one stands, so one that no register has is read as well as any."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import Counter

@@ -1,7 +1,5 @@
 """Rows of a table, with bars between their cells, and cards, with a line for each: "From: Lyon"."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Sums and times of a sentence, before they are bound to what they belong to."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

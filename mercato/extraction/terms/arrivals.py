@@ -1,7 +1,5 @@
 """When somebody is to come, told apart from his signing: "Leeds have signed Harkin. He will join on 1 July"."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import defaultdict

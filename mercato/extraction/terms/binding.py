@@ -1,7 +1,5 @@
 """Terms of a claim: deal, fee, contract and price facts, until when; each bound to the step that takes it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import date
 

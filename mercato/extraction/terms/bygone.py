@@ -1,7 +1,5 @@
 """The fee and the form of an earlier move, told beside today's: "arrivato nel 2021 per 85 milioni"."""
 
-from __future__ import annotations
-
 from datetime import date
 from itertools import takewhile
 

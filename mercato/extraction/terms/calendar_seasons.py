@@ -1,7 +1,5 @@
 """Where a season is a calendar year, as in Brazil, it ends and the next begins in Europe's winter."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 from typing import NamedTuple

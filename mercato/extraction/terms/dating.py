@@ -6,8 +6,6 @@ ahead that its sentence names, or the text for the same person. This comes last,
 and of the learned step alike.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Words for a kind of deal, and longer phrases that take them back: "without an option to buy"."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.phrases.nodes import Mark
 from mercato.model import Deal

@@ -3,8 +3,6 @@
 Each is bound to the step of a transfer that stands nearest to its words; a step that lies behind takes none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """What each sum of a sentence pays for. It is noted on the figure, so the rules and the learned step see the same."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import replace
 from datetime import date

@@ -3,8 +3,6 @@
 Taken for the step's own, such a time would make an old career fact of today's news.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import date
 

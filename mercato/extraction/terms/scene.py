@@ -1,7 +1,5 @@
 """A sentence with all that was found in it, its times, and how long somebody was away before a return."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The times of a sentence that may be those of a step, by the stretches of one tense in which they stand."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Until when: the dates of a sentence, and whether a step lies behind the day of publication."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from mercato.extraction.drafts.draft import Draft

@@ -1,7 +1,5 @@
 """What the reader of terms asks of nodes and items."""
 
-from __future__ import annotations
-
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.beings import Being

@@ -1,7 +1,5 @@
 """An end that is told without its year is taken for the next of its name. Here are those that can't be."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace

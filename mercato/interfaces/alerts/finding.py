@@ -1,7 +1,5 @@
 """What rules find: alerts, each with a key that is the same whenever it is found again."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

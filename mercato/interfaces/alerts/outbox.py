@@ -4,8 +4,6 @@ A delivery is written down as being sent before it is tried. Where the program d
 it arrived: it stays as `unsure`, is shown, and is sent again only when a person says so.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager

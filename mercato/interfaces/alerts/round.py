@@ -1,7 +1,5 @@
 """One round: hold the rules against what is new, then send what is due."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Rules of alerts: what is looked for and where the message goes; a YAML file that people can write."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The ways an alert goes out: a webhook, a mail, a command. Each says whether it arrived, did not, or may have."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

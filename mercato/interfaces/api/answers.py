@@ -1,7 +1,5 @@
 """Questions and their answers as plain records; API, pages and exports ask here, so that they say the same."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence, Sized
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """The application that `mercato serve` runs: API, pages, feeds and exports of one ledger."""
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, get_origin

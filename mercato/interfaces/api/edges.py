@@ -1,7 +1,5 @@
 """What goes around every request, as plain ASGI: limits on what comes in, headers, and "nothing has changed"."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 

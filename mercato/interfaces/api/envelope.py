@@ -1,7 +1,5 @@
 """One shape for answers, one for errors, and cursors for lists."""
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

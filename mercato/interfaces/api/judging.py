@@ -1,7 +1,5 @@
 """What was said of the future and what came of it: kept forecasts, records, chains, windows."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Annotated, Any
 

@@ -1,7 +1,5 @@
 """The questions that may be asked: GET requests under /api/v1."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Annotated, Any
 

@@ -1,7 +1,5 @@
 """Lists of what was kept, page by page: cards of Today with chances, forecasts, records, closed forecasts."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Annotated, Any
 

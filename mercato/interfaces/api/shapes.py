@@ -1,7 +1,5 @@
 """What answers hold, for the description of the API; the records themselves are written without these."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, fields
 from datetime import datetime
 from typing import Any, get_type_hints

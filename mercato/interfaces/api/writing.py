@@ -1,7 +1,5 @@
 """What may be added, by whoever has the token: documents and verdicts."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from typing import Annotated

@@ -1,7 +1,5 @@
 """`mercato alerts`: rules, and what they sent."""
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Commands of which only one may run at a time on a file of theirs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path

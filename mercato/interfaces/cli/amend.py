@@ -1,7 +1,5 @@
 """`mercato amend`: a person puts right what the reader has made of a text."""
 
-from __future__ import annotations
-
 import getpass
 from collections.abc import Iterable
 from datetime import date

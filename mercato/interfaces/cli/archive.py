@@ -1,7 +1,5 @@
 """`mercato archive`: claims out of archives, on these cores or on a cluster, and from there into the ledger."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """`mercato backtest`: forecast a past period as if it were now, and score it."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What the commands on rumours share: the book of a ledger at a moment, `--as-of`, `--since`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime

@@ -1,7 +1,5 @@
 """`mercato chain PERSON|CLUB`: what hangs on what."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 from itertools import groupby

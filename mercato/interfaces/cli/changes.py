@@ -1,7 +1,5 @@
 """`mercato changes --since`: what is new."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from pathlib import Path
 

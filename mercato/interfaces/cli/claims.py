@@ -1,7 +1,5 @@
 """`mercato claims`: the ledger's claims by person, club, outlet, stage, kind and date."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from pathlib import Path
 

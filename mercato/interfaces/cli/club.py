@@ -1,7 +1,5 @@
 """`mercato club NAME`: who may come, go and stay, how contracts stand, what is looked for."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`mercato demo`: the sample articles read into a ledger of the moment, and a board of what they say."""
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from collections import Counter

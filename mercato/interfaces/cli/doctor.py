@@ -1,7 +1,5 @@
 """`mercato doctor`: what is installed, where things lie, what is wrong and what to do about it."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from itertools import groupby
 from pathlib import Path

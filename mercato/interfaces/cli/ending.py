@@ -1,7 +1,5 @@
 """SIGTERM, as `timeout`, systemd and containers send it: a command tidies up as at Ctrl-C, and then dies of it."""
 
-from __future__ import annotations
-
 import signal
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """`mercato evaluate`: figures on annotated texts, held against floors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path

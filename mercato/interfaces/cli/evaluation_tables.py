@@ -1,7 +1,5 @@
 """How `mercato evaluate` shows its figures: one table a set, a column for each language."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """`mercato explain`: a claim of the ledger, each field beside its words, and the text with the words marked."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """`mercato export`: claims, rumours, reports and windows for tables, programs, linked data and calendars."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import UTC, date, datetime

@@ -1,7 +1,5 @@
 """`mercato extract`: the claims of a text, without a ledger."""
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator

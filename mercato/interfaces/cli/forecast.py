@@ -1,7 +1,5 @@
 """`mercato forecast`, `train` and `score`: say how likely, learn from what came of it, judge what was said."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, date, datetime

@@ -1,7 +1,5 @@
 """`mercato ledger`: copies, backups and upgrades of ledgers."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import asdict
 from functools import partial

@@ -1,7 +1,5 @@
 """The `mercato` command: a table of commands that are imported when asked for, and what errors turn into."""
 
-from __future__ import annotations
-
 import atexit
 import difflib
 import errno

@@ -1,7 +1,5 @@
 """`mercato mcp`: the ledger's questions for assistants."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

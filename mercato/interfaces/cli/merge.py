@@ -1,7 +1,5 @@
 """`mercato merge` and `mercato split`: verdicts on who is who among the people of rumours."""
 
-from __future__ import annotations
-
 import getpass
 from functools import partial
 from pathlib import Path

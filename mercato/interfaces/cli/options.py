@@ -1,7 +1,5 @@
 """Options that commands share, and how dates and moments are given on the command line."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime

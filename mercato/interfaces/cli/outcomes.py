@@ -1,7 +1,5 @@
 """`mercato outcomes`: completed moves, from lists; what forecasts and records are held against."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -4,8 +4,6 @@ Results go to standard output, talk to standard error. On a terminal results are
 plain, whole and never cut to a width.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """`mercato person NAME`: all rumours on somebody."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from pathlib import Path
 

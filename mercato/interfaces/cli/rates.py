@@ -1,7 +1,5 @@
 """`mercato rates`: exchange rates against the euro."""
 
-from __future__ import annotations
-
 import csv
 from collections.abc import Mapping
 from datetime import date

@@ -1,7 +1,5 @@
 """`mercato read`: articles into the ledger, and what was found in them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`mercato records` and `mercato source NAME`: how often what outlets and journalists said came true."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from datetime import date

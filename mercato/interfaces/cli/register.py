@@ -1,7 +1,5 @@
 """`mercato register`: what is known of a name, lists of one's own, counts, and whether the tables agree."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import asdict

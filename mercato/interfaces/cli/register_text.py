@@ -1,7 +1,5 @@
 """A record of the register in lines of text: what is known of it, one fact a line, and nothing that isn't known."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import asdict
 from datetime import date

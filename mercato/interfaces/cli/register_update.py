@@ -1,7 +1,5 @@
 """`mercato register update`: the full public register into the user's own."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import asdict

@@ -1,7 +1,5 @@
 """`mercato rumour ID`: one rumour with its timeline, the path of its reports, conflicts and evidence."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import datetime
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`mercato rumours`: the stories of the ledger, those with the latest news first."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from pathlib import Path

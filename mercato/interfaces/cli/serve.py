@@ -1,7 +1,5 @@
 """`mercato serve`: pages, API and feeds of a ledger, in one process."""
 
-from __future__ import annotations
-
 import gc
 from contextlib import closing, suppress
 from pathlib import Path

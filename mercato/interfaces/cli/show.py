@@ -1,7 +1,5 @@
 """`mercato show`: what a text or a claim of the ledger says, in English, beside the words it says it in."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """`mercato sources`: the list of what is watched, and how each source does."""
 
-from __future__ import annotations
-
 import dataclasses
 import sys
 from collections.abc import Callable

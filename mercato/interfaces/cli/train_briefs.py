@@ -1,7 +1,5 @@
 """`mercato train-briefs`: fit what corrects the networks on headlines and leads."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """`mercato train-circumstances`: fit which deals are for the summer, and which are returns from loan."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """`mercato train-conditions`: fit which clause a claim hangs on."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -1,7 +1,5 @@
 """`mercato train-network`: fit the learned step of the reader."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

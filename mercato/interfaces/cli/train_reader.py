@@ -1,7 +1,5 @@
 """`mercato train-reader`: fit how sure the reader says it is of a claim."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """`mercato train-terms`: fit which figures are a contract's length, end and wage, or a sell-on share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`mercato watch`: reads what the sources of a list publish, for as long as it is let."""
 
-from __future__ import annotations
-
 import re
 import signal
 import sys

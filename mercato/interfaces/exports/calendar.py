@@ -1,7 +1,5 @@
 """Transfer windows as an iCalendar file: a day on which each opens and a day on which it closes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import UTC, date, datetime, timedelta
 

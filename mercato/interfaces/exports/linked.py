@@ -5,8 +5,6 @@ reading. Where the text names whose word it passes on, each link of the chain is
 its source and derived from the one before. https://schema.org/Claim, https://www.w3.org/TR/prov-o/
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Flat rows for tables: rumours, reports, claims and windows, with the ids that other data is joined by."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from importlib.util import find_spec

@@ -1,7 +1,5 @@
 """Rows as CSV that no spreadsheet runs, and as Parquet."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

@@ -1,7 +1,5 @@
 """The page of claims: what texts say, term by term in English, beside their own words."""
 
-from __future__ import annotations
-
 from dataclasses import asdict, dataclass
 from datetime import date
 from typing import Annotated

@@ -1,7 +1,5 @@
 """Pictures as plain numbers for SVG: boxes joined by lines in columns, curves of calibration. Templates draw them."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Atom feeds of what is new: of everything, a club, a person, a source; the same as JSON with `?format=json`."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """The pages that judge: the record of a source, the record of forecasts, the dominoes of a window."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass
 from datetime import timedelta

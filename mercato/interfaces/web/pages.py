@@ -1,7 +1,5 @@
 """The pages that lead to others: Today, search, the list of sources; and a text as it was read."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from itertools import groupby
 from typing import Annotated, Any

@@ -1,7 +1,5 @@
 """Stage and probability of a rumour over time in one plot, with the deadline: plain numbers for SVG."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta

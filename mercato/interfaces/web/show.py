@@ -1,7 +1,5 @@
 """What templates need: hostile text made harmless, words marked in their paragraphs, paths as trees, pictures."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime

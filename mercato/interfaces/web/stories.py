@@ -1,7 +1,5 @@
 """The pages of a rumour, a club and a person."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from itertools import chain

@@ -1,7 +1,5 @@
 """What all pages share: templates, the day asked for, cards of rumours, errors as pages."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import cache

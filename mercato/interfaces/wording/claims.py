@@ -1,7 +1,5 @@
 """A claim in words: the one line, the fields with the words they rest on, and the marks in its text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Text from elsewhere, made harmless to show."""
 
-from __future__ import annotations
-
 # Escape sequences and direction marks of a hostile page must not reach the terminal.
 _UNSAFE = {
     **{c: f"\\x{c:02x}" for c in (*range(0x20), *range(0x7F, 0xA0)) if c not in (0x09, 0x0A)},

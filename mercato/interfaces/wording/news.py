@@ -1,7 +1,5 @@
 """News in words: one line for what a report says of its rumour, the sentence that it rests on, and its record."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Rumours in words: the one line, the record for other programs, the path as a tree."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 

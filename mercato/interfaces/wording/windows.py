@@ -1,7 +1,5 @@
 """What is said where the register lacks the days of a transfer window."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 from typing import TYPE_CHECKING

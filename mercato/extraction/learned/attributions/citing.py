@@ -1,7 +1,5 @@
 """From the sources that the network ties to a claim to its chain; where the text's own words say more, they hold."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from mercato.extraction.citations.attribution import ends_in_brackets

@@ -3,8 +3,6 @@
 The network credits a denial to the outlet that has told the opposite, and mostly takes names in the order of the text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.extraction.learned.inputs.trace import Mention

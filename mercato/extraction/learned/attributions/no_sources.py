@@ -3,8 +3,6 @@
 The network is offered every capital near a word of citing, and takes some. Each would be an origin in the ledger.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from itertools import pairwise

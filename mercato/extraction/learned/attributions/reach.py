@@ -4,8 +4,6 @@ The network gives a text's only source to all of its claims, also to the outlet'
 him close to Betis". That would credit the scoop to Marca.
 """
 
-from __future__ import annotations
-
 from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Of "Harkin and Marsh" the same is said. The networks weigh each apart, and may tell of only one."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator

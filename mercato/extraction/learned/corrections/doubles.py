@@ -1,7 +1,5 @@
 """One thing that the networks weigh as two: a strange name as a person and as a club, a club as its two teams."""
 
-from __future__ import annotations
-
 import math
 
 from mercato.extraction.grammar.word_lists import is_persons_name, last_names

@@ -3,8 +3,6 @@
 The networks see a new name beside a club, and make a target of a player and a seller of a second suitor.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@ The networks hear a finished deed in such words and call the move done, which wo
 only "race", and have the winner lose it. The words are in a language's `eves.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from enum import Enum, auto

@@ -4,8 +4,6 @@ The networks give a move any form that stands near it: the free exit of next yea
 went before it, the way in which the player who is replaced has left.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

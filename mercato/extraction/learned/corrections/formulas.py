@@ -4,8 +4,6 @@ One that opens a brief text tells who plays which part; and the stage, unless a 
 The words are the `formulas` of a language's `headlines.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 

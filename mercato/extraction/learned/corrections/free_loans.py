@@ -1,7 +1,5 @@
 """A loan that costs nothing is no free transfer: "llega cedido sin coste". The networks hear only the last words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.extraction.learned.corrections.odds import NO_LOANS, Odds

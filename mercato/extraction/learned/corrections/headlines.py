@@ -3,8 +3,6 @@
 The networks have hardly seen such items, nor a suitor that only "lurks". The words are in `headlines.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Sequence
 

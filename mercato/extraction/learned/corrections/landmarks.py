@@ -3,8 +3,6 @@
 The networks give the step to the only name there is. The words are in a language's `landmarks.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """The networks' odds on the candidates of a document, while wordings correct them."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Collection, Sequence

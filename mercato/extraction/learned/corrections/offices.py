@@ -1,7 +1,5 @@
 """A president who resigns, or a captain who "stays on" as one, is no transfer news: a language's `offices.yaml`."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ The networks often give both the same stage, or take one for the seller. The wor
 `oppositions.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Sequence
 

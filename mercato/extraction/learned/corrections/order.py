@@ -1,7 +1,5 @@
 """The order in which wordings and grammar correct the networks' odds, once buyers and sellers have their parts."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from mercato.extraction.learned.corrections.conjuncts import align_conjuncts

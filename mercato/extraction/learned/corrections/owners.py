@@ -4,8 +4,6 @@ The networks have learned from texts that name the buyer: the only club beside a
 "rejects" the bid. And they give a person one club to leave, where a purchase with a loan back has two.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Sequence

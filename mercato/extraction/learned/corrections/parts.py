@@ -4,8 +4,6 @@ It has seen "agreed a deal with B" thousands of times with B as the seller, and 
 The words are `parts` in a language's `wordings.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@
 gültigen Vertrag verlängern", as long as nothing is signed. The networks weigh the renewal and no more.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Sequence

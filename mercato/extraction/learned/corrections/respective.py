@@ -1,7 +1,5 @@
 """Parallel lists: "Harkin and Marsh join Leeds and Everton respectively". The network can't count."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

@@ -4,8 +4,6 @@ In "Leeds agree a fee for X after a first bid was rejected" the networks hear an
 The words are in a language's `setbacks.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise

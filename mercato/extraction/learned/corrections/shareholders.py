@@ -3,8 +3,6 @@
 The networks give a part in the deal to nearly every club of a short text. The words are in `shareholders.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

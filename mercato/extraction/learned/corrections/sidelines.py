@@ -3,8 +3,6 @@
 The networks give a part in the deal to nearly every club of a short text. The words are in `sidelines.yaml`.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from itertools import takewhile

@@ -3,8 +3,6 @@
 In "Leeds sign X, who has given up the national team" the networks hear an end, and take it for the move's.
 """
 
-from __future__ import annotations
-
 from itertools import dropwhile, takewhile
 
 from mercato.extraction.citations.quotations import quotations

@@ -1,7 +1,5 @@
 """Clubs that a post only tags, or answers to: "... #MUFC #CFC #LFC", "@LFC ...". They are there to be found by."""
 
-from __future__ import annotations
-
 import math
 import re
 

@@ -3,8 +3,6 @@
 The network tells that two sums go together, and can't reckon; the words between and behind them say how.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Collection, Iterable

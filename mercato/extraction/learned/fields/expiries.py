@@ -1,7 +1,5 @@
 """Which contract a date ends: the one that is running, or one that is offered or signed. The network gives both."""
 
-from __future__ import annotations
-
 import datetime
 import re
 from collections.abc import Sequence

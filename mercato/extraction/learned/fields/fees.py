@@ -1,7 +1,5 @@
 """From the sum that the network chooses to a claim's fee: a text may tell it in parts."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable
 from dataclasses import replace

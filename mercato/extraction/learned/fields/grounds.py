@@ -1,7 +1,5 @@
 """The words that a claim of the network rests on: every field that it sets or changes gets its own."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Which club is a person's own. The networks weigh that apart from his claims, and may be at odds with themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from mercato.extraction.grammar.word_lists import any_like, any_of

@@ -3,8 +3,6 @@
 The network knows the set phrases. It takes other words for a plain loan or a sale, and overlooks a "no" before them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 

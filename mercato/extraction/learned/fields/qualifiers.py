@@ -4,8 +4,6 @@ The network hears the step in them and often misses the rest. They are `qualifie
 and the tables beside it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from itertools import dropwhile
 

@@ -1,7 +1,5 @@
 """The words that tell a claim's stage, as the network marks them: "had an offer turned down", "è a un passo"."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """A name that the register lacks is a person's or a club's. The networks weigh the two apart, and may take both."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 

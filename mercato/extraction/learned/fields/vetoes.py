@@ -1,7 +1,5 @@
 """What the rules know for sure, and the network may not overrule: it can't compare sums, and overlooks a "not"."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property

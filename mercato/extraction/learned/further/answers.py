@@ -1,7 +1,5 @@
 """The model's answers become terms of claims, in the place of those that the rules had given them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """What is known of each figure of a text by itself and its sentence, before any claim is."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect
 from collections.abc import Iterator, Sequence

@@ -3,8 +3,6 @@
 Before any claim is made, a logistic regression over the same traits tells which sums are pay and no price.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The figures of a text that may be a further term, whatever they are in truth."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
 from typing import NamedTuple

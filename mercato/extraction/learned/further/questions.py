@@ -1,7 +1,5 @@
 """How each figure of a text stands to each claim: what the model of further terms is asked."""
 
-from __future__ import annotations
-
 import math
 from bisect import bisect, bisect_left
 from collections import defaultdict

@@ -3,8 +3,6 @@
 They are guesses, so the rules take no notice of them; the network weighs them as any other mention.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from mercato.extraction.grammar.word_lists import name_words

@@ -8,8 +8,6 @@ A report may go on about its *main people* without naming them again: whatever i
 and any sum or date of the text may be theirs.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence, Set
 from functools import cache, cached_property

@@ -4,8 +4,6 @@ A wording overrules the networks, and knows nothing of the words around it. Thos
 language's `factuality.yaml`. In doubt it is void, and the networks decide.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cached_property, lru_cache

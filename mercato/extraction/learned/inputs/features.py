@@ -1,7 +1,5 @@
 """What the network is told of a word (its spelling, stems and meanings), a source or a sum, each as a number."""
 
-from __future__ import annotations
-
 import unicodedata
 import zlib
 from bisect import bisect

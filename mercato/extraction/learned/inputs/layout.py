@@ -1,7 +1,5 @@
 """How the tokens of a document stand to each other: all distances that the network is told."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import numpy as np

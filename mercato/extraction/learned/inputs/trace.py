@@ -1,7 +1,5 @@
 """What the network sees of a document: a row of tokens, each a word, or somebody or something that is spoken of."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect, bisect_left
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """The wordings that a document has, each with whom it names."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice, pairwise, takewhile
