@@ -1,7 +1,6 @@
 """What a sentence is made of once names, figures and phrases are found: a row of items."""
 
-from annotationlib import Format, get_annotations
-from typing import ClassVar
+from enum import IntEnum, auto
 
 import msgspec
 
@@ -9,46 +8,27 @@ from mercato.model import Money
 from mercato.register import NameEntry
 
 
-class Kind(int):
-    """A closed set of kinds, its members declared as class variables and numbered in their order.
-
-    An IntEnum in all that rules use of one, `is` and sets. Rules ask for a member ten thousand times for each article,
-    and Python 3.11 looks an Enum's members up at four times the cost of these.
-    """
-
-    name: str
-
-    def __init_subclass__(cls) -> None:
-        for number, name in enumerate(get_annotations(cls, format=Format.STRING)):
-            member = cls(number)
-            member.name = name
-            setattr(cls, name, member)
-
-    def __repr__(self) -> str:
-        return f"{type(self).__name__}.{self.name}"
-
-
-class ItemKind(Kind):
+class ItemKind(IntEnum):
     """What an item is."""
 
-    WORD: ClassVar[ItemKind]
-    MARK: ClassVar[ItemKind]
-    NUMBER: ClassVar[ItemKind]
-    MONEY: ClassVar[ItemKind]
-    AGE: ClassVar[ItemKind]
-    DATE: ClassVar[ItemKind]
-    LENGTH: ClassVar[ItemKind]
-    NAME: ClassVar[ItemKind]
-    PERSON: ClassVar[ItemKind]
-    CLUB: ClassVar[ItemKind]
-    OUTLET: ClassVar[ItemKind]
-    COUNTRY: ClassVar[ItemKind]
-    DEMONYM: ClassVar[ItemKind]
-    COMPETITION: ClassVar[ItemKind]
-    GROUND: ClassVar[ItemKind]
-    CITY: ClassVar[ItemKind]
-    PHRASE: ClassVar[ItemKind]
-    PERCENT: ClassVar[ItemKind]
+    WORD = 0
+    MARK = auto()
+    NUMBER = auto()
+    MONEY = auto()
+    AGE = auto()
+    DATE = auto()
+    LENGTH = auto()
+    NAME = auto()
+    PERSON = auto()
+    CLUB = auto()
+    OUTLET = auto()
+    COUNTRY = auto()
+    DEMONYM = auto()
+    COMPETITION = auto()
+    GROUND = auto()
+    CITY = auto()
+    PHRASE = auto()
+    PERCENT = auto()
 
 
 NATIONS = frozenset({ItemKind.COUNTRY, ItemKind.DEMONYM})

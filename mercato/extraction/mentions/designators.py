@@ -1,12 +1,12 @@
 """The words that many clubs have in their names, by `club_words.yaml`: "SV", "Futebol Clube", "Union", "United"."""
 
 import re
+from enum import IntEnum, auto
 from functools import cache
-from typing import ClassVar
 
 import msgspec
 
-from mercato.extraction.grammar.items import Item, ItemKind, Kind
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.word_lists import club_words
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.word_parts import WordParts
@@ -16,14 +16,14 @@ _LONGEST_RUN = 5  # items: "Club Social y Deportivo"
 _GLUE = re.compile(r"\.? |[-/]|")
 
 
-class Designator(Kind):
+class Designator(IntEnum):
     """What such a word is to a name; each is one list of the table."""
 
-    LETTERS: ClassVar[Designator]
-    FORM: ClassVar[Designator]
-    FILLER: ClassVar[Designator]
-    OPENING: ClassVar[Designator]
-    ENDING: ClassVar[Designator]
+    LETTERS = 0
+    FORM = auto()
+    FILLER = auto()
+    OPENING = auto()
+    ENDING = auto()
 
 
 class Run(msgspec.Struct, frozen=True):

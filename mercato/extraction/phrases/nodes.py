@@ -1,12 +1,13 @@
 """A sentence as a row of nodes: noun phrases for people and clubs, words for steps, what joins them."""
 
 from collections.abc import Iterable, Sequence
+from enum import IntEnum, auto
 from itertools import pairwise
-from typing import TYPE_CHECKING, ClassVar, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import msgspec
 
-from mercato.extraction.grammar.items import Item, ItemKind, Kind
+from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.lexicon import Entries, Entry
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.mentions.names import ClubName, PersonName
@@ -15,17 +16,17 @@ if TYPE_CHECKING:
     from mercato.extraction.mentions.beings import Being
 
 
-class NodeKind(Kind):
+class NodeKind(IntEnum):
     """What a node is."""
 
-    WORD: ClassVar[NodeKind]
-    MARK: ClassVar[NodeKind]
-    PERSON: ClassVar[NodeKind]
-    CLUB: ClassVar[NodeKind]
-    OUTLET: ClassVar[NodeKind]
-    EVENT: ClassVar[NodeKind]
-    PHRASE: ClassVar[NodeKind]
-    FIGURE: ClassVar[NodeKind]
+    WORD = 0
+    MARK = auto()
+    PERSON = auto()
+    CLUB = auto()
+    OUTLET = auto()
+    EVENT = auto()
+    PHRASE = auto()
+    FIGURE = auto()
 
 
 PARTIES = (NodeKind.PERSON, NodeKind.CLUB)
