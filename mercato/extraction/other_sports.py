@@ -10,9 +10,8 @@ from functools import lru_cache
 from importlib.resources import files
 from typing import NamedTuple
 
-from mercato.errors import DataFileError
-from mercato.extraction.grammar.language import check_keys, load_table
 from mercato.extraction.grammar.word_lists import any_like
+from mercato.extraction.grammar.word_tables import load_word_lists
 from mercato.model import Block, BlockKind, Claim, Document
 from mercato.model.folding import fold
 from mercato.model.yaml_files import load_yaml
@@ -46,12 +45,7 @@ class SportWords(NamedTuple):
 @lru_cache(maxsize=16)
 def sport_words(code: str) -> SportWords:
     """Those of a language, with those of all. Raises DataFileError where its table is wrong."""
-    own = load_table(code, "sports", optional=True)
-    check_keys(code, "sports", own, SportWords._fields)
-    for name, words in own.items():
-        if not isinstance(words, list) or not all(isinstance(word, str) and word.strip("* ") for word in words):
-            place = f"extraction/languages/{code}/sports.yaml, entry {name!r}"
-            raise DataFileError(f'{place}: write it as a list of words in quotes, such as ["rugby", "cricket*"]')
+    own = load_word_lists(code, "sports", SportWords._fields)
     shared = load_yaml(files("mercato.extraction").joinpath("lists", "sports.yaml"))
     lists = {name: frozenset((*own.get(name, ()), *shared.get(name, ()))) for name in SportWords._fields}
     lists["sections"] |= set(map(fold, lists["sections"] | lists["sports"]))  # as addresses have them

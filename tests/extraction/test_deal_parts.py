@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from mercato.errors import DataFileError
-from mercato.extraction.grammar import add_on_words
+from mercato.extraction.grammar import add_on_words, word_tables
 from mercato.model import Claim, ClaimKind, Deal, EvidenceRole, MoneyKind
 from tests.extraction.reading import steps
 
@@ -143,6 +143,6 @@ def test_the_franconians_are_no_currency() -> None:
     ("table", "told"), [({"extras": ["bonus"]}, "known keys: called"), ({"called": "bonus"}, "list")]
 )
 def test_a_wrong_table_is_named(table: dict[str, Any], told: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(add_on_words, "load_table", lambda *_, **__: table)
+    monkeypatch.setattr(word_tables, "load_table", lambda *_, **__: table)
     with pytest.raises(DataFileError, match=f"xx/add_ons.yaml.*{told}"):
         add_on_words.add_on_words("xx")

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from mercato.errors import DataFileError
+from mercato.extraction.grammar import word_tables
 from mercato.extraction.learned.inputs import factuality
 from tests.extraction.reading import steps
 from tests.extraction.test_wordings import DAY, entries, in_short
@@ -43,6 +44,6 @@ def test_talks_over_a_sale_are_with_the_seller_where_the_register_has_him_there(
 
 
 def test_an_unknown_entry_is_named_with_its_file(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(factuality, "load_table", lambda *_, **__: {"past": []})
+    monkeypatch.setattr(word_tables, "load_table", lambda *_, **__: {"past": []})
     with pytest.raises(DataFileError, match=r"xx/factuality\.yaml.*'past'.*bygone"):
         factuality.cues_of("xx")

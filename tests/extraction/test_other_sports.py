@@ -4,6 +4,7 @@ import pytest
 
 from mercato.errors import DataFileError
 from mercato.extraction import other_sports
+from mercato.extraction.grammar import word_tables
 from mercato.sources import document_from_text
 from tests.extraction.reading import reader, steps
 
@@ -94,6 +95,6 @@ def test_a_headlines_label_holds_until_that_of_football() -> None:
 
 @pytest.mark.parametrize("table", [{"sport": ["rugby"]}, {"sports": "rugby"}, {"signs": ["*"]}])
 def test_a_wrong_table_is_told_with_its_place(table: dict[str, object], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(other_sports, "load_table", lambda *_, **__: table)
+    monkeypatch.setattr(word_tables, "load_table", lambda *_, **__: table)
     with pytest.raises(DataFileError, match=r"xx/sports\.yaml, entry"):
         other_sports.sport_words.__wrapped__("xx")

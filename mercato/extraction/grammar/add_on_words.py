@@ -9,9 +9,8 @@ from collections.abc import Iterable
 from functools import lru_cache
 from typing import NamedTuple
 
-from mercato.errors import DataFileError
-from mercato.extraction.grammar.language import check_keys, load_table
 from mercato.extraction.grammar.tokens import WILDCARD, one_of
+from mercato.extraction.grammar.word_tables import load_word_lists
 
 _ENDING = r"[^\W\d]{0,20}"
 
@@ -42,12 +41,7 @@ class AddOnWords(NamedTuple):
 @lru_cache(maxsize=16)
 def add_on_words(code: str) -> AddOnWords:
     """Those of a language; what it leaves out is never found. Raises DataFileError where its table is wrong."""
-    table = load_table(code, "add_ons", optional=True)
-    check_keys(code, "add_ons", table, AddOnWords._fields)
-    for name, words in table.items():
-        place = f"extraction/languages/{code}/add_ons.yaml, entry {name!r}"
-        if not isinstance(words, list) or not all(isinstance(word, str) and word.strip("* ") for word in words):
-            raise DataFileError(f'{place}: write it as a list of words in quotes, such as ["extras", "bonus*"]')
+    table = load_word_lists(code, "add_ons", AddOnWords._fields)
     return AddOnWords(*(_pattern(table.get(name, ())) for name in AddOnWords._fields))
 
 

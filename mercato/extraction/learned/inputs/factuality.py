@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from mercato.extraction.conditions.clauses import Clause
 from mercato.extraction.grammar.items import ItemKind
-from mercato.extraction.grammar.language import check_keys, load_table
 from mercato.extraction.grammar.tenses import tenses_of
 from mercato.extraction.grammar.word_lists import any_like, any_of
+from mercato.extraction.grammar.word_tables import load_word_lists
 from mercato.extraction.learned.inputs.trace import Reading, Trace
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS
@@ -37,9 +37,8 @@ class Cues(NamedTuple):
 
 @lru_cache(maxsize=16)
 def cues_of(code: str) -> Cues:
-    """Those of a language; what it leaves out is never found. Raises DataFileError where a key is unknown."""
-    table = load_table(code, "factuality", optional=True)
-    check_keys(code, "factuality", table, Cues._fields)
+    """Those of a language; what it leaves out is never found. Raises DataFileError where its table is wrong."""
+    table = load_word_lists(code, "factuality", Cues._fields)
     return Cues(*(any_like(frozenset(table.get(name, ()))) for name in Cues._fields))
 
 
