@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from importlib.resources import files
 from typing import Any, Protocol
 
-lazy import hyperscan
 lazy from ahocorasick_rs import BytesAhoCorasick
 
 from mercato.errors import DataFileError
@@ -164,6 +163,8 @@ class ScanFilter:
     def __init__(self, words: Words) -> None:
         self._tally = _Tally(words)
         every = self._tally.every
+        import hyperscan  # here, where `make_filter` can do without it
+
         self._ended: type[Exception] = hyperscan.ScanTerminated
         self._database = hyperscan.Database(mode=hyperscan.HS_MODE_BLOCK)
         # Plain strings over folded bytes: with patterns for the ends of words, compiling takes half a minute.
