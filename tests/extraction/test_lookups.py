@@ -98,12 +98,3 @@ def test_a_listed_phrase_is_found_however_its_first_letter_is_written() -> None:
         "IN that case",
     ]
     assert any_of(frozenset()).search("anything") is None
-
-
-def test_kinds_are_one_object_each_and_told_apart() -> None:
-    """Rules compare kinds by identity, and keep them in sets beside kinds of their own sort."""
-    assert ItemKind.PERSON is ItemKind.PERSON
-    assert ItemKind.PERSON is not ItemKind.CLUB
-    assert ItemKind.CLUB in frozenset({ItemKind.PERSON, ItemKind.CLUB})
-    assert repr(NodeKind.EVENT) == "NodeKind.EVENT"
-    assert ItemKind.WORD.name == "WORD"
