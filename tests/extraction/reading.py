@@ -53,3 +53,10 @@ def steps(text: str, day: str | None = DAY, language: str = "en") -> list[Claim]
 def ends(language: str, text: str, day: str = "2025-07-10") -> dict[str, str | None]:
     """The `until` of each kind of claim."""
     return {claim.kind.value: claim.until for claim in steps(text, day, language)}
+
+
+def told(language: str, text: str) -> list[str]:
+    """Each claim as "kind club stage", with the club that it is matched by."""
+    claims = steps(text, "2025-07-10", language)
+    clubs = (claim.to or claim.club or claim.from_ for claim in claims)
+    return sorted(f"{one.kind} {club and club.name} {one.stage}" for one, club in zip(claims, clubs, strict=True))

@@ -2,14 +2,7 @@
 
 import pytest
 
-from tests.extraction.reading import steps
-
-
-def told(language: str, text: str) -> list[str]:
-    """Each claim as "kind club stage", with the club that it is matched by."""
-    claims = steps(text, "2025-07-10", language)
-    clubs = (claim.to or claim.club or claim.from_ for claim in claims)
-    return sorted(f"{one.kind} {club and club.name} {one.stage}" for one, club in zip(claims, clubs, strict=True))
+from tests.extraction.reading import steps, told
 
 
 @pytest.mark.parametrize(

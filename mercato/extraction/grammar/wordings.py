@@ -64,6 +64,8 @@ class Meaning(NamedTuple):
     at_home: tuple[ClaimKind, Stage] | None = None
     """What the words tell of somebody and his own club."""
     formula: Formula | None = None
+    tenure: Formula | None = None
+    """What they tell of somebody whose end was spoken of."""
 
 
 def _qualifying(
@@ -78,6 +80,10 @@ def _at_home(kind: ClaimKind, stage: Stage) -> Meaning:
 
 def _formula(kind: ClaimKind, stage: Stage, *clubs: Part) -> Meaning:
     return Meaning("formulas", Trait.HAPPENS | Trait.OPENS, formula=Formula(kind, stage, clubs))
+
+
+def _tenure(kind: ClaimKind, stage: Stage, traits: Trait) -> Meaning:
+    return Meaning("tenures", Trait.HAPPENS | Trait.AFFIRMS | traits, tenure=Formula(kind, stage, ()))
 
 
 _FILES = (
@@ -97,6 +103,7 @@ _FILES = (
     "sidelines",
     "shareholders",
     "headlines",
+    "tenures",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -214,6 +221,12 @@ MEANINGS = {
     "stayers": _formula(ClaimKind.STAY, _S.INTEREST, "own"),
     "kept_on": _formula(ClaimKind.STAY, _S.ADVANCED, "own"),
     "committed": _formula(ClaimKind.STAY, _S.DONE, "own"),
+    "partings_denied": _tenure(ClaimKind.EXIT, _S.DENIED, Trait.OPENS),
+    "resignations_refused": _tenure(ClaimKind.EXIT, _S.REJECTED, Trait.OVERTAKES),
+    "retractions": _tenure(ClaimKind.EXIT, _S.WITHDRAWN, Trait.OVERTAKES),
+    "threats": _tenure(ClaimKind.EXIT, _S.INTEREST, Trait.OPENS),
+    "holding_on": _tenure(ClaimKind.STAY, _S.INTEREST, Trait.OPENS),
+    "reprieves": _tenure(ClaimKind.STAY, _S.ADVANCED, Trait.OPENS),
     "paid": Meaning("shareholders"),
     "takings": Meaning("shareholders"),
     "stakes": Meaning("shareholders"),

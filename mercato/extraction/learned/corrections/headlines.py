@@ -16,13 +16,12 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName
 from mercato.model import AT_HAND, ENDS, SETTLED, ClaimKind, Money, Stage
 
-_TEASER = 3  # sentences of a headline with its teaser
 _OF_THE_MARKET = frozenset({"acquire", "bid", "offer_contract", "sell", "renew", "talks", "offered", "put_up", "swap"})
 
 
 def settle_headlines(odds: Odds, wordings: Sequence[Wording]) -> None:
     """Corrects the odds of a headline, with or without a teaser. In place."""
-    if len(odds.trace.sentences) > _TEASER:
+    if not odds.is_item:
         return
     settle_formulas(odds, wordings)
     said = by_name(wordings)

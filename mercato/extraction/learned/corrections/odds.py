@@ -30,6 +30,7 @@ BEYOND_INTEREST = (*LADDER[1:], *ENDS)
 NO_LOANS = frozenset({None, *Deal}).difference(LOANS)
 """The deals to rule out where words tell a loan."""
 _BRIEF = 2  # sentences
+_ITEM = 3  # sentences of a headline with its teaser
 
 
 class Odds:
@@ -40,7 +41,7 @@ class Odds:
         voice, scored = voice_in(candidates.trace), zip(scores.claimed.tolist(), candidates.all, strict=True)
         self.claimed: list[float] = [score + voice * sureness(candidate) for score, candidate in scored]
         self.home: list[float] = scores.home.tolist()
-        self._stages, self._deals = scores.stages, scores.deals
+        self._stages, self._deals, self._coach = scores.stages, scores.deals, scores.coach
         self.ruled_out: dict[int, Collection[Stage]] = {}
         self.deals_ruled_out: dict[int, Collection[Deal | None]] = {}
         self.staged_as: dict[int, int] = {}
@@ -60,6 +61,7 @@ class Odds:
         self.shares: set[Mention] = set()
         """The sums that a former club gets out of a fee."""
         self.is_brief = len(candidates.trace.sentences) <= _BRIEF
+        self.is_item = len(candidates.trace.sentences) <= _ITEM
         self.his: dict[Being | None, dict[int, Candidate]] = defaultdict(dict)
         for at, candidate in enumerate(candidates.all):
             self.his[candidate.being][at] = candidate
@@ -78,6 +80,11 @@ class Odds:
     def stage(self, at: int) -> Stage:
         """The one that the networks find likeliest for a candidate."""
         return STAGES[int(self._stages[at].argmax())]
+
+    def is_coach(self, at: int) -> bool:
+        """Whether a candidate's person is no player: by a title, the register, or clearly for the networks."""
+        being, resolver = self.candidates.all[at].being, self.trace.resolver
+        return not resolver.is_player(being) or (self._coach[at] > SURE and not resolver.is_still_playing(being))
 
     def deal(self, at: int) -> Deal:
         """The form that they find likeliest, if it is to have any."""

@@ -21,6 +21,7 @@ from mercato.extraction.learned.corrections.shareholders import settle_sharehold
 from mercato.extraction.learned.corrections.sidelines import settle_sidelines
 from mercato.extraction.learned.corrections.signings import settle_signing
 from mercato.extraction.learned.corrections.tags import settle_tags
+from mercato.extraction.learned.corrections.tenures import settle_tenures
 from mercato.extraction.learned.inputs.wordings import Wording
 
 
@@ -40,3 +41,4 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     settle_free_loans(odds, wordings)
     settle_forms(odds, wordings)
     settle_headlines(odds, wordings)
+    settle_tenures(odds, wordings)
