@@ -106,7 +106,7 @@ def _link(one: Any) -> str | None:
     if one.get("link"):
         return str(one["link"])
     for link in one.get("links", ()):
-        if link.get("rel") in ("alternate", None) and link.get("href"):
+        if isinstance(link, dict) and link.get("rel") in ("alternate", None) and link.get("href"):
             return str(link["href"])
     named = str(one.get("id") or "")
     return named if named.startswith(("http://", "https://")) else None
@@ -119,7 +119,7 @@ def _moment(one: Any, field: str) -> Moment | None:
     written = one.get(field)
     found = parse_moment(written) if isinstance(written, str) else None
     parsed = one.get(f"{field}_parsed")
-    if found or not parsed:
+    if found or not isinstance(parsed, tuple):
         return found
     # Midnight is its answer to a time that it can't read, and would make this the day's first report.
     clock = f"T{parsed[3]:02}:{parsed[4]:02}:{parsed[5]:02}Z" if any(parsed[3:6]) else ""

@@ -91,6 +91,9 @@ def test_atom() -> None:
         b"\xef\xbb\xbf" + RSS,
         b"\n\n" + RSS,
         RSS.replace(b"<title>Again", b"<title>\x00\x08Again"),
+        # Elements with the names under which the library keeps its own findings.
+        RSS.replace(b"</channel>", b"<item><links>elsewhere</links></item></channel>"),
+        RSS.replace(b"</channel>", b'<item><pubDate>soon</pubDate><published_parsed a="b"/></item></channel>'),
     ],
 )
 def test_a_feed_with_faults_is_read_all_the_same(feed: bytes) -> None:
