@@ -63,7 +63,8 @@ def claim_texts() -> Iterator[tuple[str, str]]:
 
 def held_out_texts() -> Iterator[tuple[str, str]]:
     """The same of texts that no word of the filter was chosen by."""
-    for annotated in corpus_sets(ROOT / "corpus" / "held_out", SHARED / "data"):
+    column = SHARED / "data"
+    for annotated in corpus_sets(ROOT / "corpus" / "held_out", column if column.is_dir() else None):
         yield from ((annotated.name, text.document.text) for text in annotated.texts() if text.gold)
 
 
