@@ -20,7 +20,7 @@ from mercato.interfaces.desk import Desk
 from mercato.interfaces.moments import as_beginning, as_moment
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import Stage
-from mercato.model.rumours import RumourStatus
+from mercato.model.rumours import Rumour, RumourStatus
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.retractions import all_changes
 from mercato.version import __version__
@@ -46,7 +46,6 @@ lazy from mercato.interfaces.exports.rows import claim_row, report_rows, rumour_
 lazy from mercato.interfaces.finding import clubs_fitting, doubts_about, doubts_about_person
 lazy from mercato.interfaces.wording.news import change_record
 lazy from mercato.interfaces.wording.windows import left_out
-lazy from mercato.model.rumours import Rumour
 lazy from mercato.rumours.book import RumourBook
 lazy from mercato.rumours.club_view import club_view
 

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Header, HTTPException, Request, Response
 
-from mercato.errors import DocumentSkipped, Misused
+from mercato.errors import DataFileError, DocumentSkipped, Misused
 from mercato.interfaces.api.answers import claim_record, claims_of_document, document_of
 from mercato.interfaces.api.envelope import Answer, answer
 from mercato.interfaces.api.reading import AtDesk
@@ -19,7 +19,6 @@ from mercato.interfaces.api.shapes import (
     VerdictGiven,
 )
 from mercato.model.folding import fold
-lazy from mercato.errors import DataFileError
 lazy from mercato.forecasting.moves import one_move
 lazy from mercato.interfaces.ingest import Shelf
 lazy from mercato.rumours.meant import person_meant

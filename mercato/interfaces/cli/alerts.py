@@ -10,7 +10,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import MercatoError, Misused, NotFound
-from mercato.interfaces.alerts.rules import Event, Rule
+from mercato.interfaces.alerts.rules import Event, Rule, load_rules, make_rule, save_rules
 from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.book_options import catch_up, open_book, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
@@ -22,7 +22,6 @@ from mercato.model.counting import counted
 from mercato.settings import alerts_path, home
 lazy from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
 lazy from mercato.interfaces.alerts.round import find, send_due, take_in
-lazy from mercato.interfaces.alerts.rules import load_rules, make_rule, save_rules
 lazy from mercato.interfaces.alerts.sending import why_no_mail, without_secrets
 lazy from mercato.interfaces.finding import doubts_about
 lazy from mercato.register import Register, load_register

@@ -10,12 +10,11 @@ from mercato.errors import Misused, SourceUnusable
 from mercato.interfaces.cli import evaluation_tables as tables
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import cost_told, print_json, print_lines, say
-from mercato.interfaces.readers import ReaderName
+from mercato.interfaces.readers import Forgiving, ReaderName
 lazy from mercato.engines.batches import waiting_pace
 lazy from mercato.evaluation.cases import TableResult, run_table
 lazy from mercato.evaluation.floors import FLOORS_FILE, Floor, Verdict, load_floors, save_floors
 lazy from mercato.evaluation.runner import GoldSet, Result, evaluate_set, gold_folder_sets, sample_set
-lazy from mercato.interfaces.readers import Forgiving
 
 FOLDER = click.Path(exists=True, file_okay=False, path_type=Path)
 

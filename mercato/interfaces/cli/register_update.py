@@ -13,12 +13,11 @@ from mercato.errors import Misused, SourceUnusable
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.cli.register import register_option
-from mercato.settings import REGISTER_SOURCE, home, register_path
+from mercato.settings import REGISTER_SOURCE, allowed_hosts, home, register_path
 lazy from mercato.register.files import Brought, Fetch, bring, local_files
 lazy from mercato.register.imports import ImportReport
 lazy from mercato.register.update import update_register
 lazy from mercato.register.wikidata import ENTITY_ADDRESS, checked_id
-lazy from mercato.settings import allowed_hosts
 lazy from mercato.sources.download import Stream, open_stream
 lazy from mercato.sources.fetch import ask, make_client
 lazy from mercato.sources.files import max_bytes

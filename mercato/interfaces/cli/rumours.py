@@ -10,10 +10,9 @@ from mercato.interfaces.cli.book_options import AS_PUBLISHED, as_of_option, open
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.model import ClaimKind, Stage
-from mercato.model.rumours import RumourStatus
+from mercato.model.rumours import Rumour, RumourStatus
 lazy from mercato.interfaces.finding import doubts_about, doubts_about_person
 lazy from mercato.interfaces.wording.rumours import COLUMNS, record, row
-lazy from mercato.model.rumours import Rumour
 lazy from mercato.register.seasons import check_name
 lazy from mercato.rumours.book import RumourBook
 lazy from mercato.rumours.filters import RumourFilter

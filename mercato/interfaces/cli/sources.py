@@ -11,7 +11,7 @@ lazy import difflib
 
 import click
 
-from mercato.errors import Misused, NotFound
+from mercato.errors import MercatoError, Misused, NotFound
 from mercato.interfaces.cli.options import json_option, language, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.cli.watch import list_option, state_option
@@ -19,7 +19,6 @@ from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.settings import sources_path, watch_path
 lazy from mercato.engines.watch import Health, WatchState
-lazy from mercato.errors import MercatoError
 lazy from mercato.forecasting.records import Record
 lazy from mercato.interfaces.forecasting import needs_numbers, open_store, open_world, records_of
 lazy from mercato.interfaces.watching import asker, watched
