@@ -25,7 +25,8 @@ _DATE_METAS = (
 _OWN_TYPES = (re.compile(r"Article|Posting"), re.compile(r"Page"))
 # Meta names that hold the site's name where neither Open Graph nor structured data does.
 _SITE_METAS = ("application-name", "publisher", "dc.publisher", "dcterms.publisher")
-_TITLES = ("//title", "//meta[@property='og:title']/@content", "//h1")
+_SHARED_TITLE = "//meta[@property='og:title']/@content"
+_TITLES = ("//title", _SHARED_TITLE, "//h1")
 _LONGEST_NAME, _LONGEST_TITLE = 200, 1_000
 _SECTIONS = re.compile(r"(?: (?:[-–—|·»]|::)(?: [^\s|·»–—:-]\S*){1,3})+")
 _CITED = re.compile(r" [-–—](?: [^\s.|·»–—:-]+){1,3}")  # "... - Fabrizio Romano"
@@ -104,7 +105,7 @@ def _drop_other_addresses(tree: Any, address: str | None) -> None:
 
 def _uncut(title: str | None, tree: Any) -> str | None:
     """Open Graph's title, where the library has cut it to the headline: a source or a club may be in the rest."""
-    declared = _clean(tree.xpath("string(//meta[@property='og:title']/@content)")[:_LONGEST_TITLE])
+    declared = _clean(tree.xpath(f"string({_SHARED_TITLE})")[:_LONGEST_TITLE])
     return declared if title and declared and title in declared else title
 
 

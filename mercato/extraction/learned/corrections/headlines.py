@@ -88,10 +88,8 @@ def _update(odds: Odds) -> None:
 
 def _tells_of_the_market(odds: Odds) -> bool:
     """Whether a text has a sum, a term of a deal, or a step or a word that no match has."""
-    trace = odds.trace
-    has_terms = any(mark.entry.category in ("deal", "contracts") for one in trace.sentences for mark in one.marks)
-    has_step = any(event.frame in _OF_THE_MARKET for event in trace.events)
-    return has_terms or has_step or _has_sum(odds) or _has(odds, "market_words")
+    has_step = any(event.frame in _OF_THE_MARKET for event in odds.trace.events)
+    return odds.has_mark("deal", "contracts") or has_step or _has_sum(odds) or _has(odds, "market_words")
 
 
 def _has_sum(odds: Odds) -> bool:
@@ -125,7 +123,7 @@ def _recruit(odds: Odds, wording: Wording) -> None:
     being = odds.subject(wording)
     if not wording.sentence or not all(meets(*event.span, [wording]) for event in odds.trace.events):
         return
-    if not any(mark.entry.category == "contracts" for one in odds.trace.sentences for mark in one.marks):
+    if not odds.has_mark("contracts"):
         _drop(odds, odds.likely(being, ClaimKind.MOVE))
 
 

@@ -116,6 +116,10 @@ class Odds:
         mentions = self.candidates.mentions[party.key if isinstance(party, ClubName) else party]
         return all(meets(one.start, one.end, wordings) for one in mentions)
 
+    def has_mark(self, *categories: str) -> bool:
+        """Whether the text has words of one of these categories of the language's tables."""
+        return any(mark.entry.category in categories for one in self.trace.sentences for mark in one.marks)
+
     def has_step(self, being: Being) -> bool:
         """Whether a move, an exit or a stay of his would be told."""
         return bool(self.steps(being))

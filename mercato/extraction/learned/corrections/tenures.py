@@ -77,5 +77,4 @@ def _tells_of_a_contract(odds: Odds) -> bool:
     """A coach may be backed with a new one."""
     sentences = odds.trace.sentences
     has_term = any(item.kind in (ItemKind.DATE, ItemKind.LENGTH) for one in sentences for item in one.row.items)
-    has_word = any(mark.entry.category == "contracts" for one in sentences for mark in one.marks)
-    return has_term or has_word or any(event.frame == "renew" for event in odds.trace.events)
+    return has_term or odds.has_mark("contracts") or any(event.frame == "renew" for event in odds.trace.events)
