@@ -116,7 +116,7 @@ def _folded(names: Names) -> dict[NameRole, list[tuple[str, str]]]:
     """The folded name and the id of each person and club of the register."""
     return {
         NameRole.PERSON: [(fold(person.name), person.id) for person in names.register.people.values()],
-        NameRole.CLUB: [(fold(club.name), club.id) for club in names.register.clubs.values()],
+        NameRole.CLUB: names.folded_clubs,
     }
 
 

@@ -86,8 +86,8 @@ class Sqlite(Database):
         # Python handles Ctrl-C and SIGTERM only while code of its runs: so some does, while a statement works or waits.
         self._connection.set_progress_handler(lambda: False, _STEPS)
         self._connection.set_busy_handler(_waits_on)
-        # Else a statement is planned anew whenever a LIMIT or a bound of a range is given, which takes longer than most
-        # of ours run. Without statistics the values tell the planner little (its "stability guarantee").
+        # The "query planner stability guarantee": plan each statement once. Else a new value for a LIMIT or a range
+        # has it planned again, which takes longer than most of ours run; and with no statistics it gains nothing.
         self._connection.config(apsw.SQLITE_DBCONFIG_ENABLE_QPSG, 1)
         # In this order: a new ledger gets its mark before its tables, so one that is being made is never refused.
         if self.value("SELECT count(*) FROM sqlite_master") and self.value("PRAGMA application_id") != APPLICATION_ID:

@@ -74,16 +74,16 @@ class Sieve:
         parameters: list[object] = []
         earliest = order(asked.not_before) if asked.not_before else None
         keys = next(self._keys(asked), None)
-        near = "k" if keys else "r"  # a key's rows tell stage and news, so that a big club's rumours stay unread
+        table = "k" if keys else "r"  # a key's rows tell stage and news, so that a big club's rumours stay unread
         for column, value in (
             ("r.window_label = ?", asked.window),
             ("r.origins >= ?", min(asked.min_origins, _MOST_ORIGINS) or None),
-            (f"{near}.last_news >= ?", asked.changed_since.isoformat() if asked.changed_since else None),
+            (f"{table}.last_news >= ?", asked.changed_since.isoformat() if asked.changed_since else None),
         ):
             if value is not None:
                 conditions.append(column)
                 parameters.append(value)
-        among = (("r.kind", asked.kinds), (f"{near}.stage", asked.stages), ("r.person", [*asked.people]))
+        among = (("r.kind", asked.kinds), (f"{table}.stage", asked.stages), ("r.person", [*asked.people]))
         for column, values in among:
             if values:
                 conditions.append(f"{column} IN ({marks(values)})")
@@ -118,7 +118,7 @@ class Sieve:
 
     def _is_part_of_known(self, name: str) -> bool:
         """Whether the words stand in the name of a club of the register."""
-        return has_words(self._names.folded_clubs, name)
+        return has_words((folded for folded, _ in self._names.folded_clubs), name)
 
     def fits(self, rumour: Rumour, asked: RumourFilter) -> bool:
         """Whether a filter lets a rumour through; its status, and whether it was indeed reopened, is not looked at."""

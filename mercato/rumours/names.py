@@ -95,9 +95,9 @@ class Names:
         return found
 
     @cached_property
-    def folded_clubs(self) -> list[str]:
-        """The names of the register's clubs."""
-        return [fold(club.name) for club in self.register.clubs.values()]
+    def folded_clubs(self) -> list[tuple[str, str]]:
+        """The folded name and the id of each club of the register."""
+        return [(fold(club.name), club.id) for club in self.register.clubs.values()]
 
     def club_name(self, club_key: str, said: str) -> str:
         """The register's name of a club, else the name as said."""
