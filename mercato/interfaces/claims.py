@@ -9,6 +9,7 @@ from mercato.errors import Misused
 from mercato.forecasting.kept import filed
 from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
+from mercato.ledger.rows import fold_outlet
 from mercato.ledger.search import document_numbers
 from mercato.model.languages import is_foreign, language_codes
 from mercato.rumours.contracts import NEWEST_CONTRACTS, Held, contracts_of
@@ -135,7 +136,9 @@ def claims_of_source(
     key = publishers.key(name)
     own = counted.get(key)
     found = _published(book, own.newest_first if own else [], asked)
-    for said in dict.fromkeys([name, key, *map(filed, publishers.spellings.all(key)), *([own.name] if own else [])]):
+    spellings = [*map(filed, publishers.spellings.all(key)), *([own.name] if own else []), name, key]
+    # Those that fold alike find the same. The last of them is kept, as that may be an id too.
+    for said in {fold_outlet(said): said for said in spellings}.values():
         found += book.view.claims(asked, outlet=said)
     once = {(stored.claim.id, stored.claim.reader): stored for stored in found}
     # Claims of one moment stand in one order, so that a list can be read page by page.

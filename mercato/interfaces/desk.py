@@ -52,7 +52,7 @@ class Desk:
         `renewal` tells when the register is to be loaded again. That is done, and all joined with it, beside the
         requests, which are answered from what there is until it is ready.
         """
-        self._place, self.register, self._rates = place, register, rates
+        self.place, self.register, self._rates = place, register, rates
         self._renewal, self._renewing, self._closed = renewal, False, threading.Event()
         self.kept = Kept(store_place(place))
         self._free: LifoQueue[RumourBook] = LifoQueue()
@@ -101,7 +101,7 @@ class Desk:
 
     def add_outcome(self, move: Move) -> bool:
         """Keep a completed move; whether it was new. Raises MercatoError without the libraries for numbers."""
-        with open_store(self._place) as store:
+        with open_store(self.place) as store:
             return store.add_moves([move])[1] > 0
 
     def close(self) -> None:
@@ -113,7 +113,7 @@ class Desk:
                 ledger.close()
 
     def _new_book(self, moment: datetime | None, *, create: bool = False) -> RumourBook:
-        ledger = Ledger.open(self._place, create=create)
+        ledger = Ledger.open(self.place, create=create)
         self._opened.append(ledger)
         return self._book_of(ledger, moment)
 
@@ -148,7 +148,7 @@ class Desk:
 
     def _joined_with(self, register: Register) -> bool:
         """Whether the derived tables could be brought up to date with a register."""
-        with Ledger.open(self._place, create=False) as ledger:
+        with Ledger.open(self.place, create=False) as ledger:
             try:
                 RumourBook(ledger, register, self._rates).update()
             except LedgerBusy:

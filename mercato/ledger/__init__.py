@@ -10,7 +10,7 @@ from mercato.ledger.records import (
     StoredClaim,
     StoredDocument,
 )
-from mercato.ledger.view import LedgerView
+from mercato.ledger.view import LedgerView, TextsAtHand
 
 __all__ = [
     "Appended",
@@ -22,4 +22,5 @@ __all__ = [
     "Skip",
     "StoredClaim",
     "StoredDocument",
+    "TextsAtHand",
 ]

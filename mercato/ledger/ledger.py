@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Iterator, Sequence
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import contextmanager
 from datetime import UTC, date, datetime
 from itertools import groupby
 from pathlib import Path
@@ -27,10 +27,11 @@ from mercato.model.amendments import Amendment
 class Ledger(LedgerView):
     """A ledger that can be read, and appended to. Close it when done, or use it in a `with`."""
 
-    def __init__(self, database: Database, lock: AbstractContextManager[object]) -> None:
+    def __init__(self, database: Database, wait: float) -> None:
         """For `open`; use that."""
         super().__init__(database)
-        self._lock = lock
+        self._wait = wait
+        self._lock = database.writer_lock(wait)
         # Threads of one program that share the ledger write in turns, as programs do.
         self._turn = threading.RLock()
 
@@ -42,8 +43,7 @@ class Ledger(LedgerView):
         false, LedgerBusy where another writer keeps it, LedgerError where it can't be used. A file that may only be
         read opens too, and refuses to be written to.
         """
-        database = open_database(place, create, wait)
-        return cls(database, database.writer_lock(wait))
+        return cls(open_database(place, create, wait), wait)
 
     @property
     def path(self) -> Path:
@@ -73,6 +73,16 @@ class Ledger(LedgerView):
         """One transaction in which a derived store changes its own tables; all of it is kept, or nothing."""
         with self._transaction():
             yield self._database
+
+    @contextmanager
+    def waiting(self, seconds: float) -> Iterator[None]:
+        """Wait for another writer no longer than so many seconds meanwhile. Not for use inside `writing`."""
+        with self._turn:
+            self._lock = self._database.writer_lock(min(seconds, self._wait))
+            try:
+                yield
+            finally:
+                self._lock = self._database.writer_lock(self._wait)
 
     @contextmanager
     def reading(self) -> Iterator[LedgerView]:

@@ -186,6 +186,12 @@ def _earlier_sightings(dialect: Dialect) -> Iterable[str]:
     yield from dialect.forbid_changes("redating")
 
 
+def _own_clubs(_: Dialect) -> Iterable[str]:
+    # Few of the texts that name a club tell of its contracts, and its page asks for them each time.
+    for column in ("club_id", "club_folded"):
+        yield f"CREATE INDEX claim_{column} ON claim ({column}, kind) WHERE {column} IS NOT NULL"
+
+
 MIGRATIONS: tuple[Migration, ...] = (
     Migration("documents, readings and claims", _documents_and_claims),
     Migration("skips and verdicts", _skips_and_verdicts),
@@ -193,6 +199,7 @@ MIGRATIONS: tuple[Migration, ...] = (
     Migration("an index of names", _names, note_all_names),
     Migration("choices of readings", _choices, lambda database: database.after_copy("choice")),
     Migration("earlier sightings", _earlier_sightings, follow_earlier_sightings),
+    Migration("an index of own clubs", _own_clubs),
 )
 
 

@@ -4,7 +4,7 @@ It only narrows: every claim that a filter lets through is still looked at with 
 be thrown away and made again from the claims.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from enum import StrEnum
@@ -13,7 +13,7 @@ from mercato.ledger.dialect import Database
 from mercato.ledger.firsts import DATED, still_dated
 from mercato.ledger.moments import stamp, unstamp
 from mercato.ledger.rows import fold_outlet
-from mercato.model import Claim, Document, LinkKind
+from mercato.model import Claim, ClaimKind, Document, LinkKind
 from mercato.model.folding import fold
 
 _PAGE = 10_000
@@ -118,6 +118,20 @@ def documents_named(database: Database, named: Named, newest_first: bool) -> Ite
     for stretch in stretches:
         found = [_dated(database, names, stretch) for names in stretch.meant]
         yield [number for _, number in sorted(set.intersection(*found), reverse=True)]
+
+
+def documents_on_own_club(database: Database, names: tuple[int, ...], kinds: Sequence[ClaimKind]) -> list[int]:
+    """The numbers of the documents with a claim of some kinds whose `club` has one of some names, newest first."""
+    if not names:
+        return []
+    sql = " UNION ".join(
+        f"SELECT {DATED}, d.number FROM name n CROSS JOIN claim c CROSS JOIN document d "
+        f"WHERE n.number IN ({', '.join(map(str, names))}) AND c.{column} = n.text "
+        f"AND c.kind IN ({', '.join('?' * len(kinds))}) AND d.id = c.document_id"
+        for column in ("club_id", "club_folded")
+    )
+    rows = database.execute(f"{sql} ORDER BY 1 DESC, 2 DESC", [kind.value for kind in kinds] * 2)
+    return [int(str(number)) for _, number in rows]
 
 
 def _stretches(database: Database, named: Named) -> Iterator[Named]:

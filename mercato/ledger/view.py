@@ -1,15 +1,16 @@
 """Reading the ledger, as it stands now or as it stood at a moment."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
+from itertools import batched
+from typing import Any, override
 
 from mercato.errors import Misused, NotFound
 from mercato.ledger.dialect import Database
 from mercato.ledger.firsts import first_counted
 from mercato.ledger.moments import stamp
-from mercato.ledger.names import Named, NameRole, documents_named, names_meant
+from mercato.ledger.names import Named, NameRole, documents_named, documents_on_own_club, names_meant
 from mercato.ledger.queries import (
     Where,
     claim_by_prefix_query,
@@ -21,11 +22,15 @@ from mercato.ledger.queries import (
 )
 from mercato.ledger.records import ClaimFilter, Counts, Skip, StoredClaim, StoredDocument
 from mercato.ledger.rows import WHOLE, skip, stored_claim, stored_document
+from mercato.ledger.search import document_numbers
+from mercato.model import ClaimKind
 
 _SHOWN_CANDIDATES = 5
 _PAGE = 500
+_MOST_ROWS = 2**63 - 1  # the highest LIMIT that a database takes
 # Documents looked at first for a short list; the next look is at a whole page.
 _FEW = 50
+_OF_OWN_CLUB = frozenset(ClaimKind) - {ClaimKind.MOVE, ClaimKind.EXIT}
 
 
 class LedgerView:
@@ -105,13 +110,22 @@ class LedgerView:
             (one for one in self.documents(stored.source.key, "latest") if one.document.id != stored.source.id), None
         )
 
-    def claims_in(self, numbers: Sequence[int], asked: ClaimFilter) -> list[StoredClaim]:
-        """The claims asked for in the documents of some numbers, newest publication first, whatever the limit."""
+    def claims_in(self, numbers: Sequence[int], asked: ClaimFilter, most: int | None = None) -> list[StoredClaim]:
+        """The claims asked for in the documents of some numbers, newest publication first.
+
+        All, or the first `most`, whatever the filter's limit.
+        """
         sql, parameters = claims_query(asked, self.moment, numbers)
+        if most is not None:
+            sql, parameters = f"{sql} LIMIT ?", [*parameters, min(most, _MOST_ROWS)]
         return [stored_claim(row) for row in self._database.execute(sql, parameters)]
 
     def _documents_named(self, wanted: ClaimFilter) -> Iterator[list[int]]:
-        return documents_named(self._database, self._named(wanted), wanted.limit is not None)
+        named = self._named(wanted)
+        by_club_alone = wanted.person is None and wanted.outlet is None
+        if by_club_alone and wanted.kinds and _OF_OWN_CLUB.issuperset(wanted.kinds):
+            return iter([documents_on_own_club(self._database, named.meant[0], wanted.kinds)])
+        return documents_named(self._database, named, wanted.limit is not None)
 
     def _documents_by_date(self, wanted: ClaimFilter) -> Iterator[list[int]]:
         """The numbers of all documents that may be meant, newest first, in runs."""
@@ -136,7 +150,7 @@ class LedgerView:
         """Add the claims asked for among documents in the order that lists go by, no further than the limit reaches."""
         size, start = min(max(wanted.limit or _PAGE, _FEW), _PAGE), 0
         while start < len(numbers) and (wanted.limit is None or len(found) < wanted.limit):
-            found += self.claims_in(numbers[start : start + size], wanted)
+            found += self.claims_in(numbers[start : start + size], wanted, wanted.limit and wanted.limit - len(found))
             size, start = _PAGE, start + size
 
     def claim(self, prefix: str) -> tuple[StoredClaim, StoredDocument]:
@@ -190,3 +204,39 @@ class LedgerView:
 
     def _counted(self, sql: str, where: Where) -> list[int]:
         return [int(str(number)) for number in self._database.execute(sql, where.parameters)[0]]
+
+
+class TextsAtHand(LedgerView):
+    """A view that has fetched some texts with their claims at once, for a list that asks about each in turn.
+
+    It answers as the view that it is made of did at that instant, so it is for one answer only.
+    """
+
+    def __init__(self, view: LedgerView, document_ids: Iterable[str]) -> None:
+        super().__init__(view._database, view.moment)
+        self._documents: dict[str, StoredDocument] = {}
+        self._claims: dict[str, list[StoredClaim]] = {}
+        for ids in batched(set(document_ids), _PAGE, strict=False):
+            self._fetch(ids)
+        self._by_id = {stored.claim.id: stored for claims in self._claims.values() for stored in claims}
+
+    def _fetch(self, ids: Sequence[str]) -> None:
+        where = Where([f"d.id IN ({', '.join('?' * len(ids))})"], list(ids))
+        visible_documents(where, self.moment)
+        rows = self._database.execute(f"SELECT {WHOLE} FROM document d{where.sql}", where.parameters)
+        self._documents |= {stored.document.id: stored for stored in map(stored_document, rows)}
+        numbers = document_numbers(self._database, ids)
+        for stored in self.claims_in(numbers, ClaimFilter(versions="all")) if numbers else ():
+            self._claims.setdefault(stored.source.id, []).append(stored)
+
+    @override
+    def document(self, id_: str) -> StoredDocument:
+        return self._documents.get(id_) or super().document(id_)
+
+    @override
+    def claims_of(self, document_id: str) -> list[StoredClaim]:
+        return self._claims.get(document_id) or super().claims_of(document_id)
+
+    @override
+    def claim_alone(self, prefix: str) -> StoredClaim:
+        return self._by_id.get(prefix) or super().claim_alone(prefix)

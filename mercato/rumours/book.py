@@ -1,6 +1,6 @@
 """The book of rumours: one door to all that is joined, today or as of any day."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import cache
@@ -191,17 +191,18 @@ class RumourBook:
         ]
         return sorted(found, key=lambda change: change.report.known_at, reverse=True)
 
-    def change_id(self, change: Change) -> str:
+    def change_id(self, change: Change, view: LedgerView | None = None) -> str:
         """What feeds and events know it by: the same after a merge, an import, or an edit that leaves the report.
 
         The window is the text's own: other reports may move it to a rumour of another. Only where the text tells of
         that move once more, naming the window, does the rumour's keep the two apart.
+        `view` stands in for the book's own.
         """
-        report = change.report
-        stored = self.view.claim_alone(report.claims[0])
+        report, view = change.report, view or self.view
+        stored = view.claim_alone(report.claims[0])
         window = EntryMaker(self.names).entry(0, stored.claim, stored.source, Since(added=report.added)).window
         if window != change.rumour.window:
-            others = (one.claim for one in self.view.claims_of(report.document_id) if one.claim.id not in report.claims)
+            others = (one.claim for one in view.claims_of(report.document_id) if one.claim.id not in report.claims)
             taken = {id_as_read(one, one.when.window, self.names) for one in others if one.when and one.when.window}
             window = change.rumour.window if id_as_read(stored.claim, window, self.names) in taken else window
         return f"{id_as_read(stored.claim, window, self.names)}/{report.first_text or report.document_id}"
@@ -219,16 +220,16 @@ class RumourBook:
         """
         looked_at = count
         while True:
-            since = self._changed_at(looked_at)
+            since = self._changed_at(looked_at, self._sieve.keys(asked))
             found = nlargest(count, self.changes(since or _EVER, asked), key=lambda change: change.report.arrival)
             if since is None or (len(found) == count and found[-1].report.seen_at >= since):
                 return found
             looked_at *= min(_FURTHER, 1 + count // max(1, len(found)))
 
-    def _changed_at(self, count: int) -> datetime | None:
-        """The moment since which so many rumours have changed; None where there are fewer."""
+    def _changed_at(self, count: int, keys: Sequence[str] = ()) -> datetime | None:
+        """The moment since which so many rumours have changed, of stored ones under `keys`; None with fewer."""
         if self.moment is None and self._is_stored():
-            return self._store.changed_at(count)
+            return self._store.changed_at(count, keys)
         latest = nlargest(count, (rumour.changed_at for rumour in self._all()))
         return latest[-1] if len(latest) == count else None
 
@@ -322,7 +323,7 @@ class RumourBook:
 
     def _follow(self) -> bool:
         """One book takes in what is new, and the others don't queue behind it: a slow disk would hold up them all."""
-        self._passed = not self._turn.acquire(timeout=_PATIENCE)
+        self._passed = not self._turn.acquire(timeout=0 if self._passed else _PATIENCE)
         if self._passed:
             return self._store.is_usable
         try:

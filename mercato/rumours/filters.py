@@ -73,7 +73,7 @@ class Sieve:
         conditions: list[str] = []
         parameters: list[object] = []
         earliest = order(asked.not_before) if asked.not_before else None
-        keys = next(self._keys(asked), None)
+        keys = self.keys(asked)
         table = "k" if keys else "r"  # a key's rows tell stage and news, so that a big club's rumours stay unread
         for column, value in (
             ("r.window_label = ?", asked.window),
@@ -96,6 +96,10 @@ class Sieve:
         where = " AND ".join(conditions)
         found = (store.iterate(where, parameters, key=key, not_before=earliest, few=few) for key in keys or (None,))
         return (next(same) for _, same in groupby(merge(*found, key=by_news, reverse=True), by_news))
+
+    def keys(self, asked: RumourFilter) -> list[str]:
+        """The keys by which the candidates of a filter are found; none where it has no such index."""
+        return next(self._keys(asked), [])
 
     def _keys(self, asked: RumourFilter) -> Iterator[list[str]]:
         """Keys under which, together, all that a filter asks for is found; those that narrow most first."""

@@ -41,6 +41,8 @@ _BATCH = 5_000
 
 _LEFT_ALONE = 30.0
 """Seconds for which a program that asks again and again leaves joining to the one that writes."""
+_FOLLOWER_WAITS, _FOLLOWER_PAUSES = 0.5, 5.0
+"""Seconds for which a server waits for one that writes, as a reader waits with it; and until it tries again."""
 _FORM = f"{FORM} of {__version__}"
 
 LONG = 1_000
@@ -132,11 +134,15 @@ class RumourStore:
         They are used as they are while another program writes, and where one has joined them with another register:
         that is newer than ours, and joining them with ours again would have two programs undo each other's work.
         """
-        if not self.was_busy:
-            try:
+        if self.was_busy:
+            return self.is_usable
+        if self.is_current:
+            return True
+        try:
+            with self._ledger.waiting(_FOLLOWER_WAITS):
                 self._update(None, anew=False)
-            except LedgerBusy:
-                self._busy_until = time.monotonic() + _LEFT_ALONE
+        except LedgerBusy:
+            self._busy_until = time.monotonic() + _FOLLOWER_PAUSES
         return self.is_usable
 
     def _update(self, step: Callable[[int], None] | None, *, anew: bool) -> int:
@@ -214,10 +220,11 @@ class RumourStore:
                 return
             last, page = tuple(rows[-1]), min(2 * page, _PAGE)
 
-    def changed_at(self, count: int) -> datetime | None:
-        """The moment since which so many rumours have changed; None where there are fewer."""
-        sql = "SELECT last_news FROM rumour ORDER BY last_news DESC LIMIT 1 OFFSET ?"
-        found = self._ledger.database.value(sql, (count - 1,))
+    def changed_at(self, count: int, keys: Sequence[str] = ()) -> datetime | None:
+        """The moment since which so many rumours have changed, of all or under some keys; None with fewer."""
+        among = f"rumour_key WHERE key IN ({marks(keys)})" if keys else "rumour"
+        sql = f"SELECT last_news FROM {among} ORDER BY last_news DESC LIMIT 1 OFFSET ?"
+        found = self._ledger.database.value(sql, (*keys, count - 1))
         return datetime.fromisoformat(str(found)) if found else None
 
     def prints(self, ids: Sequence[str]) -> Mapping[str, Print]:

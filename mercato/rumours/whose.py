@@ -1,7 +1,7 @@
 """Whom claims are on once they are joined: the key that their rumours have, also for facts that make no rumour."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -16,6 +16,7 @@ from mercato.rumours.verdicts import judged, verdicts
 
 if TYPE_CHECKING:
     from mercato.ledger import StoredClaim
+    from mercato.ledger.dialect import Database
     from mercato.rumours.book import RumourBook
 
 _NEWEST = 10
@@ -53,18 +54,31 @@ def people_of_names(book: RumourBook, named: Mapping[str, str], moment: datetime
     for key, text in texts.items():
         most = 1 if is_joined or blocks[block_of(named[key])] == 1 else _NEWEST
         claims[key] = claims_on(database, numbers[text], moment, most) if text in numbers else []
-    made = (maker.entry(*row) for row in claims_numbered(database, sorted(set().union(*claims.values()))))
-    by_number = {entry.number: entry for entry in made}
-    entries = {key: [by_number[number] for number in his] for key, his in claims.items()}
+    wanted = set[int]().union(*claims.values())
+    places = _places_joined(database, wanted) if is_joined else {}
+    entries = [maker.entry(*row) for row in claims_numbered(database, sorted(wanted - places.keys()))]
+    places |= {entry.number: (entry.block, entry.node) for entry in entries}
     if is_joined:
-        wanted = [*{*blocks, *(entry.block for his in entries.values() for entry in his)}]
-        sql = f"SELECT block, node, person FROM rumour_person WHERE block IN ({marks(wanted)})"
-        people = {(str(block), str(node)): str(person) for block, node, person in database.execute(sql, wanted)}
+        among = [*{*blocks, *(block for block, _ in places.values())}]
+        sql = f"SELECT block, node, person FROM rumour_person WHERE block IN ({marks(among)})"
+        people = {(str(block), str(node)): str(person) for block, node, person in database.execute(sql, among)}
     else:
-        people = people_of((entry for his in entries.values() for entry in his), maker.judged)
-    found = {key: {people.get((one.block, one.node), one.node) for one in his} for key, his in entries.items()}
+        by_number = {entry.number: entry for entry in entries}
+        people = people_of((by_number[number] for his in claims.values() for number in his), maker.judged)
+    found = {key: {people.get(places[number], places[number][1]) for number in his} for key, his in claims.items()}
     by_node = {PLAIN + text: key for key, text in texts.items()}
     for (_, node), person in people.items():
         if called := by_node.get(node.partition("@")[0]):
             found[called].add(person)
     return found
+
+
+def _places_joined(database: Database, claims: Iterable[int]) -> dict[int, tuple[str, str]]:
+    """Block and node of those among some claims that have been joined: that spares reading them."""
+    return {
+        int(str(claim)): (str(block), str(node))
+        for part in parts(claims)
+        for claim, block, node in database.execute(
+            f"SELECT claim, block, node FROM rumour_entry WHERE claim IN ({marks(part)})", part
+        )
+    }

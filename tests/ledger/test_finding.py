@@ -2,15 +2,30 @@
 
 import itertools
 import random
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 import pytest
 
-from mercato.ledger import ClaimFilter, Ledger, names
+from mercato.errors import NotFound
+from mercato.ledger import ClaimFilter, Ledger, TextsAtHand, names
 from mercato.ledger.queries import claims_query
 from mercato.ledger.rows import stored_claim
-from mercato.model import Attribution, Claim, ClubRef, Document, Link, LinkKind, Moment, PersonRef, Precision, Stage
+from mercato.model import (
+    Attribution,
+    Claim,
+    ClaimKind,
+    ClubRef,
+    Document,
+    Link,
+    LinkKind,
+    Moment,
+    PersonRef,
+    Precision,
+    Stage,
+)
 from tests.ledger.made import RULES_1, RULES_2, claim, document
 
 PEOPLE = ["Mattia Perin", "Perin", "Mike Maignan", "Martin Ødegaard", "Q 7", "De Gea"]
@@ -34,8 +49,12 @@ ASKED = [
 ]
 
 
-def filled(ledger: Ledger, seed: int) -> None:
+def filled(ledger: Ledger, seed: int, kinds: Sequence[ClaimKind] = ()) -> None:
+    """With moves, or with claims of some kinds on the person's own club."""
     chance = random.Random(seed)
+
+    def on_own_club(move: Claim) -> Claim:
+        return replace(move, kind=chance.choice(kinds), club=move.to, to=None, from_=None) if kinds else move
 
     def claims(of: Document, reader: object) -> list[Claim]:
         return [
@@ -59,7 +78,7 @@ def filled(ledger: Ledger, seed: int) -> None:
         text = document(f"text {number}", str(number % 45), published=published, outlet=chance.choice(OUTLETS))
         seen = day + timedelta(days=chance.randint(0, 30))
         for reader in (RULES_1, RULES_2)[: chance.randint(1, 2)]:
-            ledger.append(text, claims(text, reader), seen_at=seen, reader=reader)
+            ledger.append(text, list(map(on_own_club, claims(text, reader))), seen_at=seen, reader=reader)
 
 
 def by_looking_at_all(ledger: Ledger, asked: ClaimFilter, moment: datetime | None) -> list:
@@ -96,3 +115,34 @@ def test_every_question_has_the_answer_of_looking_at_all(
         both = ClaimFilter(person="perin", club="milan", outlet="marca", limit=5)
         assert ledger.claims(both) == by_looking_at_all(ledger, both, None)
     assert found > 500, "too little was found for the test to show anything"
+
+
+def test_a_clubs_contracts_are_those_of_looking_at_all(ledger: Ledger, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("mercato.ledger.view._FEW", 2)
+    kinds, found = (ClaimKind.CONTRACT, ClaimKind.PRICE, ClaimKind.STAY), 0
+    filled(ledger, seed=8, kinds=kinds)
+    moments = (None, datetime(2024, 1, 1, tzinfo=UTC))
+    narrowed = ({}, {"since": date(2023, 9, 1), "versions": "all"}, {"club_names": ("Inter Milan",)}, {"person": "Q2"})
+    for text, limit, moment, more, count in itertools.product(ASKED, (None, 3), moments, narrowed, (1, 2)):
+        asked = ClaimFilter(club=text, kinds=kinds[:count], limit=limit, **more)
+        answer = (ledger if moment is None else ledger.as_of(moment)).claims(asked)
+        assert answer == by_looking_at_all(ledger, asked, moment), asked
+        found += len(answer)
+    assert found > 500, "too little was found for the test to show anything"
+
+
+@pytest.mark.parametrize("moment", [None, datetime(2024, 1, 1, tzinfo=UTC)])
+def test_texts_at_hand_answer_as_their_view_does(ledger: Ledger, moment: datetime | None) -> None:
+    filled(ledger, seed=9)
+    view, ids = ledger.as_of(moment) if moment else ledger, [stored.document.id for stored in ledger.documents()]
+    at_hand = TextsAtHand(view, [*ids[::2], "of no text"])
+    there = {stored.document.id for stored in view.documents()}
+    for id_ in ids:
+        assert at_hand.claims_of(id_) == view.claims_of(id_)
+        if id_ in there:
+            assert at_hand.document(id_) == view.document(id_)
+        else:
+            with pytest.raises(NotFound):
+                at_hand.document(id_)
+    for stored in view.claims(reader="all", versions="all"):
+        assert at_hand.claim_alone(stored.claim.id) == view.claim_alone(stored.claim.id)

@@ -181,7 +181,7 @@ def test_an_empty_file_becomes_a_ledger(tmp_path: Path) -> None:
         ledger.append(document(), [])
 
 
-@pytest.mark.parametrize("step", [1, 2, 4, 5])
+@pytest.mark.parametrize("step", [1, 2, 4, 5, 6])
 def test_an_older_ledger_is_upgraded_and_keeps_its_rows(place: Path | str, step: int) -> None:
     make_old(place, step)
     with Ledger.open(place) as ledger:
@@ -344,3 +344,11 @@ def test_threads_that_share_a_ledger_write_in_turns(place: Path | str) -> None:
         assert (ledger.counts().documents, ledger.counts().claims) == (90, 45)
         assert sorted(d.version for d in ledger.documents(key="shared")) == list(range(1, 46))
         assert ledger.integrity_check() == []
+
+
+def test_a_shorter_wait_holds_only_meanwhile(place: Path | str) -> None:
+    with Ledger.open(place, wait=0.2) as ledger, Ledger.open(place) as other, other.writing():
+        with pytest.raises(LedgerBusy, match=r"waited 0\.01 s"), ledger.waiting(0.01):
+            ledger.append(document(), [])
+        with pytest.raises(LedgerBusy, match=r"waited 0\.2 s"):
+            ledger.append(document(), [])

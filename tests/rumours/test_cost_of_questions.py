@@ -1,13 +1,14 @@
 """What the pages ask again and again, counted in SQLite's own steps: the same on any machine."""
 
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from itertools import product
 from typing import Any
 
 import apsw
 import pytest
 
-from mercato.ledger import Ledger
+from mercato.ledger import ClaimFilter, Ledger, TextsAtHand
 from mercato.model import ClaimKind, Stage
 from mercato.register import Register
 from mercato.rumours.book import RumourBook
@@ -17,15 +18,19 @@ from tests.rumours.made import at, book, move, say
 _FIRST_HALVES = ("Ash", "Brad", "Clif", "Dun", "Fair", "Gold", "Hart", "King", "Marsh", "West")
 _SECOND_HALVES = ("bury", "croft", "field", "gate", "land", "more", "shaw", "ton", "wick", "worth")
 NAMES = [f"Tom {one}{other}" for one, other in product(_FIRST_HALVES, _SECOND_HALVES)]
+EARLIER = ["Ada Novello", "Bea Quintero", "Cleo Rasmus"]
 
 
 @pytest.fixture(scope="module")
 def joined(tmp_path_factory: pytest.TempPathFactory, register: Register) -> Iterator[RumourBook]:
-    """One club that is after many."""
+    """One club that is after many, and one that was after a few before that."""
     with Ledger.open(tmp_path_factory.mktemp("cost") / "ledger.sqlite") as ledger:
-        say(ledger, "2025-07-01", "Marca", *(move(name, "Arsenal") for name in NAMES))
+        for day, name in enumerate(EARLIER, start=1):
+            say(ledger, f"2025-06-0{day}", "Marca", move(name, "Everton"))
+        for name in NAMES:
+            say(ledger, "2025-07-01", "Marca", move(name, "Arsenal"))
         made = book(ledger, register)
-        assert len(made.rumours()) == len(NAMES)
+        assert len(made.rumours()) == len(NAMES) + len(EARLIER)
         yield made
 
 
@@ -39,6 +44,14 @@ def steps(joined: RumourBook, ask: Callable[[], object]) -> int:
     ask()
     connection_of(joined).set_progress_handler(None, id="test")
     return len(taken)
+
+
+@contextmanager
+def statements(joined: RumourBook) -> Iterator[list[str]]:
+    asked: list[str] = []
+    connection_of(joined).trace_v2(apsw.SQLITE_TRACE_STMT, lambda event: asked.append(event["sql"]), id="test")
+    yield asked
+    connection_of(joined).trace_v2(0, None, id="test")
 
 
 def test_a_rumour_is_found_by_its_id_without_a_look_at_the_others(joined: RumourBook) -> None:
@@ -66,3 +79,28 @@ def test_a_statement_with_a_limit_is_planned_once(joined: RumourBook) -> None:
         joined.ledger.database.execute("SELECT id FROM rumour ORDER BY person LIMIT ?", (limit,))
     connection_of(joined).authorizer = None
     assert planned.count(apsw.SQLITE_SELECT) == 1
+
+
+def test_a_clubs_contracts_are_found_without_a_look_at_its_other_texts(joined: RumourBook) -> None:
+    big, small = (ClaimFilter(club=club, kinds=(ClaimKind.CONTRACT,), limit=10) for club in ("Arsenal", "Everton"))
+    assert steps(joined, lambda: joined.view.claims(big)) < steps(joined, lambda: joined.view.claims(small)) + len(
+        NAMES
+    )
+
+
+def test_the_news_of_a_quiet_club_are_not_sought_among_those_of_all(joined: RumourBook) -> None:
+    """Each look goes over all that the club has, so there should be one."""
+    with statements(joined) as asked:
+        found = joined.arrivals(RumourFilter(club="Everton"), 2)
+    assert [change.rumour.person_name for change in found] == EARLIER[:0:-1]
+    assert sum("OFFSET" in sql for sql in asked) == 1
+
+
+def test_texts_at_hand_are_not_asked_for_again(joined: RumourBook) -> None:
+    changes = joined.arrivals(RumourFilter(), 20)
+    at_hand = TextsAtHand(joined.view, (change.report.document_id for change in changes))
+    with statements(joined) as asked:
+        ids = [joined.change_id(change, at_hand) for change in changes]
+        texts = [at_hand.document(change.report.document_id) for change in changes]
+    assert (asked, len(texts)) == ([], 20)
+    assert ids == [joined.change_id(change) for change in changes]

@@ -299,6 +299,22 @@ def test_who_asks_while_another_program_writes_gets_what_is_joined(tmp_path: Pat
         assert len(RumourBook(ledger, register, load_rates()).rumours()) == len(before) + 1
 
 
+def test_a_server_waits_less_for_a_writer_than_its_ledger_does(
+    tmp_path: Path, register: Register, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("mercato.rumours.store._FOLLOWER_WAITS", 0)
+    monkeypatch.setattr("mercato.rumours.store._FOLLOWER_PAUSES", 0)
+    with Ledger.open(tmp_path / "one.sqlite") as ledger, Ledger.open(tmp_path / "one.sqlite") as other:
+        served = RumourBook(ledger, register, load_rates(), turn=Lock())
+        say(ledger, "2025-09-01", "Marca", move("Ada Novello", "Arsenal"))
+        before = served.rumours()
+        say(ledger, "2025-09-02", "Marca", move("Bea Quintero", "Arsenal"))
+        with other.writing(), monkeypatch.context() as patched:
+            patched.setattr("mercato.ledger.lock.time.sleep", lambda _: pytest.fail("it waits"))
+            assert served.rumours() == before
+        assert len(served.rumours()) == len(before) + 1
+
+
 def test_lists_are_narrowed_in_the_store_as_they_are_in_memory(ledger: Ledger, register: Register) -> None:
     fill(ledger, register)
     say(ledger, "2025-09-01", "Marca", move("Ada Novello", "Nowhere Rovers", "Rovers of Elsewhere"))

@@ -20,6 +20,7 @@ lazy from mercato.interfaces.web import visit
 
 PREFIX = "/api/v1"
 _GZIP_FROM = 1_000
+_GZIP_LEVEL = 4  # the highest, which is the default, takes several times as long for a slightly smaller page
 _LOG = logging.getLogger("mercato.serve")
 _ABOUT = (
     "Everything that mercato has read and joined: rumours, claims with their words, documents, sources, changes. "
@@ -59,7 +60,7 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
     app.add_exception_handler(HTTPException, _http)
     app.add_exception_handler(Exception, _fault)
     app.add_middleware(Unchanged)
-    app.add_middleware(GZipMiddleware, minimum_size=_GZIP_FROM)
+    app.add_middleware(GZipMiddleware, minimum_size=_GZIP_FROM, compresslevel=_GZIP_LEVEL)
     app.add_middleware(HeadAlone, but=f"{PREFIX}/events")
     app.add_middleware(Limits, hosts=frozenset(hosts))
     return app

@@ -1,5 +1,6 @@
 """What goes around every request, as plain ASGI: limits on what comes in, headers, and "nothing has changed"."""
 
+import asyncio
 import hashlib
 from collections.abc import Sequence
 
@@ -12,6 +13,8 @@ MAX_BODY = 2_000_000
 """Bytes of a request's body; a document has a million characters at the most."""
 MAX_QUERY = 4_000
 MAX_PATH = 2_000
+_TURN = 0.05
+"""Seconds for which a request keeps the next one waiting, at the most."""
 
 SECURITY = {
     "Content-Security-Policy": (
@@ -111,6 +114,41 @@ class HeadAlone:
             await send({**message, "body": b""} if message["type"] == "http.response.body" else message)
 
         await self._app({**scope, "method": "GET"}, receive, emptied)
+
+
+class InTurns:
+    """Answers those who read one after the other, in the order of their coming; a slow one is not waited for.
+
+    Python runs one thread at a time, and SQLite hands that right on with every row. Answers that are made side by side
+    so take more of the processor, just when there is too little of it. For one event loop only.
+    """
+
+    def __init__(self, app: ASGIApp, turn: float = _TURN) -> None:
+        """The next request begins when the answer before it does, or after `turn` seconds."""
+        self._app, self._turn = app, turn
+        self._floor = asyncio.Lock()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Answer one request."""
+        if scope["type"] != "http" or scope["method"] not in ("GET", "HEAD"):
+            await self._app(scope, receive, send)
+            return
+
+        def give_way() -> None:
+            if not timer.cancelled():
+                timer.cancel()
+                self._floor.release()
+
+        async def sent(message: Message) -> None:
+            give_way()  # how long sending takes is up to the client
+            await send(message)
+
+        await self._floor.acquire()
+        timer = asyncio.get_running_loop().call_later(self._turn, give_way)
+        try:
+            await self._app(scope, receive, sent)
+        finally:
+            give_way()
 
 
 class Unchanged:

@@ -57,13 +57,14 @@ Language = Annotated[
 Part = Annotated[str, Path(min_length=1, max_length=300)]
 
 
-def desk_of(request: Request) -> Desk:
+# These two are `async` so that FastAPI calls them where it is, and hands neither to a thread.
+async def desk_of(request: Request) -> Desk:
     """The desk of the application."""
     desk: Desk = request.app.state.desk
     return desk
 
 
-def _as_of(
+async def _as_of(
     as_of: Annotated[
         str | None, Query(max_length=40, description="As things stood: a day (its end, UTC) or a moment.")
     ] = None,

@@ -17,6 +17,7 @@ from mercato.interfaces.cli.options import ledger_option
 from mercato.interfaces.cli.output import say
 from mercato.interfaces.opening import ledger_place, rates_path
 from mercato.settings import HOSTS, TOKEN
+lazy from mercato.interfaces.api.edges import InTurns
 lazy from mercato.interfaces.desk import Desk
 lazy from mercato.register import load_register
 lazy from mercato.register.renewal import Renewal
@@ -91,8 +92,10 @@ def _run(app: Any, host: str, port: int) -> None:
                 connection.transport.abort()
 
     gc.freeze()  # the register stays for good; a collection that went over it would hold up every request
+    # Requests on a database server mostly wait for it, and can do so side by side.
+    served = InTurns(app) if isinstance(app.state.desk.place, Path) else app
     # Requests are not logged: what is searched for is the reader's business.
-    config = uvicorn.Config(app, host=host, port=port, log_level="warning", access_log=False, server_header=False)
+    config = uvicorn.Config(served, host=host, port=port, log_level="warning", access_log=False, server_header=False)
     server = Server(config)
     app.state.is_ending = lambda: server.should_exit  # it waits for all answers, and that of events would not end
     with closing(app.state.desk), suppress(KeyboardInterrupt):  # closing brings the log into the ledger's file

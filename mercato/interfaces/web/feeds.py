@@ -27,7 +27,7 @@ from mercato.interfaces.wording.news import (
     news_line,
     report_words,
 )
-from mercato.ledger import ClaimFilter, LedgerView, StoredClaim
+from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, TextsAtHand
 from mercato.register.seasons import around, order
 from mercato.rumours.book import RumourBook
 from mercato.rumours.called_off import called_off_among, ending_id, unheard
@@ -68,7 +68,8 @@ def source(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form =
         _, claims = source_claims(book, desk.publishers, name, ClaimFilter(), _ENTRIES)
         if form == "json":
             return answer([claim_record(stored) for stored in claims])
-        return _atom(request, f"mercato: {name}", [_of_claim(book.view, stored) for stored in claims])
+        view = TextsAtHand(book.view, (stored.source.id for stored in claims))
+        return _atom(request, f"mercato: {name}", [_of_claim(view, stored) for stored in claims])
 
 
 def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked: RumourFilter) -> Response:
@@ -80,7 +81,8 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
             newest = _with_endings(book, asked, newest)
         if form == "json":
             return answer([change_record(change) for change in newest])
-        return _atom(request, title, [_of_change(book, change) for change in newest])
+        view = TextsAtHand(book.view, (change.report.document_id for change in newest))
+        return _atom(request, title, [_of_change(book, view, change) for change in newest])
 
 
 def _with_endings(book: RumourBook, asked: RumourFilter, newest: list[Change]) -> list[Change]:
@@ -105,17 +107,17 @@ class Entry:
     summary: str
 
 
-def _of_change(book: RumourBook, change: Change) -> Entry:
+def _of_change(book: RumourBook, view: LedgerView, change: Change) -> Entry:
     rumour, report = change.rumour, change.report
     if change.listed_at:
         page = address("rumour", rumour.id)
         return Entry(listing_id(book, rumour), listed_line(rumour), change.listed_at, page, str(rumour.outcome))
     if cause := change.cause:
-        title, said = called_off_line(rumour, report, cause), ending_words(book.view, report, cause)
+        title, said = called_off_line(rumour, report, cause), ending_words(view, report, cause)
         return Entry(ending_id(book, change), title, report.seen_at, at_report(cause, report.document_id, {}), said)
-    title, said = news_line(rumour, report), report_words(book.view, report)
+    title, said = news_line(rumour, report), report_words(view, report)
     path = at_report(rumour, report.document_id, {})
-    return Entry(book.change_id(change), title, report.seen_at, path, said)
+    return Entry(book.change_id(change, view), title, report.seen_at, path, said)
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:
