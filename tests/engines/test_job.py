@@ -1,6 +1,8 @@
+import itertools
 import json
 import os
 import signal
+import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -155,6 +157,19 @@ def test_a_shard_that_kills_its_worker_twice_fails_alone(tmp_path: Path) -> None
     totals = run_job(addresses, str(tmp_path / "out"), engine, word_tools())
     assert list(totals.failed) == [addresses[1]]
     assert totals.shards == 3
+
+
+@pytest.mark.parametrize("step", range(8))
+def test_a_worker_killed_while_it_asks_whether_to_stop_holds_nobody_up(tmp_path: Path, step: int) -> None:
+    def work(task: Task, tools: Tools, stopped: Callable[[], bool]) -> ShardResult:
+        steps = itertools.count()
+        sys.setprofile(lambda *_: next(steps) == step and os.kill(os.getpid(), signal.SIGKILL))
+        while True:
+            stopped()
+
+    addresses = shards(tmp_path / "in", 1)
+    totals = run_job(addresses, str(tmp_path / "out"), local_engine(word_tools(), 1, work), word_tools())
+    assert list(totals.failed) == addresses
 
 
 def test_half_written_results_are_never_seen(tmp_path: Path) -> None:

@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from concurrent.futures.process import BrokenProcessPool
-from multiprocessing.synchronize import Event
+from ctypes import c_bool
 
 from mercato.engines.archive.job import ShardFailed, ShardResult, Task, run_task
 from mercato.engines.archive.reading import Tools
@@ -23,10 +23,11 @@ def local_engine(tools: Tools, workers: int, work: Work = run_one) -> Callable[[
     """An engine of so many processes. A shard whose worker is ended from outside is read again, then alone."""
 
     def engine(tasks: list[Task]) -> Iterator[ShardResult]:
-        stop = multiprocessing.get_context("fork").Event()
+        # No Event: asking one takes a lock, and a worker that is killed with it in hand leaves all others waiting.
+        stop = multiprocessing.RawValue(c_bool)
 
         def read(task: Task) -> ShardResult:
-            return work(task, tools, stop.is_set)
+            return work(task, tools, lambda: stop.value)
 
         again = yield from _run(read, tasks, workers, stop)
         for task in again:
@@ -37,7 +38,7 @@ def local_engine(tools: Tools, workers: int, work: Work = run_one) -> Callable[[
 
 
 def _run(
-    read: Callable[[Task], ShardResult], tasks: list[Task], workers: int, stop: Event
+    read: Callable[[Task], ShardResult], tasks: list[Task], workers: int, stop: c_bool
 ) -> Generator[ShardResult, None, list[Task]]:
     """Yield outcomes as they come; the generator's value are the tasks that were lost with a worker."""
     todo = deque(tasks)
@@ -58,8 +59,7 @@ def _run(
         except BrokenProcessPool:
             lost.extend(running.values())
         finally:
-            if running:
-                stop.set()
+            stop.value = bool(running)
             pool.shutdown(cancel_futures=True)
-            stop.clear()
+            stop.value = False
     return lost
