@@ -16,6 +16,7 @@ from multiprocessing.pool import ThreadPool
 from typing import Any
 
 from mercato.errors import SourceUnusable
+lazy from mercato.sources.worker import start_tracker
 
 _AHEAD = 8  # tasks that wait for each worker
 
@@ -27,8 +28,14 @@ def forked_pool(work: Callable[[Any], Any], workers: int) -> ProcessPoolExecutor
     return ProcessPoolExecutor(workers, multiprocessing.get_context("fork"), _start, (work, os.getpid()))
 
 
+def fresh_pool(work: Callable[[Any], Any], workers: int) -> ProcessPoolExecutor:
+    """As `forked_pool`, of processes that begin anew: they have nothing of this one but `work`, which is pickled."""
+    start_tracker()
+    return ProcessPoolExecutor(workers, multiprocessing.get_context("spawn"), _start, (work, os.getpid()))
+
+
 def inherited(task: Any) -> Any:
-    """What is submitted to a `forked_pool`."""
+    """What is submitted to either pool."""
     return _work(task)
 
 

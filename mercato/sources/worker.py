@@ -41,7 +41,7 @@ class ParserWorker:
 
     def __init__(self, seconds: float = DEADLINE, memory: int = MEMORY) -> None:
         self._seconds = seconds
-        _start_tracker()
+        start_tracker()
         # Not forked: the watching process has threads, and a fork would copy the locks they hold.
         self._pool = ProcessPool(
             max_workers=1,
@@ -79,7 +79,7 @@ class ParserWorker:
         self.close()
 
 
-def _start_tracker() -> None:
+def start_tracker() -> None:
     """Start Python's resource tracker deaf to SIGHUP: where it dies before us, tidying up prints tracebacks."""
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGHUP})
     try:

@@ -1,5 +1,6 @@
 """Archives that lie in an object store, with results that go there: asked over S3's protocol, as Arrow speaks it."""
 
+import os
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -11,6 +12,7 @@ from mercato.engines.archive.job import MANIFEST, Task, run_job, run_task, shard
 from mercato.engines.archive.local import local_engine
 from mercato.engines.archive.storage import names_in, write_whole
 from mercato.errors import SourceUnusable
+from mercato.interfaces.cli.main import main
 from mercato.ledger import Ledger
 from tests.engines.archives import mixed_warc, word_tools
 from tests.engines.object_store import Store, object_store
@@ -40,7 +42,6 @@ def test_shards_are_listed_over_several_answers(store: Store) -> None:
 
 
 def test_a_job_reads_and_writes_there_with_several_workers(store: Store, tmp_path: Path) -> None:
-    """The workers are forked from a process that has asked the store already."""
     shards = shards_of(FROM)
     totals = run_job(shards, TO, local_engine(word_tools(), 2), word_tools())
     assert (totals.failed, totals.counts["records"]) == ({}, 6 + 7 + 8 + 9 + 10)
@@ -51,6 +52,16 @@ def test_a_job_reads_and_writes_there_with_several_workers(store: Store, tmp_pat
     again = run_job(shards, TO, lambda tasks: iter([]) if not tasks else pytest.fail("read again"), word_tools())
     assert again.counts == totals.counts
     assert results(store) == {name: body for name, body in there.items() if name.endswith(".parquet")}
+
+
+def test_the_command_forks_no_worker_once_it_has_asked_a_store(
+    store: Store, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A fork would have the client of S3 without its thread."""
+    monkeypatch.setenv("MERCATO_HOME", str(tmp_path))
+    monkeypatch.setattr(os, "fork", lambda: pytest.fail("forked"))
+    assert main(["archive", FROM, TO, "--workers", "1", "--languages", "en"]) == 0
+    assert len(results(store)) == 5
 
 
 def test_a_run_goes_on_after_a_stop(store: Store) -> None:

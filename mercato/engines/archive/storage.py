@@ -33,9 +33,14 @@ openers: dict[str, Opener] = {}
 """How addresses of a scheme are opened, where Arrow does not know it or is to be told more (credentials, a mock)."""
 
 
+def is_in_store(address: str) -> bool:
+    """Whether it is an address, not a path."""
+    return _ADDRESS.match(address) is not None
+
+
 def resolve(address: str) -> tuple[fs.FileSystem, str]:
     """The file system of a path or address, and the path in it. Raises SourceUnusable for a scheme nobody knows."""
-    if not _ADDRESS.match(address):
+    if not is_in_store(address):
         return fs.LocalFileSystem(), str(Path(address).absolute())
     scheme = address.split("://", 1)[0].lower()
     try:
@@ -49,7 +54,7 @@ def resolve(address: str) -> tuple[fs.FileSystem, str]:
 
 def full_address(address: str) -> str:
     """One spelling for a path, wherever it is given from; an address of a store stays as it is."""
-    if _ADDRESS.match(address):
+    if is_in_store(address):
         return address
     path = Path(address)
     return str(path.parent.resolve() / path.name)  # a link keeps its name, which tells the format
@@ -97,7 +102,7 @@ def list_shards(address: str, other: Callable[[str], None] = lambda _: None) -> 
     if not found:
         raise SourceUnusable(f"{address}: holds no archive. Known are {', '.join(SUFFIXES)}.")
     names = [one[len(path.rstrip("/")) :].lstrip("/") for one in found]
-    return [f"{base}/{quote(name) if _ADDRESS.match(address) else name}" for name in names]
+    return [f"{base}/{quote(name) if is_in_store(address) else name}" for name in names]
 
 
 def open_shard(address: str) -> IO[bytes]:

@@ -15,7 +15,7 @@ lazy from mercato.engines.archive.job import MANIFEST, Engine, ShardResult, Tota
 lazy from mercato.engines.archive.local import local_engine
 lazy from mercato.engines.archive.reading import Tools
 lazy from mercato.engines.archive.spark import spark_engine
-lazy from mercato.engines.archive.storage import SUFFIXES
+lazy from mercato.engines.archive.storage import SUFFIXES, is_in_store
 lazy from mercato.extraction import languages as known
 
 
@@ -89,7 +89,10 @@ def run(
                 print_json({"shard": outcome.shard, "file": outcome.file, "before": before, "counts": outcome.counts})
             step()
 
-        by = _engine(engine, tools, workers, master)
+        # The client of S3 keeps a thread from its first request on. A forked worker has the client without the
+        # thread, and waits for it in vain wherever keys have to be fetched (a role by web identity).
+        may_fork = not any(map(is_in_store, (read_from.removeprefix("@"), write_to, *shards)))
+        by = _engine(engine, tools if may_fork else None, workers, master)
         limits = Limits(page_bytes=max_bytes())
         totals = run_job(shards, write_to, by, tools, languages=codes, limits=limits, watch=watch)
     _sum_up(totals, write_to)
@@ -109,7 +112,7 @@ def _shards(read_from: str) -> list[str]:
     return shards
 
 
-def _engine(name: str, tools: Tools, workers: int | None, master: str | None) -> Engine:
+def _engine(name: str, tools: Tools | None, workers: int | None, master: str | None) -> Engine:
     if name == "spark":
         return spark_engine(master)
 
