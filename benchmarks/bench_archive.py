@@ -2,11 +2,15 @@
 
     python benchmarks/bench_archive.py [--pages 5000] [--share 0.1] [--workers 2] [--languages en,it]
                                        [--json FILE] [--docs docs/archives.md]
+    python benchmarks/bench_archive.py --filter [--unrelated FOLDER] [--docs docs/archives.md]
 
 The archive is made of our samples' texts among unrelated generated ones, each in a page of realistic size (scripts,
 menus and style around the text), one gzip member for each, in shards of 2,500 pages. Three things are measured:
 decompressing the shards with zlib and nothing else; reading an archive of unrelated pages alone, all of which the
-filter drops; and reading the mixed archive. Besides: the filter's loss on pages that hold a claim.
+filter drops; and reading the mixed archive.
+
+With --filter nothing is timed: it counts the pages with a claim that the filter keeps, and how many files of a folder
+of pages on other things it lets through.
 """
 
 import argparse
@@ -35,7 +39,6 @@ ROOT = Path(__file__).resolve().parents[1]
 SHARED = Path(os.environ.get("MERCATO_SHARED", ROOT.parent / "shared"))
 SEED = 20250609
 A_SHARD = 2_500
-BEGIN, END = "<!-- figures: begin -->", "<!-- figures: end -->"
 # Syllables of no language: pages around a text must not help it through the filter.
 _SOUNDS = "xal qer zwin vrok jux kyth wob zeg pluq drax hwim gnot yb tchev uxo iqa ozz fnar skwe mvil"
 
@@ -168,6 +171,18 @@ def loss(tools: Tools) -> dict[str, tuple[int, int]]:
     return found
 
 
+def measure_filter(languages: tuple[str, ...] | None, unrelated: Path | None) -> dict[str, tuple[int, int]]:
+    tools = shared_tools(languages)
+    found = loss(tools)
+    found["**all with a claim**"] = (sum(kept for kept, _ in found.values()), sum(every for _, every in found.values()))
+    if unrelated:
+        passed = [tools.filter.passes(path.read_bytes()) for path in unrelated.rglob("*.html")]
+        if not passed:
+            sys.exit(f"{unrelated}: holds no *.html.")
+        found["**unrelated**"] = (sum(passed), len(passed))
+    return found
+
+
 def measure(pages: int, share: float, workers: int, languages: tuple[str, ...] | None) -> dict[str, Any]:
     tools = shared_tools(languages)
     with tempfile.TemporaryDirectory() as folder:
@@ -194,7 +209,6 @@ def measure(pages: int, share: float, workers: int, languages: tuple[str, ...] |
         "pages_s": pages / clock,
         "packed_mb_s": packed / 1e6 / clock,
         **_of_totals(totals, pages),
-        "loss": loss(tools),
     }
 
 
@@ -225,14 +239,13 @@ def table(found: dict[str, Any]) -> str:
     rows += [
         (f"share of time: {step}", f"{part:.0%}") for step, part in sorted(found["shares"].items(), key=lambda i: -i[1])
     ]
-    rows += [
-        (f"kept by the filter: {w}", f"{kept} of {every} ({kept / every:.1%})")
-        for w, (kept, every) in found["loss"].items()
-    ]
-    kept, every = (sum(pair[n] for pair in found["loss"].values()) for n in (0, 1))
-    rows.append(("kept by the filter: all", f"{kept} of {every} ({kept / every:.2%})"))
     lines = ["| what | measured |", "|---|---|", *(f"| {a} | {b} |" for a, b in rows)]
     return f"On {found['machine']}:\n\n" + "\n".join(lines)
+
+
+def filter_table(found: dict[str, tuple[int, int]]) -> str:
+    rows = (f"| {what} | {kept} of {every} ({kept / every:.1%}) |" for what, (kept, every) in found.items())
+    return "\n".join(["| pages | passed the filter |", "|---|---|", *rows])
 
 
 def main() -> int:
@@ -241,20 +254,27 @@ def main() -> int:
     parser.add_argument("--share", type=float, default=0.1, help="of the pages that hold a sample's text")
     parser.add_argument("--workers", type=int, default=os.cpu_count() or 1)
     parser.add_argument("--languages", help="read these alone, such as en,it")
+    parser.add_argument("--filter", action="store_true", help="count what the filter lets through, and time nothing")
+    parser.add_argument("--unrelated", type=Path, help="with --filter: a folder of *.html on other things")
     parser.add_argument("--json", type=Path)
     parser.add_argument("--docs", type=Path)
     options = parser.parse_args()
-    found = measure(
-        options.pages, options.share, options.workers, options.languages and tuple(options.languages.split(","))
-    )
-    text = table(found)
+    languages = options.languages and tuple(options.languages.split(","))
+    found: dict[str, Any]
+    if options.filter:
+        found = measure_filter(languages, options.unrelated)
+        block, text = "filter", filter_table(found)
+    else:
+        found = measure(options.pages, options.share, options.workers, languages)
+        block, text = "figures", table(found)
     print(text)
     if options.json:
         options.json.write_text(json.dumps(found, indent=1) + "\n", encoding="utf-8")
     if options.docs:
         page = options.docs.read_text(encoding="utf-8")
-        before, rest = page.split(BEGIN)
-        options.docs.write_text(f"{before}{BEGIN}\n{text}\n{END}{rest.split(END)[1]}", encoding="utf-8")
+        begin, end = f"<!-- {block}: begin -->", f"<!-- {block}: end -->"
+        before, rest = page.split(begin)
+        options.docs.write_text(f"{before}{begin}\n{text}\n{end}{rest.split(end)[1]}", encoding="utf-8")
     return 0
 
 

@@ -97,3 +97,20 @@ def test_imported_names_count_unless_they_are_one_word() -> None:
 def test_very_many_names_go_to_the_filter_that_is_cheap_to_build(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(filters, "_MOST_TO_SCAN", 1)
     assert isinstance(make_filter(["en"], ["Harbour Swifts", "Ugo Penna"]), AutomatonFilter)
+
+
+@pytest.mark.parametrize(
+    ("text", "passes"),
+    [
+        ("Nuno out, Carrick in at West Ham", True),
+        ("The wait is over. Ugo Penna is officially a Gunner.", True),
+        ("Ribaltone: esonerato Penna, panchina a Tagliavini", True),
+        ("Hoffenheims Ugo Penna verlängert", True),
+        ("Ugo Penna has joined Fenerbahce", True),
+        ("Come and join us in America", False),
+        ("News | Sport | Weather. The mayor of New York wants a new deal.", False),
+    ],
+)
+def test_the_shipped_table_keeps_short_news_and_drops_what_only_sounds_so(text: str, passes: bool) -> None:
+    names = ["West Ham", "Hoffenheim", "Fenerbahçe", "Côme", "América", "Sport", "York"]
+    assert AutomatonFilter(load_words().with_names(names)).passes(text.encode()) is passes

@@ -4,7 +4,7 @@ import dataclasses
 import functools
 import hashlib
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from importlib.resources import files
 from typing import Any, Protocol
@@ -12,6 +12,7 @@ from typing import Any, Protocol
 lazy from ahocorasick_rs import BytesAhoCorasick
 
 from mercato.errors import DataFileError
+from mercato.model.folding import fold
 from mercato.model.yaml_files import load_yaml
 
 DISTINCT = 2
@@ -19,6 +20,7 @@ DISTINCT = 2
 MIN_NAME = 4
 """Shorter names of clubs are words of other things too."""
 MIN_WORD = 3
+_MIN_VARIED = 8  # letters of a name whose other forms count; shorter ones turn into words: "Côme", "América"
 _FILE = "filter.yaml"
 _SAMPLE = 1024
 _MOST_TO_SCAN = 100_000  # names; with more, hyperscan takes too much of a worker's time and memory to compile
@@ -47,6 +49,7 @@ class Words:
     weak: dict[str, frozenset[str]]
     names: frozenset[str] = frozenset()
     common: frozenset[str] = frozenset()
+    endings: tuple[str, ...] = ()
 
     @property
     def digest(self) -> str:
@@ -68,7 +71,14 @@ class Words:
         """The table with names of clubs and people, but for those that are common words or short."""
         parts = (" ".join(_NO_WORD.sub(" ", name.lower()).split()) for name in names)
         known = {n for n in parts if len(n) >= MIN_NAME and n not in self.common}
-        return dataclasses.replace(self, names=self.names | known)
+        forms = {form for name in known if len(name) >= _MIN_VARIED for form in self._forms(name)}
+        return dataclasses.replace(self, names=self.names | known | forms)
+
+    def _forms(self, name: str) -> Iterator[str]:
+        """Without its accents, as foreign papers write it; a single word with the endings of a case."""
+        yield fold(name)
+        if " " not in name:
+            yield from (name + ending for ending in self.endings)
 
 
 @functools.cache
@@ -77,12 +87,13 @@ def load_words() -> Words:
     raw = load_yaml(files("mercato.engines") / "data" / _FILE)
     common = frozenset(one.replace("_", " ") for one in str(raw.pop("common")).split())
     names = frozenset(one.replace("_", " ") for one in str(raw.pop("names")).split())
+    endings = tuple(str(raw.pop("endings")).split())
     strong = {code: _checked(code, parts["strong"]) for code, parts in raw.items()}
     weak = {code: _checked(code, parts["weak"]) for code, parts in raw.items()}
     for code in raw:
         for word in strong[code] & weak[code]:
             raise DataFileError(f"{_FILE}, {code}, {word!r}: stands under strong and under weak; leave one.")
-    return Words(strong, weak, names, common)
+    return Words(strong, weak, names, common, endings)
 
 
 def _checked(code: str, entry: str) -> frozenset[str]:

@@ -9,8 +9,18 @@ common: >
   nice reading lens orient rangers united city athletic sporting national union progress energy palace villa forest
   county wanderers rovers albion academic academica inter racing universal olympic star dynamo fortuna victoria
   express boys young mainz split pirates chiefs standard real ajax samp estrela central progres as_far español rome will_still como
+  sport york galaxy go_ahead
 
-names: psg juve barca inter_milan atletico bvb hsv vfb vfl fcb psv az_alkmaar bayer milan celta betis
+# What the register lacks or has too short, and what a club's player is called where that means little else.
+names: >
+  psg juve barca barça inter_milan l_inter all_inter dell_inter dall_inter atletico bvb hsv vfb vfl fcb psv az_alkmaar bayer milan celta betis gunner toffee
+  mackems baggies addicks hibees jambos schalker borusse borussen unioner arminen effzeh culé culés perico bético
+  béticos cadista rayista celtista granota xeneize grifone laziale laziali genoano doriano ajacied feyenoorder heraclied
+  az_er gremista vascaíno santista portista benfiquista sportinguista flamenguista corintiano palmeirense mengão fogão
+  fluzão
+
+# What a long name may have hung on it: "Hoffenheims Stürmer".
+endings: s
 
 en:
   strong: >
@@ -19,6 +29,7 @@ en:
     championship fulham spurs toffees gunners blues magpies hammers saints gooners wolves leeds transfer* loan loans
     loaned signings villa goalscor* keeper* coach coaches managerial boss squad club clubs nerazzurri bianconeri
     rossoneri
+    qpr caretaker
   weak: >
     united city forest palace rangers manager* centre sign signed signing signs sale sell selling move moves moving
     talks talk contract* fee fees deal deals bid bids offer* interest* want* join* leave* leaving left exit swoop
@@ -26,12 +37,15 @@ en:
     seasons player players future return* sack* appoint* replac* tracking monitor* scout* way fresh terms links
     looked truth told linked link eye* race chase* negotiat* verbal* renew* extend* extension stay* remain* buy
     bought pay price* valu* euro euros million agent* confirm* here like* ready consider* asked
+    welcome welcomes newest becomes official officially unveil* succeeds successor takes_over taken_over takes_charge
+    in_charge reins helm axe axed departs departure dismiss* quit quits resign* offload* sold interim out_at in_at
 
 it:
   strong: >
     entourage calcio calciat* calciomercato mercato attaccante* centrocampist* portiere difensor* terzino
     trequartista bomber serie bundesliga ligue liga premier allenator* tecnico scudetto rossoner* nerazzur*
     bianconer* gialloross* granata azzurr* viola club squadra giocator* esterno centravanti transfer* prestito inter
+    panchina esoner* svincolat* tesserat* incedibil* direttore_sportivo
   weak: >
     contatt* propost* offert* tra nuovi ufficial* contratt* cessione cedere acquist* ingagg* trattativ* accord* offre
     interess* rinnov* clausola riscatto riscattare obbligo diritto milion* visite mediche firma* firmer* arriva*
@@ -39,6 +53,9 @@ it:
     dirigent* prende* prendere comprare vendere piace conferm* trasfer* presidente chiest* informazion* presentat*
     detto ritirat* corsa mollat* passo vicin* chiud* fatta resta segue seguono sarebbe potrebbe pensa mirino rifiut*
     scelto svolto tratta ieri raggiunt* riferisce secondo parte titolo
+    benvenut* subentra* succede successore sostitui* rimpiazz* posto_di eredità affida* richiama* saluta ribaltone
+    comunicato annuncio mister prolung* permanenza uscita partire restare resterà rimarrà intesa preso risoluzione
+    dimission* sondaggio sondato sfuma* salta* affare
 
 es:
   strong: >
@@ -47,6 +64,7 @@ es:
     cedido cedida cede athletic fichad* fichan fichado merengue* blaugrana colchoner* azulgrana goleador* transfer*
     sporting rojiblanc* madridista* barça fútbol técnico cesión cláusula bernabeu camp_nou millonari* arquero ariete guardameta
     banquillo seleccionador* jugará vallecas canteran*
+    fichó
   weak: >
     oficial* contrat* cesion cesi* agenda encarrilad* flecos vuelve volver volvera negocia pide piden cerrar llegada
     sumar* tantea* sondea* gusta sue clausula oferta* ofrece* interes* renov* acuerdo millon* firma* firmar* lleg*
@@ -54,6 +72,9 @@ es:
     confirm* opcion rescision libre presidente revis* pretend* sigue* seguir* paso pasos marcha* rechaz* destituy*
     puja descart* convencer interesa incorpora* gratis rescind* termina* desmient* escucha* retira nuevo dicho cuenta
     lleva mejora* propuesta prepara ultima pasado reconocimiento cerca precio tras
+    ya_es bienvenid* se_viste releva* relevo sustitu* reemplaz* sucesor mando riendas adiós dimit* dimisión cesad*
+    destitu* despedid* refuerzo* presentado firmó interés opción rescisión renueva ampliación continuidad irse quedarse
+    retener niega
 
 de:
   strong: >
@@ -63,12 +84,15 @@ de:
     trainer* klub* verein* transfer* liga serie ligue premier leihe leihweise ausleih* nationalspieler* angreifer*
     sturm spieler* nationalelf kader stammspieler* fluegel* sportdirektor* pauli schwaben werkself rothosen fohlen
     knappen koenigsblau* rekordmeister* winterpause
+    interimstrainer* nationaltrainer* sportvorstand* flügelspieler*
   weak: >
     interessiert verpflichtung* gehandelt gespr* angebot* steht vor holen liegt denk* befindet heuer* leiht
     dementiert* medizin* einigt* wechsel* vertrag* verpflicht* interess* verlaeng* einigung mio millionen unterschr*
     abschied abgang zugang sommer januar saison* option* klausel* ausstieg* berater* medizincheck zukunft verlass*
     bleib* kommt geht will kauf* verkauf* wunsch* kandidat* perfekt offiziell abgelehnt abgesagt einig fragt anfrage
     nachfolg* fix heuert beschaeftigt denkt bestaet* dement* laut nahe leih* wechselt
+    willkommen amtlich beerbt ersetzt folgt_auf übernimmt trennt trennung entlass* entlässt beurlaub* freigestellt holt
+    verläng* verhandel* unterzeichn* geeinigt verbleib gebunden rückkehr verliehen bestätig* absage
 
 fr:
   strong: >
@@ -76,12 +100,16 @@ fr:
     défenseur* latéral l_om l_ol l_asse losc sélectionneur lensois* messin* stéphanois* rennais* monégasque*
     club clubs joueur* transfert* buteur* ailier* effectif vestiaire lens nice lorient brest rennes lille monaco
     phoceen* rhodanien* dogues parisien*
+    directeur_sportif
   weak: >
     tout corde proche cede veut quitter ete resilie* commun reclame* reve* tient forme dement* fix* option* million*
     officiel* contrat* offre* accord* prolong* millions signe* signer* sign arriv* quitt* rejoin* recru* negoci*
     clause* visite* hiver agent* avenir retour* cible* piste saison* vendre vente achat* acheter confirm* bient
     discussions suit pense refus* rejet* contact* accord trouv* pist* reste rester dossier selon successeur nomm*
     remplac* direction suivi
+    bienvenue succède succession relais la_suite rênes banc intronis* limog* viré démission* intérim sépare* séparation
+    officialis* départ bail prêt prêté prêter engagé engage engager négoci* intéress* intérêt dément* résili* courtis*
+    transféré proposition pourparlers
 
 pt:
   strong: >
@@ -89,19 +117,25 @@ pt:
     defesa lateral ponta atacante* goleiro* zagueiro* volante liga serie bundesliga ligue
     premier treinador* clube* jogador* transfer* refor* mercado equipa plantel sporting boavista inter peixe leoes
     encarnados aguias aguia flamengo palmeiras timao verdao
+    centroavante* selecionador*
   weak: >
     sonha continuar poca epoca chegaram rescis* observa* fez viram passo disput* monitor* oficial* contrat* empr*
     proposta* oferta* interess* renov* acordo milh* assin* cheg* regress* quer alvo ver janeiro temporad* agente
     negoci* compra* vend* confirm* livre presidente passe perto recus* segue pensa disse cedid* fica sonda pede nega
     chega novo recebe acerto acert* definitiv* empresario*
+    bem_vind* boas_vindas agora_é assume assumiu substitu* sucede sucessor rende troca comando demiss* demit* anuncia*
+    anunciou apresenta* apresentou saída sair deixa* deixou vínculo negócio época opção permanec* fechou cedência
 
 nl:
   strong: >
     voetbal* aanvaller* verdediger* middenvelder* doelman keeper spits eredivisie bundesliga premier serie ligue
     transfer* trainer* club clubs clubleiding elftal selectie huur* verhuur* ajax psv feyenoord tukkers
     vleugelspeler* rechtsback linksback
+    hoofdtrainer* bondscoach* speler
   weak: >
     verlanglijst* aast aasden interesse geinformeerd akkoord medische keuring contract* miljoen euro vraagt zegt nee
     staat naar bij tekent tekende vertrek* verlaat komt overstap* bod aanbieding afgewezen weiger* wil zomer winter
     seizoen optie clausule definitief officieel zaakwaarnemer toekomst verleng* verkoop* koop* onderhandel* rond
     belangstelling in_beeld
+    welkom voortaan volgt opvolger vervang* lost roer stokje erin eruit ontsl* aangesteld handtekening getekend
+    bijgetekend bijtekenen voorstel geïnformeerd
