@@ -24,7 +24,13 @@ _work: Callable[[Any], Any]  # set in a worker only
 
 
 def forked_pool(work: Callable[[Any], Any], workers: int) -> ProcessPoolExecutor:
-    """A pool in which `inherited(task)` is `work(task)`. Its workers end with this process, however that ends."""
+    """A pool in which `inherited(task)` is `work(task)`. Its workers end with this process, however that ends.
+
+    Python warns of this fork where other threads run: a lock that one of them holds stays locked in the worker. So a
+    worker must use nothing of theirs. The progress bar's has the locks of standard error, which `_start` replaces.
+    Those of the parser's pool have that pool's, and workers leave HTML to the parent. OpenBLAS, Arrow and jemalloc
+    see to their own threads at a fork. The client of S3 does not: after it only a `fresh_pool` will do.
+    """
     return ProcessPoolExecutor(workers, multiprocessing.get_context("fork"), _start, (work, os.getpid()))
 
 

@@ -1,7 +1,10 @@
 """Texts in batches: the order holds, a fault costs its own text, and nothing that was taken ahead is lost."""
 
+import io
 import multiprocessing
 import os
+import sys
+import threading
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
@@ -18,6 +21,7 @@ from mercato.engines.batches import (
     read_ahead,
 )
 from mercato.engines.lines import LineOptions, Trouble, read_line
+from mercato.engines.processes import in_processes
 from mercato.errors import DocumentSkipped, ReaderFailed, SourceUnusable
 from mercato.interfaces.ingest import Event, Ingested, ingest
 from mercato.ledger import Ledger
@@ -163,3 +167,19 @@ def test_a_reader_without_batches_reads_for_the_ledger_in_this_process(tmp_path:
 def test_a_long_line_with_a_broken_id_costs_itself_alone(id_: bytes) -> None:
     reading = read_line(1, CutLine(b'{"id": %b, "text": "Milan' % id_), WordReader(), LineOptions())
     assert (reading.row, reading.trouble) == (None, Trouble.TOO_LONG)
+
+
+def test_a_worker_can_talk_though_a_progress_bar_was_drawing_at_the_fork(
+    monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    drawing = threading.Lock()
+
+    class Bar(io.StringIO):
+        def write(self, text: str) -> int:
+            assert not drawing.locked(), "a real stream would wait for ever"
+            return len(text)
+
+    monkeypatch.setattr(sys, "stderr", Bar())
+    with drawing, in_processes(lambda word: print(word, file=sys.stderr), ["heard"], 1) as done:
+        list(done)
+    assert capfd.readouterr().err == "heard\n"

@@ -64,6 +64,8 @@ class Guard[T, R]:
         raise answer
 
     def _start(self) -> tuple[multiprocessing.process.BaseProcess, Connection]:
+        # Python warns of the worker's other threads. One watches for its parent's end and takes no lock; the others are
+        # Arrow's and S3's, and the child uses neither: it gets a page's bytes by the pipe.
         ours, theirs = multiprocessing.Pipe()
         child = multiprocessing.get_context("fork").Process(
             target=_serve, args=(self._work, theirs, ours, self._memory), daemon=True
