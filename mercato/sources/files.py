@@ -123,7 +123,7 @@ def _read(
     limit = max_bytes()
     first = stream.readline(limit + 1)
     if suffix in _LINES or (suffix not in _PAGES and looks_like_records(first)):
-        yield from read_lines(stream, name, declared, limit, first, parse)
+        yield from _or_empty(read_lines(stream, name, declared, limit, first, parse), name)
         return
     rest = stream.read(limit + 1 - len(first)) if len(first) <= limit else b""
     data = first + rest
@@ -132,13 +132,20 @@ def _read(
             raise skipped(name, Reason.TOO_LARGE, f"It is longer than {limit:,} bytes")
         is_csv, text = sniff_csv(data, name, suffix)
         if is_csv:
-            yield from read_csv(text, name, declared, parse)
+            yield from _or_empty(read_csv(text, name, declared, parse), name)
             return
         # What comes without a name is known by what it says.
         key = key or f"stdin:{hashlib.sha256(data).hexdigest()[:16]}"
         yield read_bytes(data, name, declared, key=key, page=suffix in _PAGES, text=text, parse=parse)
     except DocumentSkipped as skip:
         yield skip
+
+
+def _or_empty(rows: Iterator[Document | DocumentSkipped], name: str) -> Iterator[Document | DocumentSkipped]:
+    """A file without a row is named as any empty one is."""
+    first = next(rows, None)
+    yield skipped(name, Reason.EMPTY) if first is None else first
+    yield from rows
 
 
 def _unusable(name: str, error: OSError | ValueError) -> SourceUnusable:

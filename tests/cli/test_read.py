@@ -121,6 +121,15 @@ def test_nothing_readable_is_a_failure(tmp_path: Path, capsys: pytest.CaptureFix
     assert "0 documents" in capsys.readouterr().err
 
 
+@pytest.mark.parametrize(("name", "content"), [("a.jsonl", ""), ("a.jsonl", "\n\n"), ("a.csv", "id,text\n")])
+def test_a_file_without_a_row_is_named(
+    name: str, content: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    (tmp_path / name).write_text(content)
+    assert main(["read", str(tmp_path / name)]) == 1
+    assert f"{name}: holds no text" in capsys.readouterr().err
+
+
 def test_broken_lines_cost_themselves_alone(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     lines = tmp_path / "many.jsonl"
     good = [json.dumps({"id": str(n), "text": f"{ARTICLE} {n}", "date": "2025-06-09"}) for n in range(3)]
