@@ -277,3 +277,15 @@ def test_a_watch_ends_in_order_though_it_is_terminated_twice() -> None:
     for _ in range(2): signal.raise_signal(signal.SIGTERM)"""
     run = subprocess.run([sys.executable, "-c", _PROBE.format(body=body)], capture_output=True, check=False)
     assert (run.returncode, run.stdout) == (0, b"stopped\n")
+
+
+@pytest.mark.parametrize(
+    ("closed", "code", "talk"),
+    [("<&-", 1, "mercato extract: standard input: holds no text."), (">&-", 0, ""), ("2>&- </dev/null", 1, "")],
+)
+def test_a_closed_stream_is_an_empty_one(closed: str, code: int, talk: str, tmp_path: Path) -> None:
+    command = ["sh", "-c", f'"$0" -m mercato extract - {closed}', sys.executable]
+    environment = {**os.environ, "MERCATO_HOME": str(tmp_path)}
+    run = subprocess.run(command, input="Milan want Mattia Perin.", capture_output=True, text=True, env=environment)
+    assert (run.returncode, run.stdout) == (code, "")
+    assert run.stderr.startswith(talk)

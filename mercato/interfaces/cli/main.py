@@ -146,6 +146,7 @@ def cli() -> None:
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command line and return the exit code: 0 done, 1 failed, 2 misused, 130 interrupted."""
+    _fill_closed_streams()
     _never_fail_on_letters()
     gc.set_threshold(20_000)  # register and languages are many objects that all stay: look for garbage less often
     atexit.register(gc.freeze)  # and not at all when the process ends, where that took a second and more
@@ -191,6 +192,18 @@ def _say(message: str, code: int) -> int:
     line = " ".join(message.split())
     print(f"mercato: {''.join(c if c.isprintable() else repr(c)[1:-1] for c in line)}", file=sys.stderr)
     return code
+
+
+def _fill_closed_streams() -> None:
+    """Python has None for a stream that was closed at the start (`>&-`); we take it for /dev/null.
+
+    In this order each gets its own number, which workers inherit and no other file can take.
+    """
+    for name, mode in (("stdin", "r"), ("stdout", "w"), ("stderr", "w")):
+        if getattr(sys, name) is None:
+            stream = open(os.devnull, mode, encoding="utf-8")  # noqa: PTH123, SIM115
+            os.set_inheritable(stream.fileno(), True)
+            setattr(sys, name, stream)
 
 
 def _never_fail_on_letters() -> None:
