@@ -107,7 +107,10 @@ def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
     if isinstance(line, CutLine):
         return _refused(number, line)
     try:
-        row = with_whole_id(json.loads(line))
+        row = with_whole_id(json.loads(line.rstrip(b"\r\n")))
+    except json.JSONDecodeError as fault:  # its own words count lines from this one
+        why = fault.msg.removesuffix(" at")
+        return Reading(number, None, Trouble.NOT_JSON, f"{why} at character {fault.pos + 1}")
     except (ValueError, RecursionError) as fault:
         return Reading(number, None, Trouble.NOT_JSON, str(fault))
     if not isinstance(row, dict):

@@ -98,7 +98,7 @@ def test_broken_lines_cost_themselves_alone(tmp_path: Path) -> None:
     result = run(path)
     assert [(r["id"], len(r["claims"])) for r in rows(result)] == [("a", 1), ("c", 0), ("d", 0), ("e", 0), (7, 1)]
     assert result.exit_code == 1
-    assert f"{path}:2: not a JSON object" in result.stderr
+    assert f"{path}:2: not a JSON object: Unterminated string starting at character 13\n" in result.stderr
     assert "7 lines, of which 3 no text, 2 not a JSON object" in result.stderr
 
 
