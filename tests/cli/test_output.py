@@ -44,6 +44,12 @@ def test_a_plain_table_is_aligned_and_whole(capsys: pytest.CaptureFixture[str]) 
     assert head.index("b") == second.index("two lines") == 302
 
 
+def test_talk_is_one_line_and_keeps_its_indent(capsys: pytest.CaptureFixture[str]) -> None:
+    output.say("3 documents")
+    output.say("  1 without\n  a date")
+    assert capsys.readouterr().err == "3 documents\n  1 without a date\n"
+
+
 def test_json_is_one_line_with_its_letters(capsys: pytest.CaptureFixture[str]) -> None:
     print_json({"name": "Vlahović\n"})
     line = capsys.readouterr().out

@@ -51,8 +51,9 @@ def styled() -> bool:
 
 
 def say(message: str) -> None:
-    """Talk: one line on standard error, which a pipe does not see."""
-    print(one_line(message), file=sys.stderr)
+    """Talk: one line on standard error, which a pipe does not see. Indented, it belongs to the line before."""
+    indent = "  " if message.startswith("  ") else ""
+    print(indent + one_line(message), file=sys.stderr)
 
 
 @contextmanager
