@@ -65,6 +65,15 @@ def test_a_rumour_tells_who_denied_it_and_the_ids_of_its_rivals(run: Run, tmp_pa
         assert part in told
 
 
+def test_a_rumour_that_stood_otherwise_is_not_called_unseen(run: Run, tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        say(ledger, "2024-07-01", "Marca", move("Ada Novello", "Fulham", "Lazio"))
+        say(ledger, "2024-07-09", "Bild", move("Ada Novello", "Fulham", "Lazio", "done"))
+    asked = ("rumours", "--person", "Novello", "--stage", "done", "--as-of")
+    assert "No rumour matches" in run(*asked, "2024-07-05").stderr
+    assert "had seen no such rumour" in run(*asked, "2024-06-05").stderr
+
+
 def test_one_rumour_is_told(run: Run) -> None:
     (found,) = rows(run("rumours", "--json", "--to", "AC Milan", "--min-origins", "3"))
     told = run("rumour", str(found["id"])[:8], "--as-of", "2025-07-02").stdout

@@ -79,12 +79,13 @@ def rumours(
         if not found:
             for doubt in doubts_about_person(book, person) if person else ():
                 say(doubt)
-            say(_nothing(ledger_file, asked, as_of))
+            say(_nothing(book, asked, ledger_file))
 
 
-def _nothing(ledger_file: Path | str | None, asked: RumourFilter, as_of: datetime | None) -> str:
+def _nothing(book: RumourBook, asked: RumourFilter, ledger_file: Path | str | None) -> str:
     """Why the list is empty, as far as it can be told."""
-    if as_of is not None:
+    as_of = book.moment
+    if as_of is not None and not book.rumours(replace(asked, stages=(), statuses=(), min_origins=0, limit=1)):
         with open_book(ledger_file) as today:
             later = len(today.rumours(replace(asked, limit=None)))
         if later:
