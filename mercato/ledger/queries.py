@@ -101,9 +101,10 @@ def claim_by_prefix_query(prefix: str, moment: datetime | None) -> tuple[str, li
 
 
 def visible_documents(where: Where, moment: datetime | None, alias: str = "d") -> None:
-    """Only documents seen by `moment` and surely published by then (a day counts when it is over)."""
+    """Only documents seen by `moment` and surely published by then, as `TimeRange.known_at` has it."""
     if moment is not None:
-        where.add(f"({alias}.published_latest IS NULL OR {alias}.published_latest <= ?)", stamp(moment))
+        out = f"{alias}.published_latest IS NULL OR {alias}.published_latest <= ?"
+        where.add(f"({out} OR {alias}.published_at < {first_seen(alias)})", stamp(moment))
         # The row's own moment is never too early, and mostly spares the look at its sightings.
         where.add(f"({alias}.seen_at <= ? OR {first_seen(alias)} <= ?)", stamp(moment), stamp(moment))
 

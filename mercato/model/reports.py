@@ -83,6 +83,14 @@ class TimeRange:
         starts = (self.earliest or datetime.min.replace(tzinfo=self.latest.tzinfo)) <= other.latest
         return starts and (other.earliest is None or other.earliest <= self.latest)
 
+    def known_at(self, seen_at: datetime) -> datetime:
+        """From when on a text that was published in this range, and seen at an instant, counts as known.
+
+        To have been seen during its day shows that it was out. A sighting at the day's first instant shows nothing: so
+        an archive writes one of which it knows the day alone. Then it counts when the day is over.
+        """
+        return seen_at if self.earliest is not None and self.earliest < seen_at else max(self.latest, seen_at)
+
     def __str__(self) -> str:
         if self.earliest is None:
             return f"by {self.latest:%Y-%m-%d}"
@@ -113,7 +121,7 @@ class OriginNode:
 class Report:
     """One document's part in a rumour. `path` is names from the origin to the report's own outlet.
 
-    It came into the ledger at `seen_at`. One dated by its day alone counts as known only at the day's end.
+    It came into the ledger at `seen_at`. It counts from `known_at`: see `TimeRange.known_at`.
     Where an earlier text of its article said the same, that is its `first_text`, and the times are that one's.
     One that was `added` to a page after the page's date has that span in place of `published`.
     One that `announces` has it done on a club's word; one that `names_time` says when the step should come.

@@ -30,7 +30,7 @@ def reports_of(
                 outlet=report.own_name,
                 published=head.published,
                 seen_at=head.seen_at,
-                known_at=max(report.when.latest, head.seen_at),
+                known_at=report.when.known_at(head.seen_at),
                 role=_role(report, new, spoken),
                 origin=origin_of(report, by_document),
                 path=path_of(report, by_document),

@@ -66,7 +66,7 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
     ]
     for rumour, report, event in sorted(found, key=lambda one: one[1].known_at):
         stored = book.view.document(report.document_id)
-        # What is dated today is known at the end of the day, though it may have been read before the rule was there.
+        # What is dated ahead is known only then, though it may have been read before the rule was there.
         if report.seen_at >= since and not _is_republished(book, rumour, report, stored.document.text):
             about = (rule.name, stored.document.key, *_about(book, rumour, report))
             key = _key(*about, str(report.stage), *report.facts)

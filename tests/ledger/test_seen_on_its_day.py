@@ -1,0 +1,40 @@
+"""A text that is dated by its day alone, and was seen on that day, is known from then on, not from midnight."""
+
+import pytest
+
+from mercato.ledger import Ledger
+from mercato.register import Register, load_register
+from tests.ledger.made import at, claim, day, document
+from tests.rumours.made import book
+
+TEXT = document(published=day("2025-06-09"))
+DAY_IS_OVER = "2025-06-09T23:59:59"
+
+
+@pytest.fixture(scope="module")
+def register() -> Register:
+    return load_register(user=False)
+
+
+@pytest.mark.parametrize(
+    ("seen", "not_yet", "known"),
+    [
+        ("2025-06-09T10:00", "2025-06-09T09:59", "2025-06-09T10:00"),
+        ("2025-06-09T00:00", "2025-06-09T23:59", DAY_IS_OVER),
+        ("2025-06-08T22:00", "2025-06-09T23:59", DAY_IS_OVER),
+        ("2025-06-10T08:00", "2025-06-10T07:59", "2025-06-10T08:00"),
+    ],
+    ids=["during it", "by an archive that knows the day alone", "dated ahead", "later"],
+)
+def test_claims_and_rumours_agree_on_when_it_became_known(ledger: Ledger, register: Register, seen, not_yet, known):
+    ledger.append(TEXT, [claim(TEXT)], at(seen))
+    for moment, count in ((not_yet, 0), (known, 1)):
+        assert len(ledger.as_of(at(moment)).claims()) == count
+        assert len(book(ledger, register, moment).rumours()) == count
+    (change,) = book(ledger, register).changes(at(not_yet))
+    assert change.report.known_at == at(known)
+
+
+def test_who_asks_again_in_the_evening_is_not_told_it_again(ledger: Ledger, register: Register):
+    ledger.append(TEXT, [claim(TEXT)], at("2025-06-09T10:00"))
+    assert book(ledger, register).changes(at("2025-06-09T18:00")) == []
