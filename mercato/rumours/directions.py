@@ -30,7 +30,7 @@ def with_directions(entries: Sequence[Entry], earlier: Iterable[Rumour], names: 
     if not (homeward or denials) or any(rumour.is_loan for rumour in earlier):
         return list(entries)
     misread = (*denials, *(move for move in homeward if not sourced([move], names).is_clubs_word))
-    mended = {move.number: _mended(move, moves) for move in misread}
+    mended = {move.number: _mended(move, moves, is_only_talk=move in denials) for move in misread}
     return [one for entry in entries if (one := mended.get(entry.number, entry))]
 
 
@@ -63,12 +63,15 @@ def _deny_the_opposite(joining: Sequence[Entry], entries: Sequence[Entry]) -> bo
     return is_talk and any(move.when.latest <= joining[0].when.latest for move in opposite)
 
 
-def _mended(entry: Entry, moves: Sequence[Entry]) -> Entry | None:
-    """What is left of a move to his own club. An offer, or a form of deal, may be for one who is there on loan."""
+def _mended(entry: Entry, moves: Sequence[Entry], *, is_only_talk: bool) -> Entry | None:
+    """What is left of a move to his own club. An offer, or a form of deal, may be for one who is there on loan.
+
+    Where the opposite move `is_only_talk`, it is no loan that he could come back from.
+    """
     claim, opposite = entry.claim, [move for move in moves if move.club == entry.home]
     if not opposite:
         return entry if claim.deal or rung(claim.stage) > rung(Stage.TALKS) else None
-    if any(move.claim.deal in LOANS or move.claim.loan_return for move in opposite):
+    if any((move.claim.deal in LOANS and not is_only_talk) or move.claim.loan_return for move in opposite):
         return entry
     if any(move.source.id == entry.source.id for move in opposite):
         return None

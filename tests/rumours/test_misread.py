@@ -79,8 +79,10 @@ def test_what_no_text_surely_says_is_marked(
         (SALE, "07-02", "Chelsea", False),
         (SALE, "08-02", "Leeds United", False),
         (move(HER, "Leeds United", "Genk", "done"), "07-02", "Leeds United", False),
+        (SALE | {"deal": Deal.LOAN_OPTION}, "07-02", "Leeds United", True),
+        (move(HER, "Leeds United", "Genk", "done", deal=Deal.LOAN), "07-02", "Leeds United", False),
     ],
-    ids=["the same deal", "another club", "weeks later", "no way back"],
+    ids=["the same deal", "another club", "weeks later", "no way back", "talk of a loan", "no recall"],
 )
 def test_a_denial_that_is_read_the_wrong_way_round_ends_the_deal_that_was_told(
     ledger: Ledger, register: Register, first: dict[str, Any], day: str, seller: str, joined: bool
