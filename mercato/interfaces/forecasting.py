@@ -149,7 +149,8 @@ def why_none(world: World, asked: Asked) -> str:
     day, whom = asked.day or datetime.now(UTC).date(), repr(asked.name) if asked.name else "anybody"
     ever = [report for reports in _meant(world, asked.name, date.max).values() for report in reports]
     if not ever and asked.name:
-        raise NotFound(f"No report in this ledger is on a player called {whom}.", _nearest(world, asked.name))
+        said = f"No report in this ledger is on a player called {whom}; coaches and directors get no forecast."
+        raise NotFound(said, _nearest(world, asked.name))
     if not ever:
         return "No report on a player is in this ledger yet; `mercato read` takes in texts."
     if any(report.published <= day < report.day for report in ever):

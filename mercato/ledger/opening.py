@@ -90,5 +90,7 @@ def _make_folder(path: Path) -> None:
         raise LedgerError(
             f"{path}: {path.parent} is not a folder. Give another path (--ledger, MERCATO_LEDGER)."
         ) from None
+    except FileNotFoundError:  # as under /proc, or in a folder that was removed meanwhile
+        raise LedgerError(f"{path}: its folder can't be made. Give another path (--ledger, MERCATO_LEDGER).") from None
     except OSError as error:
         raise explained(error, path) from error

@@ -92,6 +92,8 @@ def test_a_folder_is_no_ledger(tmp_path: Path) -> None:
     (tmp_path / "file").write_text("")
     with pytest.raises(LedgerError, match="not a folder"):
         Ledger.open(tmp_path / "file" / "ledger.sqlite")
+    with pytest.raises(LedgerError, match="folder can't be made"):
+        Ledger.open(Path("/proc/none/ledger.sqlite"))
 
 
 @pytest.fixture

@@ -17,6 +17,7 @@ from mercato.interfaces.cli.output import print_json, print_lines, print_table, 
 from mercato.interfaces.cli.watch import list_option, state_option
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
+from mercato.model.counting import counted
 from mercato.settings import sources_path, watch_path
 lazy from mercato.engines.watch import Health, WatchState
 lazy from mercato.forecasting.records import Record
@@ -95,7 +96,7 @@ def add(
     else:
         print_lines([f"{source.kind}: {source.name}, {source.address} ({len(found.listing.entries)} articles listed)"])
     done = "changed in" if listed else "added to"
-    say(f"mercato: {done} {place}, which now holds {len(watch_list.sources):,} sources.")
+    say(f"mercato: {done} {place}, which now holds {counted(len(watch_list.sources), 'source')}.")
 
 
 @sources.command()
@@ -112,7 +113,7 @@ def remove(source: str, list_file: Path | None, state_file: Path | None) -> None
     if memory.exists():
         with WatchState(memory) as state:
             state.forget_source(address)
-    say(f"mercato: removed from {place}, which now holds {len(watch_list.sources):,} sources.")
+    say(f"mercato: removed from {place}, which now holds {counted(len(watch_list.sources), 'source')}.")
 
 
 @sources.command()
@@ -137,7 +138,7 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
         watch_list, place = _own_list(list_file)
         added = sum(watch_list.add(source) for source in read_list(file).sources.values())
         _write(watch_list, place)
-        say(f"mercato: {added:,} sources added to {place}, which now holds {len(watch_list.sources):,}.")
+        say(f"mercato: {counted(added, 'source')} added to {place}, which now holds {len(watch_list.sources):,}.")
         return
     data = opml_of(watched(list_file)[0].sources.values())
     if str(out) == "-":
@@ -187,7 +188,8 @@ def _show(
         return
     columns = ["name", "kind", "last success", "every", "items", "read", "claims", "failures"]
     print_table(columns + ["came true"] * (records is not None), [_cells(row) for row in rows])
-    say(f"mercato: {len(rows):,} sources, {sum(1 for row in rows if row['last_success'] is None):,} never reached yet")
+    unreached = sum(row["last_success"] is None for row in rows)
+    say(f"mercato: {counted(len(rows), 'source')}, {unreached:,} never reached yet")
 
 
 def _records(ledger_file: Path | str | None) -> Callable[[str], Record | None]:

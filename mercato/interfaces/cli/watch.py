@@ -93,7 +93,7 @@ def watch(
     stand_in = RenewedReader() if reader.model else None
     if names_no_contact():
         say("mercato: sites can't reach you. Set MERCATO_USER_AGENT to a name with your contact address.")
-    say(f"mercato: watching {len(sources):,} sources of {place or 'the shipped list'}; Ctrl-C ends it.")
+    say(f"mercato: watching {counted(len(sources), 'source')} of {place or 'the shipped list'}; Ctrl-C ends it.")
     tell = _print_event if as_json else _show_event
     memory = state_file or watch_path()
     with (
@@ -127,7 +127,8 @@ def summary(totals: Totals) -> str:
     failed = kinds[EventKind.FAILED] + kinds[EventKind.ENDED]
     looks = kinds[EventKind.POLLED] + kinds[EventKind.UNCHANGED] + failed
     return (
-        f"mercato: {looks:,} looks at sources ({failed:,} failed), {kinds[EventKind.READ]:,} articles read "
+        f"mercato: {counted(looks, 'look')} at sources ({failed:,} failed), "
+        f"{counted(kinds[EventKind.READ], 'article')} read "
         f"({totals.documents_new:,} new), {counted(totals.claims, 'claim')}, {kinds[EventKind.SKIPPED]:,} skipped, "
         f"{kinds[EventKind.AGAIN]:,} put off"
     )
