@@ -89,7 +89,7 @@ class RegisterFacts:
         spells = (spell for spell in known if clubs[spell.club_id].name.startswith(club.name))  # "Arsenal Women"
         return any((not spell.start or spell.began_before(before)) and spell.may_run_on(before) for spell in spells)
 
-    def is_outsider(self, being: Being, club: ClubName) -> bool:
+    def plays_elsewhere(self, being: Being, club: ClubName) -> bool:
         """Whether the register has somebody as a player of another club, and no earlier time at this one."""
         person, day = being.person, self.day
         if person is None or day is None or person.role in _STAFF:

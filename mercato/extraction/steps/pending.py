@@ -69,6 +69,8 @@ class Pending:
         step = steps[0]
         if len(steps) > 1 or step.entry.get("noun") or step.entry.form in ("past", "pp"):
             return []
+        if not self._wishing.search(text, row.start, step.span[1]):
+            return []
         joints = self._joints.finditer(text, row.start, step.span[0])
         clause = max((joint.end() for joint in joints), default=row.start)
         cue = self._wishing.search(text, clause, step.span[1])

@@ -21,7 +21,7 @@ successions:
     - "<person> rein|kommt|übernimmt|springt_ein|rückt_auf .|,|:|–|-"
     - "<person> übernimmt vorerst|interimsweise|bis_saisonende"
     - "vorerst|interimsweise|nun|jetzt übernimmt .. <person> ."
-    - "<person> ist|wird der|sein? nachfolger .|,|:|+"
+    - "<person> ist|wird der|sein? nachfolger .|,|:"
     - "<person> springt als [trainer] ein"
     - "und befördert <person>"
   outgoing:

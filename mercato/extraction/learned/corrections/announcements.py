@@ -41,9 +41,9 @@ def _has_done_step(odds: Odds) -> bool:
 
 def _is_news(odds: Odds, wording: Wording, being: Being, club: ClubName) -> bool:
     """Words that fit a fan as well take a label, or a player whom the register has never had at the club."""
-    if not odds.is_plain([wording]):
+    if not odds.says_only([wording]):
         return _has_done_step(odds) and not odds.is_under_way(being, [wording])
-    return wording.name == "new_members" or odds.has_word("labels") or odds.trace.resolver.is_outsider(being, club)
+    return wording.name == "new_members" or odds.has_word("labels") or odds.trace.resolver.plays_elsewhere(being, club)
 
 
 def _has_been_there(odds: Odds, being: Being, club: ClubName) -> bool:

@@ -4,7 +4,7 @@ The networks have hardly seen such items, nor a suitor that only "lurks". The wo
 """
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 
 from mercato.extraction.grammar.frames import STAYING
 from mercato.extraction.learned.corrections.formulas import settle_formulas
@@ -33,7 +33,7 @@ def settle_headlines(odds: Odds, wordings: Sequence[Wording]) -> None:
     if (said["matchdays"] or said["line_ups"]) and not _tells_of_the_market(odds):
         _matchday(odds, said["matchdays"], said["line_ups"])
     if any(_is_all_past(odds, memory) for memory in said["memories"]):
-        _drop(odds, (at for being in odds.candidates.people for at in odds.steps(being)))
+        odds.drop(at for being in odds.candidates.people for at in odds.steps(being))
     for wording in said["recruits"]:
         if odds.has_word("form_words", odds.trace.sentences[0].row.end) and not odds.has_word("market_words"):
             _recruit(odds, wording)
@@ -91,13 +91,13 @@ def _matchday(odds: Odds, matchdays: Sequence[Wording], line_ups: Sequence[Wordi
     for wording in matchdays:
         being = wording.first(Being) or odds.subject(wording)
         named = [odds.find(being, ClaimKind.MOVE, club) for club in wording.every(ClubName)]
-        _drop(odds, (at for at in odds.likely(being, ClaimKind.MOVE) if at in named))
+        odds.drop(at for at in odds.likely(being, ClaimKind.MOVE) if at in named)
     is_dated = any(isinstance(mention.value, str) for mention in odds.trace.mentions)  # "bleibt im Tor, bis 2027"
     for wording in () if is_dated else line_ups:
         being = odds.subject(wording)
         is_all = all(meets(*one.span, line_ups) for one in odds.trace.events if one.frame in STAYING)
         if being and is_all and odds.trace.resolver.is_player(being):
-            _drop(odds, odds.likely(being, ClaimKind.STAY))
+            odds.drop(odds.likely(being, ClaimKind.STAY))
 
 
 def _is_all_past(odds: Odds, memory: Wording) -> bool:
@@ -114,9 +114,4 @@ def _recruit(odds: Odds, wording: Wording) -> None:
     if not wording.sentence or not all(meets(*event.span, [wording]) for event in odds.trace.events):
         return
     if not odds.has_mark("contracts"):
-        _drop(odds, odds.likely(being, ClaimKind.MOVE))
-
-
-def _drop(odds: Odds, steps: Iterable[int]) -> None:
-    for at in list(steps):
-        odds.claimed[at] = -math.inf
+        odds.drop(odds.likely(being, ClaimKind.MOVE))

@@ -3,7 +3,7 @@
 import math
 import re
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 import numpy as np
 
@@ -156,6 +156,11 @@ class Odds:
         """Whether the register has his career, and no time at this club in it."""
         return bool(being.person and being.person.spells) and not self.trace.resolver.has_served(being, club)
 
+    def drop(self, steps: Iterable[int]) -> None:
+        """These candidates are not told, whatever speaks for them."""
+        for at in list(steps):
+            self.claimed[at] = -math.inf
+
     def hand_over(self, wrong: int, right: int) -> None:
         """What speaks for one candidate speaks for another, whose club is then not the person's own."""
         self.claimed[right] = float(np.logaddexp(self.claimed[right], self.claimed[wrong]))
@@ -183,7 +188,7 @@ class Odds:
         stages = {event.stage for event in his if event.stage and not meets(*event.span, wordings)}
         return bool(self.trace.conditions.clauses or (stages | self.told_stages(being)) - {Stage.DONE})
 
-    def is_plain(self, wordings: Sequence[Wording]) -> bool:
+    def says_only(self, wordings: Sequence[Wording]) -> bool:
         """Whether the text is these words and no more, but for clubs, small words, and labels such as "Official"."""
         text, language = self.trace.text, self.trace.language
         known = [(m.start, m.hides) for m in self.trace.mentions if isinstance(m.value, ClubName)]

@@ -80,7 +80,7 @@ def _has_happened(odds: Odds, change: Succession) -> bool:
 
     So the text must say no more than these; or the networks have heard a step as done, and only mistaken whose it is.
     """
-    if odds.is_plain(change.wordings):
+    if odds.says_only(change.wordings):
         return True
     return Stage.DONE in odds.told_stages(*change.people) and not odds.is_under_way(change.successor, change.wordings)
 
@@ -88,8 +88,7 @@ def _has_happened(odds: Odds, change: Succession) -> bool:
 def _no_news(odds: Odds, change: Succession) -> None:
     """An armband or a presidency has changed hands; unless a step of the market is told beside it."""
     if all(meets(*event.span, change.wordings) for event in odds.trace.events if event.stage):
-        for at in [at for one in change.people for at in odds.steps(one)]:
-            odds.claimed[at] = -math.inf
+        odds.drop(at for one in change.people for at in odds.steps(one))
 
 
 def _settle(odds: Odds, change: Succession) -> None:
@@ -131,8 +130,7 @@ def _comes(odds: Odds, change: Succession, move: int) -> None:
     """With no other club in the text, an exit or a stay of his is the misread arrival."""
     being = change.successor
     if odds.likeliest_home(being) in (move, None):
-        for at in (*odds.likely(being, ClaimKind.EXIT), *odds.likely(being, ClaimKind.STAY)):
-            odds.claimed[at] = -math.inf
+        odds.drop(odds.likely(being, ClaimKind.EXIT) + odds.likely(being, ClaimKind.STAY))
     odds.disown(move)
     odds.tell_done(move, change.words)
     odds.deals_ruled_out[move] = {Deal.SWAP}  # "troca X por Y"

@@ -123,6 +123,9 @@ def _all_words(trace: Trace, number: int) -> list[Item]:
                 words.append(Item(ItemKind.WORD, word.start(), word.end(), word[0].lower().replace("’", "'")))
         words.append(item)
         reached = item.end
-    articles = language.articles - language.negations  # "kein Schalker"
-    kept = [word for word, after in pairwise(words) if not (after.key in _NAMES and word.key in articles)]
+    kept = [
+        word
+        for word, after in pairwise(words)
+        if after.key not in _NAMES or word.key not in language.articles or word.key in language.negations  # "kein"
+    ]
     return [*kept, words[-1]]
