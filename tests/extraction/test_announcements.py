@@ -2,12 +2,8 @@
 
 import pytest
 
-from mercato.model import EvidenceRole
+from mercato.model import EvidenceRole, Stage
 from tests.extraction.reading import steps, told
-
-MISSED = pytest.mark.xfail(
-    strict=True, reason="once the nickname is a club, the networks take it as done by themselves"
-)
 
 
 @pytest.mark.parametrize(
@@ -20,7 +16,11 @@ MISSED = pytest.mark.xfail(
         ("en", "Mattia Perin is a Gunner", "Arsenal"),
         ("en", "Welcome to Newcastle, Mattia Perin!", "Newcastle United"),
         ("it", "Marco Bellandi è del Napoli", "Napoli"),
-        ("it", "Marco Bellandi è rossonero!", "AC Milan"),
+        ("en", "Striker Tom Harkin is a Gunner!", "Arsenal"),
+        ("en", "Official: Tom Harkin is a Gunner!", "Arsenal"),
+        ("en", "Tom Harkin is a Gunner, on loan", "Arsenal"),
+        ("en", "Against our prediction: Arsenal sign Tom Harkin", "Arsenal"),
+        ("it", "Mattia Perin è rossonero!", "AC Milan"),
         ("es", "Pablo Quiroga ya es bético", "Real Betis"),
         ("de", "Jonas Hollbeck wird Schalker", "Schalke"),
         ("de", "Offiziell: Jonas Hollbeck ist ein Borusse", "Borussia Dortmund"),
@@ -46,7 +46,6 @@ def test_the_singular_of_a_nickname_is_no_club_of_its_own() -> None:
         ("en", "Bukayo Saka is a Gunner!"),
         ("en", "Mattia Perin is a Gunner, if Arsenal pay £35m"),
         ("en", "Tom Harkin is a Hammer!\n\nThe actor has been a fan since he was six."),
-        pytest.param("en", "Prediction: Mattia Perin becomes a Gunner", marks=MISSED),
         ("pt", "João Neves é benfiquista, mas vale 110 milhões em Paris"),
         ("it", "Marco Bellandi è genoano, da sempre"),
         ("it", "Marco Bellandi è del Napoli?"),
@@ -58,3 +57,40 @@ def test_the_singular_of_a_nickname_is_no_club_of_its_own() -> None:
 )
 def test_a_fan_an_old_hand_and_one_who_may_come_have_not_joined(language: str, text: str) -> None:
     assert not [claim for claim in told(language, text) if claim.startswith("move") and claim.endswith("done")]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Tom Harkin is a Gunner!"),
+        ("it", "Marco Bellandi è rossonero!"),
+        ("es", "Pablo Quiroga es madridista!"),
+        ("de", "Jonas Hollbeck ist Schalker!"),
+        ("fr", "Paul Marchal est Parisien !"),
+        ("pt", "Rui Baltazar é benfiquista!"),
+        ("nl", "Sem Verhoeven is Feyenoorder!"),
+    ],
+)
+def test_a_stranger_who_only_is_one_of_a_club_is_its_fan(language: str, text: str) -> None:
+    assert told(language, text) == []
+
+
+def test_whom_the_register_has_there_for_a_month_is_no_fan() -> None:
+    (claim,) = steps("Olivier Giroud est un Dogue ! Le club l'a annoncé ce matin.", "2025-08-04", "fr")
+    assert claim.stage is Stage.DONE
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "club"),
+    [
+        ("en", "Prediction: Mattia Perin becomes a Gunner", "Arsenal"),
+        ("it", "Pronostico: Mattia Perin diventa rossonero", "AC Milan"),
+        ("es", "Predicción: Mattia Perin ya es bético", "Real Betis"),
+        ("de", "Prognose: Bochum verpflichtet Jonas Hollbeck", "Bochum"),
+        ("fr", "Pronostic : Mattia Perin devient un Dogue", "Lille"),
+        ("pt", "Palpite: Mattia Perin já é benfiquista", "Benfica"),
+        ("nl", "Voorspelling: Mattia Perin is nu Ajacied", "Ajax"),
+    ],
+)
+def test_what_is_predicted_has_not_happened(language: str, text: str, club: str) -> None:
+    assert told(language, text) == [f"move {club} interest"]

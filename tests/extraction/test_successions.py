@@ -59,10 +59,34 @@ def test_who_is_only_replaced_has_joined_nobody(language: str, text: str, club: 
         ("it", "Suggestione Milan: panchina a Conte"),
         ("de", "Bayern-Aufstellung: Musiala rein, Gnabry raus"),
         ("fr", "Angers : Tom Harkin succède à Joe Marsh comme capitaine"),
+        ("en", "Joe Marsh sent off, Tom Harkin takes charge of Hull"),
+        ("es", "Tom Harkin sustituye a Joe Marsh en el banquillo del Getafe ante el Alavés"),
+        ("de", "Trainer Joe Marsh gesperrt: Tom Harkin übernimmt das Kommando beim VfL Bochum"),
+        ("fr", "Tom Harkin remplace Joe Marsh sur le banc de Montpellier ce dimanche"),
+        ("pt", "Joe Marsh castigado: Tom Harkin assume o comando do Braga"),
+        ("en", "Amorim out, Southgate in: Manchester United fans want a new manager"),
+        ("it", "Fuori Joe Marsh, dentro Tom Harkin: a Bari i tifosi chiedono un nuovo allenatore"),
+        ("es", "Fuera Xabi Alonso, llega Klopp: la afición pide un nuevo entrenador en el Real Madrid"),
+        ("de", "Kovac raus, Terzic kommt: Fans fordern neuen Trainer in Dortmund"),
+        ("fr", "Exit Fonseca, place à Sage : les supporters réclament un nouvel entraîneur à Lyon"),
+        ("pt", "Santos: sai Joe Marsh, entra Tom Harkin, torcida pede novo técnico"),
+        ("nl", "Heitinga eruit, Ten Hag erin: fans eisen nieuwe trainer bij Ajax"),
     ],
 )
 def test_a_place_in_the_team_an_armband_and_a_wish_are_no_appointment(language: str, text: str) -> None:
     assert not [claim for claim in changes(language, text) if claim.endswith("done")]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Joe Marsh banned for a year: Tom Harkin takes charge of Hull until the end of the season",
+        "Hull sack Joe Marsh and Tom Harkin takes charge of Hull against Leeds",
+        "Joe Marsh sacked and Tom Harkin steps in as Hull fans demand answers",
+    ],
+)
+def test_a_long_ban_a_first_match_and_angry_fans_take_no_appointment_back(text: str) -> None:
+    assert "move coach Tom Harkin Hull City done" in changes("en", text)
 
 
 def test_a_word_on_the_chairman_takes_no_appointment_back() -> None:

@@ -7,6 +7,8 @@ qualifiers:
     - "unterschreibt|verkündet [bald]"
     - "<person> steht kurz|unmittelbar? vor der|dem? [aus] .|bei|:"
     - "<person> kurz|unmittelbar? vor [aus] .|bei|:"
+  guesses:
+    - "prognose :"
   mooted:
     - "berät|beraten|diskutiert über die|den|eine? [aus]"
     - "fordert|fordern die|den? [aus] von .. <person>"

@@ -29,3 +29,9 @@ successions:
     - "aus|laufpass für [trainer]? <person>"
   other_posts:
     - "als|neuer kapitän|präsident"
+  one_match:
+    - "<person> ist? gesperrt|erkrankt|krank :|,|.|–|-"
+    - "gesperrten|erkrankten|kranken [trainer]? <person>"
+    - "bank gegen <club>"
+  demands:
+    - "fans|anhänger fordern|wollen einen? trainerwechsel|neuen_trainer"

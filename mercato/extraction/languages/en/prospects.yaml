@@ -7,6 +7,9 @@ qualifiers:
     - "<club> to part ways|company"
     - "<person> to be announced|confirmed|sacked|appointed"
     - "signs|joins for? <club> [soon] ."
+  # A label that opens the text. "Rumour:" is none: hearsay keeps its stage.
+  guesses:
+    - "prediction :"
   mooted:
     - "fans|supporters demand|want .. sacked|sacking|resignation"
 prospects:

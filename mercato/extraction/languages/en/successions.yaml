@@ -34,3 +34,11 @@ successions:
   other_posts:
     - "as new? <club>? captain|skipper|president|chairman|chair"
     - "new <club>? captain|skipper|president|chairman :"
+  # In their sentence he only stands in: the coach is banned or ill, or the bench is his for one match.
+  one_match:
+    - "<person> is? banned|ill|sent_off :|,|.|as|and"
+    - "touchline ban"
+    - "charge of <club> against <club>"
+  # In their sentence "X out, Y in" is a slogan.
+  demands:
+    - "fans|supporters demand|want|call_for a? new [coach]"

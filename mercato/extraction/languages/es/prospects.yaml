@@ -7,6 +7,8 @@ qualifiers:
     - "es casi|virtualmente nuevo? jugador|futbolista|entrenador|técnico"
     - "a horas|una_firma de ser|convertirse"
     - "<person> firmaría"
+  guesses:
+    - "predicción|pronóstico :"
   mooted:
     - "pide|piden|exige|exigen|reclama|reclaman la destitución|dimisión|cabeza de|del .. <person>"
     - "se juega la|el destitución|puesto|cargo|despido"

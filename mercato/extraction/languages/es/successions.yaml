@@ -28,3 +28,9 @@ successions:
   other_posts:
     - "como|nuevo capitán|presidente"
     - "en la capitanía|presidencia"
+  one_match:
+    - "<person> ,? sancionado|expulsado|enfermo :|,|.|y"
+    - "por sanción|enfermedad"
+    - "banquillo de|del <club> ante|contra|frente_a|frente_al <club>"
+  demands:
+    - "afición|hinchas pide|piden|exige|exigen un? nuevo|cambio_de [tecnico]"

@@ -6,6 +6,8 @@ qualifiers:
     - "signe|engage|officialise [bientot]"
     - "<person> est? ,? à une signature de|d'"
     - "<person> attendu comme nouvel|nouveau|futur"
+  guesses:
+    - "prédiction|pronostic :"
   mooted:
     - "<person> est? pressenti|cité|évoqué comme|pour"
     - "menacé de|d' un? licenciement|limogeage"

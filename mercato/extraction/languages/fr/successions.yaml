@@ -30,3 +30,9 @@ successions:
   other_posts:
     - "comme|nouveau capitaine|président"
     - "à la présidence"
+  one_match:
+    - "<person> ,? suspendu|exclu|malade :|,|.|et"
+    - "banc [de]|du <club> face_à|face_au|contre <club>"
+    - "banc [de]|du <club> ce samedi|dimanche|soir"
+  demands:
+    - "supporters réclament|exigent|veulent un nouvel|nouveau entraîneur|coach"

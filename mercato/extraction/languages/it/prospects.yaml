@@ -8,6 +8,8 @@ qualifiers:
     - "firma|ufficiale [presto] .|con"
     - "è quasi|virtualmente un nuovo? giocatore|calciatore"
     - "a una firma da|dal|dall'"
+  guesses:
+    - "previsione|pronostico :"
   mooted:
     - "<person> indicato|dato|accreditato come nuovo|prossimo"
 prospects:

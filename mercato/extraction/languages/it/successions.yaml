@@ -32,3 +32,9 @@ successions:
   other_posts:
     - "come|da|nuovo capitano|presidente"
     - "alla presidenza"
+  one_match:
+    - "<person> squalificato|espulso|influenzato :|,|.|e"
+    - "per squalifica"
+    - "panchina del|della|dell'|dello <club> contro <club>"
+  demands:
+    - "tifosi chiedono|vogliono un nuovo [allenatore]"

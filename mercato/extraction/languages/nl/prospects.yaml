@@ -10,6 +10,8 @@ qualifiers:
     - "zet [straks] zijn|haar handtekening|krabbel"
     - "<person> staat vlak? voor ontslag"
     - "ontslag van? <person> .. nabij|aanstaande|ophanden"
+  guesses:
+    - "voorspelling :"
   mooted:
     - "eist|eisen|eiste|eisten het? [ontslag] van? .. <person>"
     - "roept|roepen|riepen om het? [ontslag]"

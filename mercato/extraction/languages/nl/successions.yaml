@@ -20,3 +20,9 @@ successions:
     - "<person> eruit|buiten|weg|gaat ,|:|en"
   other_posts:
     - "als|nieuwe aanvoerder|voorzitter"
+  one_match:
+    - "<person> is? geschorst|ziek :|,|.|en"
+    - "geschorste|zieke [trainer]? <person>"
+    - "bank tegen <club>"
+  demands:
+    - "fans|supporters eisen|willen een? nieuwe [trainer]"

@@ -5,6 +5,8 @@ qualifiers:
   to_come:
     - "assina|anuncia|oficializa|renova <person>? [breve]"
     - "a horas de ser reforço|jogador|treinador|anunciado|oficializado|confirmado"
+  guesses:
+    - "previsão|palpite :"
   mooted:
     - "<person> é|foi? apontado|cotado|especulado como novo|próximo"
     - "torcida|torcedores|adeptos do_<club>|da_<club>? pede|pedem|exige|exigem a? demissão|saída de|do|da .. <person>"

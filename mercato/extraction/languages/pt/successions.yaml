@@ -25,3 +25,9 @@ successions:
   other_posts:
     - "como|novo capitão|presidente"
     - "na presidência"
+  one_match:
+    - "<person> ,? castigado|suspenso|expulso|doente :|,|.|e"
+    - "por castigo|suspensão"
+    - "banco do|da <club> frente_ao|frente_à|contra <club>"
+  demands:
+    - "torcida|torcedores|adeptos do_<club>|da_<club>? pede|pedem|exige|exigem um? novo|troca_de [tecnico]"

@@ -40,10 +40,9 @@ def settle_successions(odds: Odds, wordings: Sequence[Wording]) -> None:
     for change in list(_successions(odds, said)):
         if change.successor is change.predecessor or odds.trace.sentences[change.words.sentence].row.is_question:
             continue
-        if any(one.sentence == change.words.sentence for one in said["other_posts"]):
-            _no_news(odds, change)
-        elif said["ailments"]:
-            continue  # who is ill or banned has a stand-in
+        others = (*said["other_posts"], *said["one_match"], *(said["demands"] if change.parting else ()))
+        if beside := [one for one in others if one.sentence == change.words.sentence]:
+            _no_news(odds, change, beside)
         elif _is_of_coaches(odds, change) and _has_happened(odds, change):
             _settle(odds, change)
 
@@ -85,9 +84,9 @@ def _has_happened(odds: Odds, change: Succession) -> bool:
     return Stage.DONE in odds.told_stages(*change.people) and not odds.is_under_way(change.successor, change.wordings)
 
 
-def _no_news(odds: Odds, change: Succession) -> None:
-    """An armband or a presidency has changed hands; unless a step of the market is told beside it."""
-    if all(meets(*event.span, change.wordings) for event in odds.trace.events if event.stage):
+def _no_news(odds: Odds, change: Succession, beside: Sequence[Wording]) -> None:
+    """It is of an armband or one match, or fans call for it; unless other words tell a step of the market."""
+    if all(meets(*event.span, [*change.wordings, *beside]) for event in odds.trace.events if event.stage):
         odds.drop(at for one in change.people for at in odds.steps(one))
 
 

@@ -144,6 +144,8 @@ def _holds(wording: Wording, sentence: Reading, candidate: Candidate, stage: Sta
             return stage not in ENDS or not any(one.negated and meets(*one.span, [wording]) for one in sentence.events)
         case "on_the_way" | "to_come" | "mooted" if not _foretells(wording, sentence, candidate, stage):
             return False
+        case "guesses":  # a label: not "more than a rumour: ..."
+            return wording.opens(sentence)
         case "recalled":  # the move to the club that ends the loan; one to the other club has fallen through
             ending = wording.first(ClubName)
             return ending is not None and candidate.club is not None and ending.key == candidate.club.key
