@@ -30,6 +30,9 @@ def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> N
         ("en", "Arsenal have signed Tom Harkin: will he start on Saturday?", Stage.DONE),
         ("it", "Tom Harkin ha firmato con il Milan: sarà titolare?", Stage.DONE),
         ("it", "Tom Harkin ha firmato con il Milan, sarà titolare?", Stage.DONE),
+        ("de", "Offiziell: Rettet Tom Harkin den VfL Bochum?", Stage.DONE),
+        ("en", "Done deal: is Tom Harkin worth £20m to Leeds?", Stage.DONE),
+        ("fr", "Tom Harkin n'a pas prolongé et quitte Nantes.", Stage.DONE),
         ("en", "Fulham held talks with Tom Harkin before he joined Arsenal on Monday.", Stage.DONE),
         ("en", "After nearly two months Arsenal have signed Tom Harkin.", Stage.DONE),
         ("en", "Arsenal have signed Tom Harkin, who has not played since May.", Stage.DONE),
@@ -51,6 +54,11 @@ def test_a_step_that_is_not_taken_is_not_read_as_taken(row: dict[str, str]) -> N
 )
 def test_words_of_doubt_on_something_else_take_nothing_back(language: str, text: str, least: Stage) -> None:
     assert any(claim.stage in LADDER[LADDER.index(least) :] for claim in read(text, DAY, language))
+
+
+def test_an_exit_that_is_asked_about_may_be_denied() -> None:
+    (claim,) = read("Tom Harkin cacciato dal Torino? Per il club è una bufala", DAY, "it")
+    assert claim.stage is Stage.DENIED
 
 
 def test_a_renewal_of_an_earlier_year_is_no_news() -> None:

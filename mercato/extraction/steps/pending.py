@@ -1,18 +1,19 @@
 """Steps that are spoken of and not taken: hoped for, awaited, asked about, all but done."""
 
 import re
-from collections.abc import Iterator
-from itertools import pairwise
+from collections.abc import Iterator, Sequence
+from itertools import dropwhile, pairwise
 
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tenses import tenses_of
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.phrases.nodes import CLAUSE_WORDS, Row
+from mercato.extraction.phrases.nodes import CLAUSE_WORDS, PARTIES, Node, NodeKind, Row
 from mercato.extraction.steps.event import Event
 from mercato.model import LADDER, SETTLED, Stage, rung
 
 _REACH = 5  # words between a cue and its step
+_RUBRIC = 3  # words
 _CLAUSES = CLAUSE_WORDS | {"contrasts", "conjunctions", "amid"}
 _JOINTS = ("conjunctions", "contrasts", "background")  # a wish reaches over none of them
 _PARTED = re.compile(r"[,;:.()]")
@@ -38,6 +39,7 @@ class Pending:
             any_of(language.words.get(name, frozenset())) for name in names
         )
         self._wishing = any_of(language.words.get("wishing", frozenset()))
+        self._announcing = any_of(language.words.get("announcement_words", frozenset()))
         self._joints = any_of(frozenset().union(*(language.words[name] for name in _JOINTS)))
 
     def mark(self, text: str, row: Sentence, events: list[Event]) -> None:
@@ -80,12 +82,21 @@ class Pending:
         """Whether a sentence is one clause, and negated or asked: whatever its words, it tells of no step taken."""
         if not self._is_asked(text, row) and self._negations.isdisjoint(nodes.keys):
             return False
-        if any(map(nodes.has, _CLAUSES)) or any(event.negated and not event.unreached for event in events):
+        start = self._question_start(text, row)
+        if not self._is_a_rubric(text[row.start : start], [node for node in nodes if node.end <= start]):
             return False
-        if self._question_start(text, row) > row.start:
+        clause = _without_adverb([node for node in nodes if node.start >= start]) if row.is_question else nodes
+        if any(not _CLAUSES.isdisjoint(node.categories) for node in clause):
+            return False
+        if any(event.negated and not event.unreached for event in events):
             return False
         # Behind a comma the negation may be of something else, unless the rules have found its step.
-        return any(event.unreached for event in events) or not _PARTED.search(text, row.start, row.end - 1)
+        return any(event.unreached for event in events) or not _PARTED.search(text, start + 1, row.end - 1)
+
+    def _is_a_rubric(self, words: str, nodes: Sequence[Node]) -> bool:
+        """Whether what stands before a question states nothing: "Getafe:", "Transfer news:"; not "Official:"."""
+        states = any(node.kind in (NodeKind.PERSON, NodeKind.EVENT) for node in nodes) or self._announcing.search(words)
+        return len(words.split()) <= _RUBRIC and not states
 
     def _question_start(self, text: str, row: Sentence) -> int:
         """Behind what is stated first: "X has signed: will he play?", and so after a comma between two clauses."""
@@ -97,6 +108,12 @@ class Pending:
     def _is_asked(self, text: str, row: Sentence) -> bool:
         """ "Why have Leeds signed him?" takes the signing for granted."""
         return row.is_question and not self._open.search(text, row.start, row.end)
+
+
+def _without_adverb(nodes: Sequence[Node]) -> Sequence[Node]:
+    """A word that elsewhere opens a clause parts none just behind the subject: "O Braga já fechou X?"."""
+    rest = list(dropwhile(lambda node: node.kind in (*PARTIES, NodeKind.MARK) or node.has("articles"), nodes))
+    return rest[1:] if rest and rest[0].has("breaks") else rest
 
 
 def _hold(step: Event, furthest: Stage) -> None:

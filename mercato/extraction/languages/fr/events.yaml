@@ -823,7 +823,7 @@
   core: interest
   bare: interest
   preps: {goal: seller, partner: seller, place: seller}
-  patterns: ["ne {prolonger.future}|{prolonger.third}|{prolonger.inf} pas", "ne {prolonger.future}|{prolonger.third}|{prolonger.inf} pas avec|à|au|chez", "ne va|souhaite|compte|devrait|veut pas prolonger", "ne va|souhaite|compte|devrait|veut pas prolonger à|au|avec", "n' a|ait pas prolongé", "ne sera pas reconduit|prolongé"]
+  patterns: ["ne {prolonger.future}|{prolonger.third}|{prolonger.inf} pas", "ne {prolonger.future}|{prolonger.third}|{prolonger.inf} pas avec|à|au|chez", "ne va|souhaite|compte|devrait|veut pas prolonger", "ne va|souhaite|compte|devrait|veut pas prolonger à|au|avec", "ne sera pas reconduit|prolongé"]
 - name: leave_to
   frame: leave
   core: done

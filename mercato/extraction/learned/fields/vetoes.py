@@ -56,7 +56,7 @@ class Vetoes:
         asked = self._candidates.trace.sentences[heeded].row.is_question and self._is_all_in_doubt(candidate, heeded)
         return (
             *self._unreached(candidate, heeded),
-            *(ENDS if asked else self._left_behind(candidate)),
+            *(ENDS if asked and candidate.kind is not ClaimKind.EXIT else self._left_behind(candidate)),
             *self._too_far_for_all_that_is_told(candidate, heeded),
             *(LADDER[_BID:] if self._is_wanted_next(candidate, heeded) else ()),
             *((Stage.BID,) if self._only_supposes_a_bid(candidate) else ()),
@@ -198,8 +198,9 @@ class Vetoes:
 
     def _is_all_in_doubt(self, candidate: Candidate, heeded: int) -> bool:
         """Whether a single clause speaks of the person, and is negated or asked. Who is no longer a club's has left."""
-        alone = self._is_only_in(candidate, heeded)
-        return alone and candidate.kind is not ClaimKind.EXIT and self._candidates.trace.sentences[heeded].is_in_doubt
+        sentence = self._candidates.trace.sentences[heeded]
+        may_have_left = candidate.kind is ClaimKind.EXIT and not sentence.row.is_question
+        return sentence.is_in_doubt and not may_have_left and self._is_only_in(candidate, heeded)
 
     def _is_wanted_next(self, candidate: Candidate, heeded: int) -> bool:
         """ "have signed two defenders and now want X": what is done before he is named is done for others."""
