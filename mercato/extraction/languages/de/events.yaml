@@ -377,3 +377,9 @@
   frame: none
   governs: none
   patterns: ["{kommen} in frage", "{gehen} um", "{gehen} es", "{gehen} davon", "{gehen} in die", "{gehen} als", "{gehen} mit", "geht es um", "{kommen} zu|zum einsatz", "{kommen} auf", "{kommen} in", "{kommen} nicht", "{kommen} infrage", "zustande {kommen}", "{kommen} zustande", "{spielen}", "{spielen} eine|keine rolle", "{halten} für", "{halten}", "{wollen} erfahren|wissen", "will|wollen haben erfahren", "kein trainer", "{herausholen}|{aufholen}|{einholen}", "ist|sind|war verliehen|ausgeliehen|gebunden", "gebunden", "{geben} es", "{stehen} fest", "{feststehen}", "{setzen}", "{suchen} nach|ersatz|einen", "{zeigen}", "{erhalten}", "{bekommen} es", "{verlassen} auf", "{gewinnen}", "{verlieren}", "{treffen} auf", "{treffen}", "{landen} auf|im", "{bleiben} abzuwarten", "{bleiben} offen|unklar|ohne|bei|noch?", "{unterschreiben} lassen", "{holen} .. titel|punkte|punkt", "{sichern} .. sieg|punkt|titel|klassenerhalt", "{kosten}", "transferfenster|transfermarkt|transferphase|transferperiode|transferticker|transferposse", "interessant", "auf dem markt", "{stehen} zur verfügung", "{sein} zur verfügung", "wollte .. nicht kommentieren", "{äußern}", "{ziehen} .. bilanz|lehren", "{planen} .. zukunft", "{bieten} .. chance|möglichkeit|perspektive", "kaderplanung|kaderplanungen|personalplanung|personalplanungen ist|sind .. abgeschlossen"]
+# Without allow: "erlaubt ihm, zu wechseln" is not taken as done without it.
+# Without hire: "ernennen" is in the entry `succeed`.
+# Without listen: as a step its words changed nothing; `offering` of wordings.yaml has them.
+# Without not_for_sale: the entry is called `want_no_sale`.
+# Without pay: not yet written; "zahlt 5 Millionen für" is read as a bid.
+# Without player_yes: "sagt Ja zu" is read rightly without it.

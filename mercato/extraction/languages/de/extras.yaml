@@ -64,7 +64,7 @@ speculation: ["könnte", "könnten", "möglicherweise", "vielleicht", "gerüchte
 reporting: ["soll", "sollen", "angeblich", "offenbar", "dem vernehmen nach", "laut", "medienberichten", "zufolge", "wohl"]
 # Verbs beside which "in the summer" is the last one, and verbs beside which no clause looks back.
 hindsight: ["war", "waren", "hatte", "hatten", "wollte", "wollten", "wurde", "wurden", "galt", "kam", "stand", "scheiterte", "platzte", "versuchte", "lehnte", "wechselte", "holte", "bot", "gab", "blieb", "zeigte", "zeigten", "buhlte", "buhlten", "bemühte", "bemühten", "klopfte", "lockte", "lockten"]
-no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will", "werden", "sollen", "kann", "dürfte", "wollen", "möchte", "würde", "bleibt", "gilt", "plant"]
+no_hindsight: ["ist", "sind", "hat", "haben", "wird", "soll", "könnte", "will", "werden", "sollen", "kann", "dürfte", "wollen", "möchte", "würde", "bleibt", "gilt", "plant", "wartet", "warten"]
 pre_contract: ["vorvertrag", "vorvertrags"]
 no_arrival: ["trainingslager", "leihe", "leihweise", "ausgeliehen", "verliehen", "zurück", "profis", "bruder", "unterschreibt", "sofort", "ursprünglich", "eigentlich"]
 of_a_move: ["ab", "ablösefrei", "dann", "er", "erst", "es", "geben", "klub", "offiziell", "sie", "transfer", "verein", "wechsel", "werde", "wird"]
@@ -152,3 +152,8 @@ signs:
   new_coach: ["trainerwechsel", "neuer trainer", "neuen trainer", "neuer cheftrainer", "neuer coach", "neuer sportdirektor", "neuer sportchef",
     "als trainer", "als cheftrainer", "als coach", "als sportdirektor", "zum trainer", "zum cheftrainer", "zum teamchef", "entlässt", "entlassen",
     "beurlaubt", "freigestellt"]
+expiring: ["endet"]
+waiting: ["wartet bis", "warten bis"]
+retrospects: ["gekommen", "geholt"]
+# Without birthdays: with its words no text was read better.
+# Without earning: with its words no text was read better.

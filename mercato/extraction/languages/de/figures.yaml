@@ -104,3 +104,4 @@ times:
 months_as_names: ["Jan"]
 # Shortly behind these a year may have two digits.
 before_short_years: ["bis"]
+# Without date_links: no word stands between day and month.

@@ -125,3 +125,4 @@ agency_words: ["agentur", "beraten von", "vertreten von"]
 learned_articles: true
 # What was done on such a day is still news.
 recent: ["gestern", "heute", "montag", "dienstag", "mittwoch", "donnerstag", "freitag", "samstag", "sonntag"]
+# Without money_asides: with its words no text was read better.

@@ -7,6 +7,7 @@ adjectives:
   first: ["erste", "ersten", "eine", "einen"]
   second: ["zweite", "zweiten", "andere", "anderen"]
   third: ["dritte", "dritten"]
+  last: ["letzte", "letzten"]
 articles: ["der", "den", "dem"]
 followers: ["wird", "soll", "kann", "könnte", "darf", "dürfte", "muss", "will", "steht", "kommt", "geht", "bleibt", "wechselt", "spielt", "zieht", "dagegen", "hingegen"]
 nouns: ["zwei", "drei", "beiden", "großen", "neuen", "oder"]

@@ -52,3 +52,5 @@ owners:
   sent_away:
     - "<club> verkauft|verleiht [position]? <person> für_<money>? ."
     - "<club> gibt [position]? <person> für_<money>? ab ."
+  no_sellers:
+    - "[angebot] von beratern|vermittlern|spielerberatern"

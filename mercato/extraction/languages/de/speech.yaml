@@ -9,3 +9,4 @@ insiders: ["aus .. vereinskreisen|klubkreisen|kreisen|verhandlungskreisen", "aus
 own: ["unseren|unsere|unserer informationen|infos|recherchen|redaktion|zeitung|information", "dieser zeitung|redaktion", "diese zeitung|redaktion", "unseres portals|senders", "wir erfuhren|erfahren"]
 welcomes: ["willkommen", "unser|unsere neuzugang|neuer|neue"]
 parts: ["alles gute", "wünscht|wünschen .. viel|alles", "bedankt|bedanken"]
+# Without tells: with its words no text was read better.

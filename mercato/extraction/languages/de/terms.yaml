@@ -31,3 +31,5 @@ prices:
 sell_on: ["weiterverkaufsbeteiligung", "weiterverkaufsklausel", "weiterverkauf", "beteiligung"]
 costs: ["ablösefrei", "zum nulltarif", "kleine ablöse", "geringe ablöse", "symbolische ablöse", "überschaubare ablöse", "schnäppchenpreis"]
 lengths: ["vertrag über <length>", "<length> vertrag"]
+# Without prices/paid: with its words no text was read better.
+# Without prices/quoted: "verlangt von" is read rightly without it.

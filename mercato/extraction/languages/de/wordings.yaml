@@ -181,6 +181,7 @@ qualifiers:
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   offering:
+    - "<club> hört|hören sich angebote für <person> an"
     - "<club> sucht|suchen noch|weiter? einen|nach_einem? neuen? verein|klub|club|leihklub|leihclub|leihverein|arbeitgeber für <person>"
   abroad:
     - "wechselt .. nach|in die? <country>|<competition>"
@@ -291,6 +292,8 @@ parts:
   turned_down:
     - "<club> kassiert|kassierte|erhält|erhielt|bekommt|bekam von|vom <club> eine|einen absage|abfuhr|korb für"
     - "<club> kassiert|kassierte|erhält|erhielt|bekommt|bekam eine|einen absage|abfuhr|korb von|vom <club> für"
+  sporting:
+    - "beobachtet|beobachten|überwacht die fitness|verletzung|genesung von <person>"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   options:
@@ -417,3 +420,6 @@ terms:
     - "einen vertrag bis <date> bekommen|erhalten|unterschreiben soll|würde"
     - "bietet|bot|bieten|winkt .. einen|ein vertrag|kontrakt"
     - "bietet|bot|bieten <club> .. einen vertrag"
+# Without qualifiers/bid_again: with its words no text was read better.
+# Without qualifiers/on_the_way: "auf dem Weg nach" is read rightly without it.
+# Without qualifiers/too_low: "zu wenig für" is read rightly without it.

@@ -177,3 +177,6 @@ years_to_run:
   before: ["has", "have", "has only", "has just"]
   between: ["more"]
   behind: ["left", "remaining", "to run", "on his", "on her"]
+# Without between: `range_openers` has the word.
+# Without default_currency: English news count in pounds, euros and dollars alike.
+# Without roughly: no bare "million" is among the `set_sums`.

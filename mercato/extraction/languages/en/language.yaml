@@ -112,3 +112,6 @@ bare_clubs: true
 agency_words: ["agency", "represented by", "looked after by", "client of"]
 # The networks have learned from hundreds of its articles.
 learned_articles: true
+# Without demonym_people: "the" makes a person, a club and an adjective alike; `after_demonyms` tells them apart.
+# Without describes_after: what describes somebody stands before the noun.
+# Without prepositions/aside: "as a replacement for" is read rightly without it.

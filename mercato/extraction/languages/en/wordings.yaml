@@ -302,6 +302,8 @@ parts:
     - "<person> in favour of <person>"
   turned_down:
     - "<club> have|has? receive|received|get|got a no from <club> for|over|on"
+  offering:
+    - "<club> are|is? looking_for|seeking|seek|seeks a new? buyer|club|loan_club for <person>"
 # Why a form of deal, a sum or a date is not the claim's.
 terms:
   options:

@@ -27,3 +27,4 @@ conditions:
 hedges: ["podría", "podrían", "pudiera", "quizá", "quizás", "posiblemente", "al parecer", "supuestamente", "presuntamente", "tal vez", "se rumorea", "habría", "habrían", "estaría", "estarían", "sería", "serían"]
 list_continues: ["la lista incluye", "en la lista figuran|están|aparecen", "entre los nombres", "otros nombres son", "los nombres de", "también figuran|están|aparecen", "nombres como", "entre ellos"]
 plural_people: ["jugadores", "futbolistas", "nombres", "objetivos", "candidatos", "fichajes", "refuerzos", "jóvenes", "canteranos", "compañeros", "internacionales", "descartes"]
+# Without attribution/back: "Así lo cuenta ..." is read rightly without it.

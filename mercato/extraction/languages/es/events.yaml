@@ -678,3 +678,4 @@
   frame: swap
   core: interest
   patterns: ["{incluir} a|al .. operación|trueque|intercambio", "{incluir} a|al", "trueque|intercambio|cambio de cromos con|de|por?", "como parte de_la_operación|del_trato|del_pago", "{entrar} en la operación", "moneda de cambio", "a cambio de|del un? jugador|futbolista", "{incluir} a|al .. en .. operación|trueque|intercambio|traspaso", "{entrar} en la_operación|el_trueque de|del?", "como moneda de cambio|parte", "intercambio|trueque entre|de"]
+# Without agree_part: the entry is called `accord_part`.

@@ -40,3 +40,5 @@ eves:
   farewells:
     - "despide|despidió|despedido de sus compañeros .. antes de"
     - "aterriza|aterrizó|llega|llegó|viaja|viajó en|a .. para firmar|estampar|cerrar|pasar"
+  races_won_by:
+    - "carrera|puja por .. <person> la ganó|ha_ganado <club>"

@@ -22,6 +22,7 @@ currencies:
   CNY: ["yuanes"]
   RUB: ["rublos"]
   XXX: ["coronas"]
+  PLN: ["eslotis", "zlotys"]
 magnitudes:
   1000: ["mil", "k"]
   1000000: ["m", "mill", "mln", "millón", "millones", "kilos", "de millones", "palos", "palo verde", "mdd", "mde"]

@@ -39,3 +39,5 @@ formulas:
     - "<club> mueve ficha para renovar|retener a <person> ."
   kept_on:
     - "<club> ratifica a <person> .|en_el_cargo|en_su_cargo|en_el_banquillo"
+  comers:
+    - "<person> se decide|decanta por <club> ."

@@ -474,3 +474,4 @@ terms:
     - "tendrá|tendría un? contrato"
     - "ofrece|ofrecido|ofreció|propone|propuesto .. un contrato"
     - "firmará|firmaría un? contrato"
+# Without qualifiers/bid_again: with its words no text was read better.

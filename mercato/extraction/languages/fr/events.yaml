@@ -1073,3 +1073,4 @@
   frame: swap
   core: interest
   patterns: ["échange entre|avec|de|impliquant", "échange", "{inclure} <person> dans l'_opération|la_transaction|le_deal", "{inclure}", "monnaie d' échange", "en échange de|du|d'|des"]
+# Without exit_noun: "le départ de" is read rightly without it.

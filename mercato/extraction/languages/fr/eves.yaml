@@ -33,3 +33,5 @@ eves:
   farewells:
     - "adieux|au_revoir à ses coéquipiers|partenaires .. avant de|son"
     - "arrivé|atterri|attendu|arrive|atterrit à|en|au .. pour signer|finaliser|passer"
+  races_won_by:
+    - "course|bataille pour|à .. <person> a été remportée|gagnée par <club>"

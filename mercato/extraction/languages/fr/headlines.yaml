@@ -33,3 +33,4 @@ formulas:
   kept_on:
     - "<person> est? confirmé|maintenu|conforté sur le banc de|du|d' <club> ."
     - "<person> est? confirmé|maintenu|conforté à_son_poste|dans_ses_fonctions à|au <club> ."
+# Without formulas/leavers: "sur la sellette" is read rightly without it.

@@ -21,3 +21,5 @@ landmarks:
   contests:
     - "course|bataille|dossier|piste"
     - "<club> pour|sur"
+  successors:
+    - "remplaçant|successeur de|d'|à <person>"

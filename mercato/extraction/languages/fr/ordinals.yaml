@@ -2,6 +2,8 @@
 pronouns:
   nearest: ["ce dernier"]
   last: ["le dernier des trois"]
+  first: ["le premier d'entre eux"]
+  second: ["le second d'entre eux", "le deuxième d'entre eux"]
 adjectives:
   first: ["premier", "première", "premier cité", "premier nommé", "un"]
   second: ["second", "seconde", "deuxième", "second cité", "second nommé", "deuxième cité", "deuxième nommé", "autre"]

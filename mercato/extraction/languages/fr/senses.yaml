@@ -14,3 +14,8 @@ plain:
     phrases: ["<start> _ de|du|recherché|affiché|avoué"]
   - words: tel
     phrases: ["<start> _ est|était|serait le|la|l' souhait|cas|but|objectif|message|constat|prix|scénario", "<start> _ un|que|qu'"]
+people:
+  - words: blanc bon bouquet court fort grand gros jardin maison petit roux sage
+    phrases:
+      - "<start> _ signe|prolonge|signera|prolongera à|au|avec|jusqu'"
+      - "<start> _ quitte|rejoint|vers le|la|l'? <club>"

@@ -9,3 +9,4 @@ insiders: ["source|sources proche|proches|interne|internes|concordantes", "de so
 own: ["nos informations|infos|sources|indiscrétions|renseignements", "notre rédaction", "nous avons appris", "nous sommes en mesure", "nous pouvons vous? révéler|confirmer|affirmer"]
 welcomes: ["bienvenue", "notre nouveau|nouvelle|nouvel", "nous rejoint"]
 parts: ["bonne route|chance|continuation", "lui souhaite|souhaitons", "remercie|remercions"]
+# Without tells: with its words no text was read better.

@@ -943,3 +943,4 @@
   frame: swap
   core: interest
   patterns: ["scambio tra|fra|con", "scambio di prestiti", "scambio", "{inserire} .. nella trattativa|affare|operazione", "come contropartita", "contropartita|contropartite tecnica?", "in cambio di|del|dell'", "pedina di scambio", "nell' affare|operazione"]
+# Without exit_noun: "addio" is in the entry `leave`.

@@ -24,6 +24,7 @@ when:
   end_of: ["al_termine|alla_fine della stagione <date>"]
   hence: ["tra|fra <length>"]
   ago: ["<length> fa"]
+  summer_next: ["l'estate successiva|seguente", "nell'estate del prossimo anno"]
 summers: ["estate del", "dall'estate del", "nell'estate del", "l'estate del", "estate"]
 winters: ["gennaio del", "inverno del", "nell'inverno del"]
 # For the patterns below: what ties a noun to its sum, and what makes a sum a rough one.

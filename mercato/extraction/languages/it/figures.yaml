@@ -104,3 +104,4 @@ times:
   past: ["l' estate scorsa", "la scorsa estate", "lo scorso gennaio", "lo scorso anno", "l' anno scorso", "la scorsa stagione", "la stagione scorsa", "anni fa", "lo scorso mese", "in passato", "nella scorsa stagione"]
 # Shortly behind these a year may have two digits.
 before_short_years: ["fino", "sino", "scadenza", "scade"]
+# Without times/summer_next: with its words no text was read better.

@@ -169,6 +169,8 @@ qualifiers:
   too_low:
     - "troppo poco|pochi|bassa per|[da] <club> ."
     - "insufficiente|insufficienti per|[da] <club> ."
+  put_off:
+    - "non prenderà|acquisterà|tratterà <person> prima dell' estate"
 # What the last club, person or outlet of a wording is to the deal.
 parts:
   offering:

@@ -10,3 +10,9 @@ career_openers: ["na", "na zijn", "na een", "nadat", "sinds", "sinds zijn"]
 cautions:
   births: ["geboren"]
   kin: ["vader", "broer", "broertje", "tweelingbroer", "zoon", "oom", "neef", "opa", "grootvader"]
+# Without careers/again: the networks see it, and it mended no Dutch text.
+# Without careers/away: the networks see it, and it mended no Dutch text.
+# Without careers/born: with 'geboren in' a 'geboren Tilburger' became somebody's name.
+# Without careers/ended: with 'ontslagen' an old sacking became news.
+# Without careers/since: it goes with `state`.
+# Without careers/state: with 'speelt al sinds' a first contract was lost.

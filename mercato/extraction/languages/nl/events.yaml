@@ -287,3 +287,13 @@
   frame: none
   governs: none
   patterns: ["{gaan} om", "{gaan} in", "{spelen}", "{houden} rekening", "{komen} tot|in|uit|op|goed", "{kiezen}", "{halen} .. punt|punten|titel", "{volgen} op", "{kosten}", "{krijgen}", "{winnen}", "{lopen}", "{zoeken} naar", "{hebben} nodig", "{werken}", "{geven} .. voorkeur", "{trekken}", "{leggen}", "transfermarkt|transferperiode|transferwindow|transferzomer", "transfersom", "van groot belang", "op bezoek", "{tekenen} voor .. treffer|doelpunt|goal"]
+- name: player_yes
+  frame: join
+  core: advanced
+  bare: interest
+  subject: player
+  patterns: ["zegt ja tegen"]
+# Without allow: as a step its words changed nothing; `mooted` of prospects.yaml has them.
+# Without not_for_sale: the entry is called `no_sale`.
+# Without pay: not yet written; "betaalt 5 miljoen voor" is read as a bid.
+# Without swap: the words of terms.yaml tell a swap already; as a step they turned its clubs round.

@@ -159,3 +159,5 @@ signs:
   fan_words: ["fan", "supporter", "in hart en nieren", "geboren", "van jongs af"]
   new_coach: ["trainerswissel", "wisselt van trainer", "wisselt van coach", "nieuwe trainer", "nieuwe hoofdtrainer", "nieuwe bondscoach",
     "als trainer", "als hoofdtrainer", "als bondscoach", "als technisch directeur", "ontslaat", "ontslagen"]
+retrospects: ["gekocht", "overgekomen"]
+# Without earning: with its words no text was read better.

@@ -100,3 +100,5 @@ times:
 months_as_names: ["Jan"]
 # Shortly behind these a year may have two digits.
 before_short_years: ["tot"]
+# Without date_links: no word stands between day and month.
+# Without no_period_before: with its words no text was read better.

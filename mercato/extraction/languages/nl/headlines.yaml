@@ -22,3 +22,5 @@ formulas:
     - "<person> wankelt bij <club> ."
   kept_on:
     - "<person> mag aanblijven bij <club> ."
+  comers:
+    - "<person> kiest voor <club> ."

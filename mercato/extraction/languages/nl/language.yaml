@@ -105,3 +105,6 @@ surname_openers: ["de", "te"]
 before_town_surnames: ["van"]
 # Clubs that are called like a paper abroad, and are never taken for it.
 only_clubs: ["az", "standard"]
+# Without circumstances.yaml: it takes labelled Dutch texts, and a new fit of the model that all languages share.
+# Without learned_articles: the networks have learned from too few Dutch articles.
+# Without money_asides: with its words no text was read better.

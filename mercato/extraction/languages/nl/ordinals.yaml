@@ -2,6 +2,7 @@
 pronouns:
   first: ["eerstgenoemde", "de eerstgenoemde"]
   last: ["laatstgenoemde", "de laatstgenoemde"]
+  second: ["de tweede van hen"]
 adjectives:
   first: ["eerste"]
   second: ["tweede", "ander"]

@@ -13,6 +13,8 @@ qualifiers:
   guesses:
     - "voorspelling :"
   mooted:
+    - "staat|staan <person> toe om? .. <club>? te vertrekken"
+    - "<person> toestemming|toegestaan om? .. <club>? te vertrekken"
     - "eist|eisen|eiste|eisten het? [ontslag] van? .. <person>"
     - "roept|roepen|riepen om het? [ontslag]"
     - "beraadt|beraden zich over|op het? [ontslag]"

@@ -30,3 +30,6 @@ prices:
 sell_on: ["doorverkooppercentage", "doorverkoop"]
 costs: ["transfervrij", "gratis", "symbolisch bedrag", "klein bedrag", "bescheiden bedrag"]
 lengths: ["contract van|voor <length>", "<length> contract"]
+# Without prices/paid: with its words no text was read better.
+# Without prices/quoted: with its words no text was read better.
+# Without time_left/year: "nog een seizoen onder contract" is read rightly without it.

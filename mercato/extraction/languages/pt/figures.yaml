@@ -18,6 +18,7 @@ currencies:
   CNY: ["yuans"]
   RUB: ["rublos"]
   XXX: ["coroas", "pesos"]
+  PLN: ["zlótis", "zlotys"]
 magnitudes:
   1000: ["mil", "k"]
   1000000: ["m", "me", "mi", "milhões", "milhão", "M", "de milhões"]
@@ -97,3 +98,4 @@ times:
 add_on_fillers: ["são", "são em"]
 # Shortly behind these a year may have two digits.
 before_short_years: ["até"]
+# Without no_period_before: with its words no text was read better.

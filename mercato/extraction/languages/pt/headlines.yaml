@@ -33,6 +33,8 @@ formulas:
     - "<person> descarta saída|sair do|da <club> ."
   kept_on:
     - "<club> mantém|banca <person> no cargo|comando .|após|apesar"
+  leavers:
+    - "<person> tremido no|na <club> ."
 qualifiers:
   mooted:
     - "<club> só vende|liberta|libera|negocia <person> por <money> ."

@@ -101,3 +101,4 @@ agency_words: ["agência", "representado por", "representado pela", "agenciado p
 learned_articles: true
 # What was done on such a day is still news.
 recent: ["ontem", "hoje", "segunda-feira", "terça-feira", "quarta-feira", "quinta-feira", "sexta-feira", "sábado", "domingo"]
+# Without prepositions/for: "por" is under `agent`, "para" under `goal`.

@@ -28,3 +28,4 @@ prices:
 sell_on: ["futura venda", "uma futura venda", "futura transferência", "mais-valia", "mais-valias", "venda futura", "percentagem de uma futura", "futura negociação", "revenda"]
 costs: ["valor simbólico", "verba simbólica", "preço de saldo", "valor recorde", "transferência recorde", "a custo zero", "valor não revelado", "valores não divulgados", "verba não revelada", "preço de ocasião"]
 lengths: ["contrato de|por|válido <length>", "por <length>", "contrato para as próximas <length>", "próximas|próximos <length>", "vínculo de|por <length>", "acordo por|de <length>", "válido por <length>"]
+# Without time_left/year: "mais uma época de contrato" is read rightly without it.
