@@ -1,6 +1,6 @@
 """Claims as every face asks for them: clubs and outlets are meant, and outlets are called, as rumours have it."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
@@ -10,7 +10,7 @@ from mercato.forecasting.kept import filed
 from mercato.interfaces.board import dated
 from mercato.interfaces.publishers import Publisher, Publishers, publisher_name
 from mercato.ledger.rows import fold_outlet
-from mercato.ledger.search import document_numbers
+from mercato.ledger.search import places_in_lists
 from mercato.model.languages import is_foreign, language_codes
 from mercato.rumours.contracts import NEWEST_CONTRACTS, Held, contracts_of
 from mercato.rumours.filters import RumourFilter
@@ -113,10 +113,10 @@ def _of_any_side(book: RumourBook, asked: ClaimFilter, publishers: Publishers) -
         return found
     reports = [report for rumour in book.rumours(RumourFilter(club=asked.club)) for report in rumour.reports]
     told = {claim for report in reports for claim in report.claims}
-    for part in parts(sorted({report.document_id for report in reports})):
-        there = book.view.claims_in(document_numbers(book.ledger.database, part), replace(asked, club=None))
-        found += as_meant(book, (stored for stored in there if stored.claim.id in told))
-    return _newest(found, asked.limit)
+    texts = parts({report.document_id for report in reports})
+    places = sorted((place for part in texts for place in places_in_lists(book.ledger.database, part)), reverse=True)
+    there = _newest_in(book, [number for _, number in places], replace(asked, club=None), among=told)
+    return _newest([*found, *as_meant(book, there)], asked.limit)
 
 
 def needs_rumours(book: RumourBook, asked: ClaimFilter) -> bool:
@@ -135,7 +135,7 @@ def claims_of_source(
     counted = publishers.of(book.ledger.database, book.moment)  # first: the key goes by the spellings met
     key = publishers.key(name)
     own = counted.get(key)
-    found = _published(book, own.newest_first if own else [], asked)
+    found = _newest_in(book, own.newest_first if own else [], asked)
     spellings = [*map(filed, publishers.spellings.all(key)), *([own.name] if own else []), name, key]
     # Those that fold alike find the same. The last of them is kept, as that may be an id too.
     for said in {fold_outlet(said): said for said in spellings}.values():
@@ -146,12 +146,15 @@ def claims_of_source(
     return own, as_meant(book, newest[: asked.limit])
 
 
-def _published(book: RumourBook, numbers: Sequence[int], asked: ClaimFilter) -> list[StoredClaim]:
-    """The claims in the documents of some numbers, newest first, as far as the filter's limit needs them."""
+def _newest_in(
+    book: RumourBook, numbers: Sequence[int], asked: ClaimFilter, among: Container[str] | None = None
+) -> list[StoredClaim]:
+    """The claims in some documents, newest first, as far as the filter's limit needs them; all, or of some ids."""
     found: list[StoredClaim] = []
     start, step = 0, min(asked.limit or _LOOKED_AT, _LOOKED_AT)  # without a filter so many documents mostly have enough
     while start < len(numbers) and not (asked.limit and _reaches_beyond(found, asked.limit)):
-        found += book.view.claims_in(numbers[start : start + step], asked)
+        there = book.view.claims_in(numbers[start : start + step], asked)
+        found += (stored for stored in there if among is None or stored.claim.id in among)
         start, step = start + step, _LOOKED_AT
     return found
 

@@ -77,6 +77,12 @@ def document_numbers(database: Database, ids: Sequence[str]) -> list[int]:
     return [int(str(number)) for (number,) in rows]
 
 
+def places_in_lists(database: Database, ids: Sequence[str]) -> list[tuple[str, int]]:
+    """Of the same the date that lists go by, and the number: the greatest stands first there."""
+    sql = f"SELECT {DATED}, d.number FROM document d WHERE d.id IN ({', '.join('?' * len(ids))})"
+    return [(str(dated), int(str(number))) for dated, number in database.execute(sql, ids)]
+
+
 def document_at(database: Database, number: int) -> str | None:
     """The id of the document of a number; None where there is none."""
     return next((str(id_) for (id_,) in database.execute("SELECT id FROM document WHERE number = ?", (number,))), None)

@@ -24,7 +24,7 @@ from mercato.rumours.finding import (
     word_key_of,
     words_of,
 )
-from mercato.rumours.names import PLAIN, Names, is_plain
+from mercato.rumours.names import PLAIN, WOMEN, Names, is_plain
 from mercato.rumours.reading import marks
 from mercato.rumours.store import RumourStore
 
@@ -112,7 +112,7 @@ class Sieve:
             if not is_plain(keys[0], self._register):
                 yield [off_key_of(key) if asked.may_be_off else club_key_of(key) for key in keys]
             elif fold(club).strip() and not self._is_part_of_known(club):
-                yield [said_key_of(longest_word(club))]
+                yield [said_key_of(longest_word(fold(club).removesuffix(WOMEN)))]  # all women's teams share that word
         if asked.changed_since is not None or asked.window:
             return  # an index of their own
         if asked.min_origins > 1:

@@ -20,7 +20,7 @@ Ids that the register has made of names begin so too: `is_plain` tells the two a
 """
 
 _DATA = Path(__file__).parent / "data"
-_WOMEN = WOMENS_SIDE.format("").lower()  # how the key of such a team ends
+WOMEN = WOMENS_SIDE.format("").lower()  # how the key of such a team ends
 _POSTS = re.compile(r"(?:https?://)?(?:\w+\.)?(?:twitter|x)\.com/(\w{2,15})(?:/status/|/?\Z)")
 _NUMBER = re.compile(r"1|\d{2,4}")  # "1. FC", the year of founding; a 2 is the second team
 _NOT_WORD = re.compile(r"[^\w]+")
@@ -38,7 +38,7 @@ class Names:
     def country(self, club_key: str) -> str:
         """The code of the country whose windows hold for a club, empty where not known."""
         if club_key not in self.register.clubs and self.is_womens(club_key):  # known only by its men's team
-            club_key = self.club_key(ClubRef(club_key.removeprefix(PLAIN).removesuffix(_WOMEN)))
+            club_key = self.club_key(ClubRef(club_key.removeprefix(PLAIN).removesuffix(WOMEN)))
         club = self.register.clubs.get(club_key)
         if club is None or club.national:
             return ""
@@ -64,7 +64,7 @@ class Names:
     def is_womens(self, club_key: str) -> bool:
         """Whether a club is a women's team; one that the register lacks, by its name."""
         club = self.register.clubs.get(club_key)
-        return club.gender == "w" if club else club_key.endswith(_WOMEN)
+        return club.gender == "w" if club else club_key.endswith(WOMEN)
 
     def is_woman_player(self, person_key: str) -> bool:
         """Whether somebody is a woman who plays."""

@@ -2,12 +2,14 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from itertools import product
 from typing import Any
 
 import apsw
 import pytest
 
+from mercato.interfaces.claims import claims_asked
 from mercato.ledger import ClaimFilter, Ledger, TextsAtHand
 from mercato.model import ClaimKind, Stage
 from mercato.register import Register
@@ -104,3 +106,27 @@ def test_texts_at_hand_are_not_asked_for_again(joined: RumourBook) -> None:
         texts = [at_hand.document(change.report.document_id) for change in changes]
     assert (asked, len(texts)) == ([], 20)
     assert ids == [joined.change_id(change) for change in changes]
+
+
+@pytest.fixture(scope="module")
+def womens(tmp_path_factory: pytest.TempPathFactory, register: Register) -> Iterator[RumourBook]:
+    """Two teams that the register knows by their men's alone; texts call one of them as that."""
+    with Ledger.open(tmp_path_factory.mktemp("cost") / "ledger.sqlite") as ledger:
+        for number, name in enumerate(NAMES):
+            say(ledger, f"2025-07-{1 + number * 7 % 25:02}", "Marca", move(name, "Genk", "Chelsea Women"))
+        say(ledger, "2025-07-01", "Marca", move("Ada Novello", "Gent Women"))
+        made = book(ledger, register)
+        assert {rumour.club for rumour in made.rumours()} == {"n:genk women", "n:gent women"}
+        yield made
+
+
+def test_a_womens_team_is_found_without_a_look_at_the_others(womens: RumourBook) -> None:
+    small, big = (RumourFilter(club=club) for club in ("Gent Women", "Genk Women"))
+    assert 3 * steps(womens, lambda: womens.rumours(small)) < steps(womens, lambda: womens.rumours(big))
+
+
+def test_a_few_claims_of_a_womens_team_are_the_first_of_all(womens: RumourBook) -> None:
+    every = ClaimFilter(club="Genk Women")
+    assert len(claims_asked(womens, every)) == len(NAMES)
+    for limit in (1, 2, 5, 50):
+        assert claims_asked(womens, replace(every, limit=limit)) == claims_asked(womens, every)[:limit]
