@@ -147,6 +147,10 @@ class Database(ABC):
         """The right to write, which one program has at a time; taking it waits up to `wait` seconds."""
 
     @abstractmethod
+    def has_writer(self) -> bool:
+        """Whether somebody else has that right at this instant; for those who don't have it themselves."""
+
+    @abstractmethod
     def close(self) -> None:
         """Close the connection."""
 

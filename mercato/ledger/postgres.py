@@ -277,6 +277,10 @@ class Postgres(Database):
         self.execute(f"SET lock_timeout = {self._patience}")
         return SessionLock(self)
 
+    def has_writer(self) -> bool:
+        """Asked, not tried: the server logs each try that fails as an error."""
+        return bool(self.execute(_HOLDER))
+
     def take_turn(self) -> None:
         """Take the writer's turn for more than one transaction."""
         self._take(f"SELECT pg_advisory_lock({_LOCK})")

@@ -194,6 +194,12 @@ class Sqlite(Database):
         """The lock beside the file."""
         return WriterLock(self.place, wait)
 
+    def has_writer(self) -> bool:
+        """Only trying the lock tells."""
+        with suppress(LedgerBusy), self.writer_lock(0):
+            return False
+        return True
+
     def copy_pages(self, source: Sqlite, pages_at_once: int = 4096) -> None:
         """Make this database the same as another, page by page, while the other is in use (SQLite's online backup).
 

@@ -42,7 +42,7 @@ _BATCH = 5_000
 _LEFT_ALONE = 30.0
 """Seconds for which a program that asks again and again leaves joining to the one that writes."""
 _FOLLOWER_WAITS, _FOLLOWER_PAUSES = 0.5, 5.0
-"""Seconds for which a server waits for one that writes, as a reader waits with it; and until it tries again."""
+"""Seconds for which a server waits for one that writes, as a reader waits with it; and until it waits again."""
 _FORM = f"{FORM} of {__version__}"
 
 LONG = 1_000
@@ -134,8 +134,9 @@ class RumourStore:
         They are used as they are while another program writes, and where one has joined them with another register:
         that is newer than ours, and joining them with ours again would have two programs undo each other's work.
         """
-        if self.was_busy:
+        if self.was_busy and self._ledger.database.has_writer():
             return self.is_usable
+        self._busy_until = 0.0
         if self.is_current:
             return True
         try:

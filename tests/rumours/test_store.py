@@ -303,7 +303,6 @@ def test_a_server_waits_less_for_a_writer_than_its_ledger_does(
     tmp_path: Path, register: Register, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("mercato.rumours.store._FOLLOWER_WAITS", 0)
-    monkeypatch.setattr("mercato.rumours.store._FOLLOWER_PAUSES", 0)
     with Ledger.open(tmp_path / "one.sqlite") as ledger, Ledger.open(tmp_path / "one.sqlite") as other:
         served = RumourBook(ledger, register, load_rates(), turn=Lock())
         say(ledger, "2025-09-01", "Marca", move("Ada Novello", "Arsenal"))
