@@ -120,17 +120,20 @@ def documents_named(database: Database, named: Named, newest_first: bool) -> Ite
         yield [number for _, number in sorted(set.intersection(*found), reverse=True)]
 
 
-def documents_on_own_club(database: Database, names: tuple[int, ...], kinds: Sequence[ClaimKind]) -> list[int]:
-    """The numbers of the documents with a claim of some kinds whose `club` has one of some names, newest first."""
+def documents_on_own_club(database: Database, named: Named, kinds: Sequence[ClaimKind]) -> list[int]:
+    """The numbers of the documents with a claim of some kinds whose `club` is the one named, newest first."""
+    (names,) = named.meant
     if not names:
         return []
+    bounds = {sign: moment for sign, moment in ((">=", named.since), ("<=", named.until)) if moment is not None}
+    within = "".join(f" AND {DATED} {sign} ?" for sign in bounds)
     sql = " UNION ".join(
         f"SELECT {DATED}, d.number FROM name n CROSS JOIN claim c CROSS JOIN document d "
         f"WHERE n.number IN ({', '.join(map(str, names))}) AND c.{column} = n.text "
-        f"AND c.kind IN ({', '.join('?' * len(kinds))}) AND d.id = c.document_id"
+        f"AND c.kind IN ({', '.join('?' * len(kinds))}) AND d.id = c.document_id{within}"
         for column in ("club_id", "club_folded")
     )
-    rows = database.execute(f"{sql} ORDER BY 1 DESC, 2 DESC", [kind.value for kind in kinds] * 2)
+    rows = database.execute(f"{sql} ORDER BY 1 DESC, 2 DESC", [*(kind.value for kind in kinds), *bounds.values()] * 2)
     return [int(str(number)) for _, number in rows]
 
 

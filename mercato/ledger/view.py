@@ -124,7 +124,7 @@ class LedgerView:
         named = self._named(wanted)
         by_club_alone = wanted.person is None and wanted.outlet is None
         if by_club_alone and wanted.kinds and _OF_OWN_CLUB.issuperset(wanted.kinds):
-            return iter([documents_on_own_club(self._database, named.meant[0], wanted.kinds)])
+            return iter([documents_on_own_club(self._database, named, wanted.kinds)])
         return documents_named(self._database, named, wanted.limit is not None)
 
     def _documents_by_date(self, wanted: ClaimFilter) -> Iterator[list[int]]:

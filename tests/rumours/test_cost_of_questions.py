@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from itertools import product
+from pathlib import Path
 from typing import Any
 
 import apsw
@@ -130,3 +131,17 @@ def test_a_few_claims_of_a_womens_team_are_the_first_of_all(womens: RumourBook) 
     assert len(claims_asked(womens, every)) == len(NAMES)
     for limit in (1, 2, 5, 50):
         assert claims_asked(womens, replace(every, limit=limit)) == claims_asked(womens, every)[:limit]
+
+
+def test_a_clubs_contracts_of_later_days_stay_unread(tmp_path: Path, register: Register) -> None:
+    contract = move("Ada Novello", None, stage=None, kind=ClaimKind.CONTRACT, club="Arsenal", until="2027-06")
+    asked = ClaimFilter(club="Arsenal", kinds=(ClaimKind.CONTRACT,), limit=1)
+    with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+        first = say(ledger, "2025-06-01", "Marca", contract)
+        for _ in NAMES:
+            say(ledger, "2025-07-01", "Marca", contract)
+        then = book(ledger, register, "2025-06-15")
+        with statements(then) as run:
+            (found,) = then.view.claims(asked)
+    assert found.source.id == first.id
+    assert sum("c.body" in sql for sql in run) == 1
