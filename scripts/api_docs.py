@@ -32,7 +32,7 @@ is refused, and so is a second value of one that may not be repeated.
 
 A rumour that gets news while you page moves to the top, and is on no later page; where much comes in, rows may come
 twice. To keep new articles out of a list, give all its pages the same `as_of`: the moment at which you began.
-That also keeps out those of today that have no hour, as a day counts when it is over.
+That also keeps out those that are dated ahead, such as by a day that had not begun in UTC when they were read.
 
 The fields of records are part of version 1 only where this page names them; further ones may be added.
 """
