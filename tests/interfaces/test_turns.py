@@ -24,13 +24,14 @@ class Stalling:
                 raise LookupError(order)
             await send({"type": "http.response.start"})
 
-    async def ask(self, *paths, method="GET"):
+    async def ask(self, *paths, method="GET", query=b""):
         async def stalled(_message):
             await asyncio.Event().wait()
 
         async def asked(path):
             with suppress(LookupError):
-                await self._served({"type": "http", "method": method, "path": path}, None, stalled)
+                scope = {"type": "http", "method": method, "path": path, "query_string": query}
+                await self._served(scope, None, stalled)
 
         for path in paths:
             self.orders[path] = asyncio.Queue()
@@ -93,5 +94,15 @@ def test_who_writes_neither_waits_nor_holds_up():
         await app.ask("a")
         await app.ask("sent later", method="POST")
         assert app.begun == ["sent", "a", "sent later"]
+
+    asyncio.run(story())
+
+
+def test_those_who_wait_for_a_past_day_hold_up_nobody():
+    async def story():
+        app = Stalling(NEVER)
+        await app.ask("then", "then too", query=b"club=Gent&as_of=2025-07-01")
+        await app.ask("a", "b", query=b"club=Gent&as_of=")
+        assert app.begun == ["then", "then too", "a"]
 
     asyncio.run(story())

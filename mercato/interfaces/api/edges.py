@@ -4,7 +4,7 @@ import asyncio
 import hashlib
 from collections.abc import Sequence
 
-from starlette.datastructures import Headers, MutableHeaders
+from starlette.datastructures import Headers, MutableHeaders, QueryParams
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from mercato.interfaces.api.envelope import failure
@@ -130,7 +130,7 @@ class InTurns:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer one request."""
-        if scope["type"] != "http" or scope["method"] not in ("GET", "HEAD"):
+        if scope["type"] != "http" or not _takes_a_turn(scope):
             await self._app(scope, receive, send)
             return
 
@@ -149,6 +149,11 @@ class InTurns:
             await self._app(scope, receive, sent)
         finally:
             give_way()
+
+
+def _takes_a_turn(scope: Scope) -> bool:
+    """Those on a past day have a queue of their own while it is joined: each would sit out a whole turn in it."""
+    return scope["method"] in ("GET", "HEAD") and not QueryParams(scope["query_string"]).get("as_of")
 
 
 class Unchanged:
