@@ -78,8 +78,8 @@ class Ledger(LedgerView):
     def waiting(self, seconds: float) -> Iterator[None]:
         """Wait for another writer no longer than so many seconds meanwhile. Not for use inside `writing`."""
         with self._turn:
-            self._lock = self._database.writer_lock(min(seconds, self._wait))
             try:
+                self._lock = self._database.writer_lock(min(seconds, self._wait))
                 yield
             finally:
                 self._lock = self._database.writer_lock(self._wait)

@@ -5,10 +5,12 @@ from threading import Lock
 
 import pytest
 
+from mercato.errors import LedgerAway
 from mercato.ledger import Ledger
 from mercato.register import load_register
 from mercato.rumours.book import RumourBook
 from mercato.rumours.rates import load_rates
+from tests.ledger.cluster import Cluster
 from tests.rumours.made import move, say
 
 
@@ -24,3 +26,14 @@ def test_a_server_catches_up_as_soon_as_the_writer_is_gone(place: Path | str, mo
             assert (served.rumours(), served.lags) == ([], True)
         say(ledger, "2025-09-02", "Marca", move("Bea Quintero", "Arsenal"))
         assert (len(served.rumours()), served.lags) == (2, False)
+
+
+def test_the_short_wait_does_not_outlast_an_outage(cluster: Cluster, monkeypatch: pytest.MonkeyPatch) -> None:
+    with Ledger.open(cluster.new_address(), wait=7) as ledger:
+        ledger.database.close()
+        with monkeypatch.context() as patched:
+            for name in ("_address", "place"):
+                patched.setattr(ledger.database, name, "postgresql://mercato@127.0.0.1:1/none")
+            with pytest.raises(LedgerAway), ledger.waiting(0.5):
+                pass
+        assert ledger.database.value("SHOW lock_timeout") == "7s"
