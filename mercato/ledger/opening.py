@@ -4,7 +4,7 @@ import os
 from contextlib import suppress
 from pathlib import Path
 
-from mercato.errors import LedgerError, NotFound
+from mercato.errors import LedgerError, NoRight, NotFound
 from mercato.ledger.address import is_address
 from mercato.ledger.dialect import Database
 from mercato.ledger.lock import DEFAULT_WAIT
@@ -57,7 +57,15 @@ def _bring_up_to_date(database: Database, wait: float) -> None:
         )
     with database.writer_lock(wait):
         database.start()
-        migrate(database)
+        try:
+            migrate(database)
+        except NoRight as error:
+            if not (step := applied(database)):
+                raise
+            raise NoRight(
+                f"{database.place} is of an older form (step {step} of {len(MIGRATIONS)}) and there is no right to "
+                "change its tables. Let `mercato ledger upgrade` be run by their owner, with this version."
+            ) from error
 
 
 def _server(address: str, create: bool, wait: float) -> Database:

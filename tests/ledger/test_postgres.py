@@ -13,6 +13,7 @@ from mercato.ledger import Ledger
 from mercato.ledger.address import as_place, is_address, shown
 from tests.ledger.cluster import Cluster, running
 from tests.ledger.made import claim, document
+from tests.ledger.older import make_old
 
 psycopg = pytest.importorskip("psycopg")
 
@@ -238,3 +239,10 @@ def test_a_misplaced_address_is_told_without_password(command: list[str], capsys
 def test_another_misplaced_word_is_told_as_it_is(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["doctor", "me:too@desk"]) == 2
     assert "me:too@desk" in capsys.readouterr().err
+
+
+def test_who_only_reads_is_told_that_the_ledger_has_to_be_upgraded(cluster: Cluster) -> None:
+    address = cluster.new_address()
+    make_old(address, 6)
+    with pytest.raises(LedgerError, match=r"older form \(step 6 of .*`mercato ledger upgrade`"):
+        Ledger.open(f"{address}%20-cdefault_transaction_read_only%3Don")
