@@ -4,10 +4,13 @@ import logging
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from enum import StrEnum
 from threading import Lock
 from typing import cast
+
+lazy import httpx2
 
 from mercato import settings
 from mercato.errors import DocumentSkipped, MercatoError, Misused
@@ -25,6 +28,7 @@ lazy from mercato.sources.endpoint import Endpoint
 lazy from mercato.sources.fetch import timeout_seconds
 
 _LOG = logging.getLogger("mercato.readers")
+_ADDRESS = re.compile(r"https?://(?:[\w.-]+|\[[\w:]+\])(?::\d{1,5})?(?:[/?]\S*)?")
 
 
 class ReaderName(StrEnum):
@@ -118,16 +122,28 @@ def _model_reader(register: Register) -> ModelReader:
     if not address or not model:
         missing = settings.MODEL_URL if not address else settings.MODEL
         raise Misused(f"A reader with a model needs to know which: set {missing.variable}. {missing.meaning}")
-    if not re.fullmatch(r"https?://(?:[\w.-]+|\[[\w:]+\])(?::\d{1,5})?(?:[/?]\S*)?", address):
-        raise Misused(f"{settings.MODEL_URL.variable} is no address: give one such as http://localhost:11434/v1.")
-    _prices()  # a slip in them is told before anything is paid for
+    model_prices()  # a slip in them is told before anything is paid for
+    endpoint = Endpoint(model_address(), model, model_key(), seconds=timeout_seconds(settings.MODEL_TIMEOUT))
+    return ModelReader(RememberedEndpoint(endpoint, settings.home() / "answers").complete, model, register)
+
+
+def model_address() -> str:
+    """The address that is set for the model. Raises Misused where it is none."""
+    address = settings.MODEL_URL.value
+    with suppress(httpx2.InvalidURL):
+        if _ADDRESS.fullmatch(address) and httpx2.URL(address).host:
+            return address
+    raise Misused(f"{settings.MODEL_URL.variable} is no address: give one such as http://localhost:11434/v1.")
+
+
+def model_key() -> str:
+    """The key that is set for the model. Raises Misused where it can't be sent."""
     key = settings.MODEL_KEY.value.strip()
     if not (key.isascii() and key.isprintable()):  # the client would refuse it, and print it in saying so
         raise Misused(
             f"{settings.MODEL_KEY.variable} has characters that no key has, such as curly quotes. Set it anew."
         )
-    endpoint = Endpoint(address, model, key, seconds=timeout_seconds(settings.MODEL_TIMEOUT))
-    return ModelReader(RememberedEndpoint(endpoint, settings.home() / "answers").complete, model, register)
+    return key
 
 
 def _model_of(reader: object) -> ModelReader | None:
@@ -168,15 +184,15 @@ def tally_lines(reader: object) -> Iterator[str]:
 
 
 def _cost(tally: Tally) -> str:
-    prices = _prices()
+    prices = model_prices()
     if prices is None:
         return ""
     cost = (tally.prompt_tokens * prices[0] + tally.completion_tokens * prices[1]) / 1e6
     return f", about {cost:.4f} at {settings.MODEL_PRICE.value}"
 
 
-def _prices() -> tuple[float, float] | None:
-    """Of a million tokens in and out, where they are set."""
+def model_prices() -> tuple[float, float] | None:
+    """Of a million tokens in and out, where they are set. Raises Misused where they are no two numbers."""
     price = settings.MODEL_PRICE.value
     if not price:
         return None

@@ -252,7 +252,10 @@ def test_an_account_without_credit_is_not_waited_for() -> None:
     assert pauses == []
 
 
-@pytest.mark.parametrize(("variable", "value"), [("URL", "localhost:11434/v1"), ("PRICE", "0.15"), ("KEY", "“sesame”")])
+@pytest.mark.parametrize(
+    ("variable", "value"),
+    [("URL", "localhost:11434/v1"), ("URL", "http://192.168.1.300/v1"), ("PRICE", "0.15"), ("KEY", "“sesame”")],
+)
 def test_a_slip_in_a_setting_is_told_before_anything_is_asked(
     variable: str, value: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
