@@ -298,7 +298,7 @@ def _unanswered(response: httpx2.Response) -> Completion | None:
 
 def _message(response: httpx2.Response) -> str:
     """What the server says is wrong, in one short line."""
-    return _one_line(_error(response.content).get("message") or response.text)
+    return _one_line(_error(response.content).get("message") or response.text or response.reason_phrase)
 
 
 def _one_line(said: object) -> str:
@@ -312,6 +312,8 @@ def _advice(response: httpx2.Response) -> str:
         return "Set MERCATO_MODEL_KEY to a key that it takes."
     if status == 404:
         return "Set MERCATO_MODEL_URL to the part before /chat/completions, and MERCATO_MODEL to a model it has."
+    if response.is_redirect:
+        return "The question is not sent on. Set MERCATO_MODEL_URL to the present address; it may begin with https://."
     if status in (402, 429):
         return "Add credit to that account, or use --reader rules."
     return "See the documentation of that server."

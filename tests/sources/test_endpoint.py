@@ -292,6 +292,14 @@ def test_a_refused_key_or_an_unknown_model_ends_the_run(status: int, told: str) 
     assert pauses == []
 
 
+def test_a_redirect_is_not_followed_and_ends_the_run_with_the_setting_to_mend() -> None:
+    with serving(says(308, b"", Location="https://example.org/v1/chat/completions")) as server:
+        asked, _ = endpoint(server)
+        with pytest.raises(SourceUnusable, match=r"status 308: Permanent Redirect\. .*MERCATO_MODEL_URL"):
+            asked.complete(QUESTION, SCHEMA)
+    assert len(server.bodies) == 1
+
+
 def test_nobody_there() -> None:
     with serving(says(200, answer("yes"))) as server:
         pass
