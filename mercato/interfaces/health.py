@@ -10,19 +10,25 @@ from datetime import UTC, datetime
 from importlib import metadata
 from pathlib import Path
 
+from mercato import settings
 from mercato.errors import DataFileError, LedgerError, MercatoError, NotFound, described
 from mercato.interfaces.opening import ledger_place, rates_path
 from mercato.interfaces.wording.windows import assumed
 from mercato.ledger.address import shown
 from mercato.model.counting import counted
-from mercato.settings import MAX_BYTES, REGISTER, SETTINGS, TIMEOUT, home, register_path
+from mercato.settings import REGISTER, SETTINGS, Setting, home, register_path
 from mercato.version import __version__
+lazy from mercato.extraction import confidence
+lazy from mercato.extraction.learned.judge import chosen_judge
 lazy from mercato.forecasting.tables import open_tables, store_place
+lazy from mercato.interfaces.readers import model_address, model_key, model_prices
 lazy from mercato.ledger import Ledger
 lazy from mercato.ledger.checks import upgrade_mends
 lazy from mercato.register import load_register
 lazy from mercato.rumours.rates import load_rates
 lazy from mercato.rumours.store import RumourStore
+lazy from mercato.sources.fetch import timeout_seconds
+lazy from mercato.sources.files import max_bytes
 
 LOW_DISK = 100_000_000
 """Bytes below which a run may not fit; an article of 2,000 characters with four claims takes some 9,400."""
@@ -121,18 +127,30 @@ def _libraries() -> list[str]:
 def _settings() -> Iterator[Finding]:
     for setting in SETTINGS:
         origin = "set" if os.environ.get(setting.variable) else "default"
-        advice = ""
-        if setting in (TIMEOUT, MAX_BYTES) and not _is_positive(setting.value):
-            advice = f"Set {setting.variable} to a number above zero, or unset it (default {setting.default})."
+        advice = _refusal(setting) if origin == "set" else ""
         value = "(not shown)" if setting.secret and setting.value else shown(setting.value) or "(empty)"
         yield Finding("settings", setting.variable, f"{value} ({origin})", advice)
 
 
-def _is_positive(text: str) -> bool:
+def _refusal(setting: Setting) -> str:
+    """What the commands that use a setting would say against it; nothing where they take it."""
+    uses: dict[Setting, Callable[[], object]] = {
+        settings.TIMEOUT: timeout_seconds,
+        settings.MAX_BYTES: max_bytes,
+        settings.THRESHOLD: lambda: confidence.least(0.0),
+        settings.CONFIDENCE: confidence.chosen,
+        settings.NETWORK: chosen_judge,
+        settings.MODEL_URL: model_address,
+        settings.MODEL_KEY: model_key,
+        settings.MODEL_TIMEOUT: lambda: timeout_seconds(setting),
+        settings.MODEL_PRICE: model_prices,
+    }
     try:
-        return 0 < float(text) < float("inf")
-    except ValueError:
-        return False
+        if use := uses.get(setting):
+            use()
+    except MercatoError as error:
+        return str(error)
+    return ""
 
 
 def _places(ledger: Path | str) -> Iterator[Finding]:

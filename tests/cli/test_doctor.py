@@ -62,10 +62,29 @@ def test_json(capsys: pytest.CaptureFixture[str]) -> None:
     assert {"section", "name", "value", "advice"} == set(answer["findings"][0])
 
 
-def test_a_setting_that_is_no_number(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    monkeypatch.setenv("MERCATO_TIMEOUT", "soon")
+@pytest.mark.parametrize(
+    ("name", "refused", "taken"),
+    [
+        ("TIMEOUT", "soon", "2.5"),
+        ("TIMEOUT", "20000", "3600"),
+        ("MAX_BYTES", "1e7", "5000"),
+        ("THRESHOLD", "80", "0.8"),
+        ("CONFIDENCE", "/nowhere/confidence.json", ""),
+        ("NETWORK", "/nowhere", "none"),
+        ("MODEL_URL", "localhost:11434", "http://localhost:11434/v1"),
+        ("MODEL_KEY", "“sesame”", "sesame"),
+        ("MODEL_TIMEOUT", "2m", "120"),
+        ("MODEL_PRICE", "0.15", "0.15/0.60"),
+    ],
+)
+def test_a_setting_that_reading_would_refuse(
+    name: str, refused: str, taken: str, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv(f"MERCATO_{name}", refused)
     assert main(["doctor"]) == 1
-    assert "MERCATO_TIMEOUT to a number" in capsys.readouterr().err
+    assert f"1 wrong:\n  settings, MERCATO_{name}: " in capsys.readouterr().err
+    monkeypatch.setenv(f"MERCATO_{name}", taken)
+    assert wrong() == []
 
 
 def test_a_file_that_is_no_ledger(home: Path) -> None:
