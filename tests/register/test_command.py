@@ -1,6 +1,7 @@
 """`mercato register`: show, import, stats and check as they are typed."""
 
 import json
+import os
 from pathlib import Path
 
 import pytest
@@ -198,3 +199,13 @@ def test_a_register_that_is_named_must_be_there(run, tmp_path: Path, command: tu
     code, out, err = run(*command, "--register", tmp_path / "mistyped.sqlite")
     assert (code, out) == (1, "")
     assert f"There is no register at {tmp_path / 'mistyped.sqlite'}" in err
+
+
+def test_a_list_may_come_through_a_pipe(run) -> None:
+    reading, writing = os.pipe()
+    os.write(writing, f"{PEOPLE}\n{ROW}\n".encode())
+    os.close(writing)
+    code, out, _ = run("import", f"/dev/fd/{reading}", "--json")
+    os.close(reading)
+    assert code == 0
+    assert json.loads(out)["added"] == 1

@@ -86,6 +86,8 @@ def import_(files: tuple[Path, ...], register_file: Path | None, as_json: bool, 
 
 def _comes_later(path: Path) -> bool:
     try:
+        if not path.is_file():  # what is looked at in a pipe is gone
+            return True
         with path.open("rb") as file:
             return kind_of(path, file.read(100_000)) == "people"
     except OSError, MercatoError:
