@@ -16,6 +16,7 @@ _NAME = re.compile(r"\b[A-ZÀ-ÞĀ-Ž]\w{2,}")
 _SENTENCE_END = re.compile(r"[.!?…]\s|\n")
 # Characters of a notice at most, and those within which it says what it is.
 _MAX_NOTICE, _TOP = 2_000, 200
+_COUNT = re.compile(r" \d[\d.,]*(?= )")  # a request for consent says how many partners the site has
 _WORD = re.compile(r"[^\W\d_]{4,}")
 _TELLING_WORDS = 3  # fewer may be the letters of an id, or "article.html"
 
@@ -26,7 +27,7 @@ def is_notice(document: Document, address: str, title: str | None = None) -> boo
     A ground may be under maintenance too: a text with half the words of the listed title, or else of the address's
     end, is the article. Where there is only an id to go by, so is a page with a date of publication.
     """
-    if len(document.text) > _MAX_NOTICE or not cues().notice.search(document.text, 0, _TOP):
+    if len(document.text) > _MAX_NOTICE or not cues().notice.search(_COUNT.sub("", document.text[:_TOP])):
         return False
     asked = set(_WORD.findall(fold(title or unquote(urlsplit(address).path).rstrip("/").rpartition("/")[2])))
     if not title and len(asked) < _TELLING_WORDS and document.published:

@@ -42,6 +42,7 @@ def test_a_short_post_has_its_headline_once(world: World) -> None:
         article("One moment, please...", "Please wait while your request is being verified."),
         article("Sito in manutenzione", "Torniamo tra poco con tutte le notizie, grazie per la pazienza."),
         article("Your privacy", "We and our partners keep data on your device to choose what you are shown."),
+        article("Bevor Sie lesen", "Wir und unsere 1.024 Partner legen Daten auf Ihrem Gerät ab, wenn Sie zustimmen."),
     ],
 )
 def test_a_notice_is_no_version_and_the_article_is_asked_for_again(world: World, notice: Site) -> None:
