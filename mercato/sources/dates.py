@@ -41,7 +41,8 @@ _RESPELT = (
     (re.compile(r"\(([A-Z]{1,3}T|UTC)\)$"), r"\1"),
     (re.compile(rf",? ?[(\[]({_REGION})[)\]]$"), r" \1"),
     (re.compile(rf"([+-]\d\d:?\d\d) {_REGION}$"), r"\1"),
-    (re.compile(r"^(\d{1,2})-([^\W\d_]{3,})-(\d{4})"), r"\1 \2 \3"),  # as spreadsheets write
+    (re.compile(r"^(\d{1,2})([-./])([^\W\d_]{3,})\2(\d{4})"), r"\1 \3 \4"),  # as spreadsheets and Brazilians write
+    (re.compile(r"(\d{4}\D{1,6} \d{1,2}) ?h$"), r"\1:00"),  # a full hour
     (re.compile(r"( \d{1,2}) h (\d\d)\b"), r"\1:\2"),
     (re.compile(r"( \d{1,2}) ?([ap]m)\b", re.IGNORECASE), r"\1:00\2"),
 )
