@@ -188,7 +188,8 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),
         # "by admin", "Updated 2 hours ago"
         behind_date=re.compile(
-            rf" (?<=\d )(?:{_edge(every['bylines'])} \S+|{_edge(every['date_labels'])}:? (?:\w+ )?\d.{{0,30}})$",
+            rf"(?<=\d)(?: {_edge(every['bylines'])} \S+"
+            rf"|(?:,| [-–—])? \(?{_edge(every['date_labels'])}:? (?:\w+ )?\d.{{0,30}})$",
             re.IGNORECASE,
         ),
         credit=re.compile(

@@ -142,6 +142,10 @@ def test_dates_of_captions_and_running_text_are_not_the_publication_date(text: s
         ("10.07.2025, 00:30 Uhr | Lesezeit: 2 Min.", "2025-07-10T00:30Z"),
         ("Updated 11 June 2025\nPublished 9 June 2025", "2025-06-09"),
         ("Publicado em 9 de junho de 2025", "2025-06-09"),
+        ("Lunedì 9 Giugno 2025, 14:05 - Ultimo aggiornamento: 15:10", "2025-06-09T14:05Z"),
+        ("9 giugno 2025 (modifica il 10 giugno 2025 | 08:00)", "2025-06-09"),
+        ("9 juin 2025 à 14h05, modifié le 10 juin 2025 à 08h00", "2025-06-09T14:05Z"),
+        ("9 June 2025 – Updated 2 hours ago", "2025-06-09"),
     ],
 )
 def test_a_date_line_under_the_headline(line: str, expected: str) -> None:

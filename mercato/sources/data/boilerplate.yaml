@@ -220,7 +220,7 @@ languages:
     notices: [sito in manutenzione, sito è in manutenzione, non sei un robot, noi e i nostri partner, pagina non trovata]
     bylines: [Di, A cura di, Scritto da, Articolo di]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
-    date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento]
+    date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento, modifica il, ultima modifica]
     weekdays: [lunedì, martedì, mercoledì, giovedì, venerdì, sabato, domenica, lunedi, martedi, mercoledi, giovedi, venerdi, lun, mar, mer, gio, ven, sab, dom]
     towns: [Milano, Roma, Torino, Napoli, Firenze, Genova, Bologna, Bergamo, Verona, Venezia, Udine, Parma, Como, Cagliari, Palermo, Bari, Lecce, Londra, Parigi]
     months:
@@ -431,7 +431,7 @@ languages:
     notices: [site en maintenance, site est en maintenance, êtes pas un robot, nos partenaires et nous, nous et nos partenaires, page introuvable]
     bylines: [Par, Rédigé par, Écrit par]
     photo: ["Photo :", Crédit photo, Crédits photo, "Crédit :", "Crédit:", Photo de, Credit photo]
-    date_labels: [date, publié, publié le, mis à jour, mis à jour le]
+    date_labels: [date, publié, publié le, mis à jour, mis à jour le, modifié le]
     weekdays: [lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche, lun, mar, mer, jeu, ven, sam, dim]
     towns: [Paris, Marseille, Lyon, Lille, Monaco, Nice, Nantes, Rennes, Lens, Bordeaux, Toulouse, Strasbourg, Saint-Étienne, Bruxelles, Liège, Genève, Lausanne, Nyon]
     months:
