@@ -47,7 +47,8 @@ _WHITE = re.compile(r"\s+")
 
 def looks_like_page(data: bytes) -> bool:
     """Whether bytes begin as a page does."""
-    head = data[:1024].removeprefix(b"\xef\xbb\xbf").lstrip().lower()
+    # Without marks of byte order and the zeros of UTF-16, tags are the same in every encoding.
+    head = data[:1024].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff").lstrip().lower()
     return _PAGE_START.match(head) is not None or b"<html" in head
 
 

@@ -71,3 +71,10 @@ def test_what_may_be_csv_is_decoded_once(data: bytes) -> None:
     ):
         read(data)
     assert decoding.call_count == 1
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-be"])
+def test_a_page_in_utf16_is_told_without_a_name(encoding: str) -> None:
+    (document,) = read(f"<html><article><h1>Milan want Müller</h1><p>{PROSE}</p></article></html>".encode(encoding))
+    assert isinstance(document, Document)
+    assert document.text == f"Milan want Müller\n\n{PROSE}"
