@@ -113,6 +113,8 @@ def test_a_headline_is_told_by_its_few_small_words(code: str, text: str) -> None
         ("en", "Barcelona want Frenkie de Jong"),
         ("en", "Liverpool want Micky van de Ven"),
         ("en", "Barcelona want Nico Williams"),
+        ("en", "Chelsea want Jorrel Hato of Ajax"),
+        ("en", "Ajax want Sem Steijn in January"),
         ("en", "Virgil van Dijk to Real Madrid"),
         ("it", "La Juve su Donny van de Beek"),
         ("es", "Diego Simeone y su Atlético de Madrid"),

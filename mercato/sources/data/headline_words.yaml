@@ -3,7 +3,7 @@
 # Words that several languages have, under the one in which they can be a headline's only word beside names.
 # Elsewhere they need company: Dutch "want" opens a clause, Spanish "su" and German "quer" go with a noun or a verb.
 lone:
-  en: [want]
+  en: [want, want of, want in]
   es: [ficha a, ata a]
   it: [su]
   pt: [quer]
