@@ -15,7 +15,7 @@ def numbers_in_words(data: Mapping[str, Any]) -> tuple[dict[str, float], str]:
     for form in data["compound_numbers"].split("|"):
         pattern = form.format(tens=f"(?:{one_of(tens)})", unit=f"(?:{one_of(units)})") + f"|{pattern}"
         words = {form.format(tens=ten, unit=unit): tens[ten] + units[unit] for ten in tens for unit in units} | words
-    if form := data.get("compound_hundreds"):
+    for form in filter(None, data.get("compound_hundreds", "").split("|")):
         large, small = _among(words, range(100, 1000, 100)), _among(words, range(1, 100))
         words |= {form.format(hundreds=one, rest=rest): large[one] + small[rest] for one in large for rest in small}
         pattern = form.format(hundreds=f"(?:{one_of(large)})", rest=f"(?:{one_of(small)})") + f"|{pattern}"
