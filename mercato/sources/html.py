@@ -127,14 +127,25 @@ def _prepare(tree: Any) -> None:
 
 
 def _main_parts(tree: Any, address: str | None) -> list[Part]:
-    """The main text. That of a short page comes in one lump; asked for strictly, the same words have their parts."""
+    """The main text. That of a short page comes in one lump; asked for strictly, the same words have their parts.
+
+    The lump of a very short one is the whole page: what it has above the headline is the menu.
+    """
     parts = _extracted(tree, address)
     if len(parts) != 1:
         return parts
     strict = _extracted(tree, address, strictly=True)
-    headed = [*_part(BlockKind.HEADING, _flat(tree.xpath("string(//article//h1)"))), *strict]
-    lump = _WHITE.sub("", parts[0][1])
-    return next((one for one in (strict, headed) if _WHITE.sub("", "".join(words for _, words in one)) == lump), parts)
+    lump = _unspaced(parts)
+    if _unspaced(strict) == lump:
+        return strict
+    headline = [*_part(BlockKind.HEADING, _flat(tree.xpath("string(//article//h1)") or tree.xpath("string(//h1)")))]
+    headed = strict if strict[:1] == headline else [*headline, *strict]
+    has_both = headline and len(headed) > 1
+    return headed if _unspaced(headed) == lump or (has_both and lump.endswith(_unspaced(headed))) else parts
+
+
+def _unspaced(parts: list[Part]) -> str:
+    return _WHITE.sub("", "".join(words for _, words in parts))
 
 
 def _under(top: list[str], title: str, parts: list[Part]) -> list[Part]:

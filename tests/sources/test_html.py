@@ -339,3 +339,18 @@ def test_the_libraries_print_nothing_when_the_first_page_is_read() -> None:
     page = min(PAGES.glob("*.html"))
     run = subprocess.run([sys.executable, "-c", code, page], capture_output=True, text=True, check=True)
     assert (run.stdout, run.stderr) == ("1\n", "")
+
+
+FLASH = "Milan have asked Juventus about Mattia Perin."
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        f"<h1>Milan want Perin</h1><p>{FLASH}</p>",
+        f'<div><a href="/">Home</a> <a href="/a">Arsenal</a></div><main><h1>Milan want Perin</h1><p>{FLASH}</p></main>',
+    ],
+)
+def test_a_flash_of_one_sentence_comes_without_the_menu_and_its_headline_once(body: str) -> None:
+    document = document_from_html(f"<html><body>{body}</body></html>".encode(), key="/saved.html")
+    assert document.text == f"Milan want Perin\n\n{FLASH}"
