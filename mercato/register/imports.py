@@ -91,6 +91,8 @@ def import_clubs(path: Path, store: RegisterStore, licence: str = "", step: Step
 def _content(path: Path) -> bytes:
     try:
         return path.read_bytes()
+    except PermissionError:
+        raise SourceUnusable(f"{path}: no right to read it. Change its rights or run as somebody who may.") from None
     except OSError as error:
         raise SourceUnusable(f"{path}: {error.strerror or error}. Give the path of a CSV file.") from None
 

@@ -209,3 +209,24 @@ def test_a_list_may_come_through_a_pipe(run) -> None:
     os.close(reading)
     assert code == 0
     assert json.loads(out)["added"] == 1
+
+
+def test_a_list_that_may_not_be_read_does_not_keep_the_others_out(
+    run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    locked, good = tmp_path / "locked.csv", tmp_path / "good.csv"
+    for path in (locked, good):
+        path.write_text(f"{PEOPLE}\n{ROW}\n")
+    access, read_bytes = os.access, Path.read_bytes
+
+    def refused(path: Path) -> bytes:
+        if path == locked:
+            raise PermissionError(13, "Permission denied")
+        return read_bytes(path)
+
+    # Rights don't hold for root, who may run the tests.
+    monkeypatch.setattr(os, "access", lambda path, mode: str(path) != str(locked) and access(path, mode))
+    monkeypatch.setattr(Path, "read_bytes", refused)
+    code, out, err = run("import", locked, good, "--json")
+    assert (code, json.loads(out)["added"]) == (1, 1)
+    assert f"{locked}: no right to read it. Change its rights" in err

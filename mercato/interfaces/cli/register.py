@@ -56,7 +56,7 @@ def _present(given: Path | None) -> Path:
 
 
 @register.command("import")
-@click.argument("files", metavar="FILE...", nargs=-1, required=True, type=click.Path(path_type=Path))
+@click.argument("files", metavar="FILE...", nargs=-1, required=True, type=click.Path(path_type=Path, readable=False))
 @register_option
 @json_option
 @click.option("--licence", default="", metavar="TEXT", help="A note on where the list is from and what it allows.")
