@@ -7,6 +7,7 @@ them whole words; an Aho-Corasick automaton reports overlapping hits, and the lo
 
 import codecs
 import gc
+import re
 import unicodedata
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -17,6 +18,8 @@ from typing import NamedTuple
 
 from ahocorasick_rs import BytesAhoCorasick
 
+from mercato.model.folding import fold
+
 # Letters that NFKD leaves whole, each as the one ASCII letter it is folded to.
 _LONE_LETTERS = {
     "ø": "o", "Ø": "o", "ł": "l", "Ł": "l", "đ": "d", "Đ": "d", "ß": "s", "æ": "a", "Æ": "a", "œ": "o", "Œ": "o",
@@ -25,6 +28,9 @@ _LONE_LETTERS = {
 _UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "Ø": "Oe"})
 _DIGRAPHS = str.maketrans({"đ": "dj", "å": "aa", "Đ": "Dj", "Å": "Aa"})
 _DOUBLE_LETTERS = str.maketrans({"ß": "ss", "æ": "ae", "œ": "oe", "þ": "th", "Æ": "Ae", "Œ": "Oe", "Þ": "Th"})
+_UNDONE = {fold(typed): fold(chr(letter)) for letter, typed in (_UMLAUTS | _DIGRAPHS).items()}
+_TYPED = re.compile("|".join(sorted(_UNDONE)))
+_MOST_UNDONE = 3  # each doubles the names that are asked for
 
 
 def _fold_character(character: str) -> str:
@@ -74,6 +80,16 @@ def spellings(name: str) -> tuple[str, ...]:
     doubled = name.translate(_DOUBLE_LETTERS)
     typed = (doubled, doubled.translate(_DIGRAPHS))
     return tuple(dict.fromkeys((name, *typed, *(one.translate(_UMLAUTS) for one in typed))))
+
+
+def untyped(typed: str) -> set[str]:
+    """The other folded names of which these words may be one of the `spellings`: "muller" for "Mueller"."""
+    words = fold(typed)
+    places = [(at.start(), at.end(), _UNDONE[at[0]]) for at in _TYPED.finditer(words)][:_MOST_UNDONE]
+    forms = {words}
+    for start, end, letter in reversed(places):  # from the end, so that the places before stay as they are
+        forms |= {form[:start] + letter + form[end:] for form in forms}
+    return forms - {words}
 
 
 @contextmanager

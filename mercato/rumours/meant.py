@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from mercato.errors import Misused
 from mercato.model.folding import fold
+from mercato.register.index import spellings, untyped
 from mercato.rumours.filters import RumourFilter, has_words
 from mercato.rumours.names import PLAIN, Names, block_of, is_plain
 from mercato.rumours.spellings import Spellings
@@ -55,7 +56,13 @@ def other_names(book: RumourBook, name: str) -> tuple[list[str], Callable[[Store
     names = {key for key in keys if not is_plain(key, register)}.union(*(_names_of(key, register) for key in keys))
     # Who asks for some words finds all names that hold them.
     further = [one for one in names if not any(f" {part} " in f" {one} " for part in names - {one} | {fold(name)})]
-    return sorted({*further} - {name, ""}), lambda stored: known.key(maker.node(stored.claim)) in nodes
+
+    def is_his(stored: StoredClaim) -> bool:
+        is_called_so = has_words(map(fold, spellings(stored.claim.person.name)[1:]), name)
+        return is_called_so or known.key(maker.node(stored.claim)) in nodes
+
+    typed = set() if name in register.people else untyped(name)
+    return sorted({*further, *typed} - {name, ""}), is_his
 
 
 def _keys_called(name: str, register: Register, known: Judged) -> list[str]:

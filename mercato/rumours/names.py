@@ -10,7 +10,7 @@ from mercato.errors import Misused
 from mercato.model import ClubRef, Link, LinkKind, PersonRef, Post
 from mercato.model.folding import NAME_SUFFIXES, fold
 from mercato.register import WOMENS_SIDE, Club, OutletKind, Person, Register
-from mercato.register.index import fold_name
+from mercato.register.index import fold_name, untyped
 from mercato.register.titles import title_words
 
 PLAIN = "n:"
@@ -204,11 +204,15 @@ class Names:
     def _clubs_asked(self, name: str) -> tuple[str, ...]:
         """The keys under which a club that is asked for by id or name is filed, its own first.
 
-        Two for a name in full ("Everton F.C."): a claim that has it, and no id, is filed under its words.
+        Two for a name in full ("Everton F.C.") or in plain letters ("Muenchen"): a claim that has it, and no id, is
+        filed under its words.
         """
         key = name if name in self.register.clubs else self.club_meant(name)
-        in_full = clubs_called(name, self.register) if is_plain(key, self.register) else ()
-        return (in_full[0], key) if len(in_full) == 1 else (key,)
+        if not is_plain(key, self.register):
+            return (key,)
+        typed = {id_ for one in untyped(name) for id_ in self.register.club_names.get(one, ())}
+        meant = clubs_called(name, self.register) or tuple(typed)
+        return (meant[0], key) if len(meant) == 1 else (key,)
 
     def _outlet_key(self, name: str | None, address: str | None) -> str:
         """Who wrote a post; an outlet by the domain of its address, else an outlet or journalist by name or domain."""

@@ -54,3 +54,10 @@ def test_a_source_that_was_read_and_has_no_record_is_not_called_unknown(at_home)
     assert "`mercato claims --outlet arsenal.com`" in at_home.run("source", "arsenal.com", code=1).err
     assert at_home.rows("claims", "--outlet", "arsenal.com")
     assert "`mercato records`" in at_home.run("source", "Bild", code=1).err
+
+
+def test_a_part_of_a_name_and_a_club_may_be_typed_in_plain_letters(at_home):
+    at_home.say("2025-07-01", "Bild", move("Samuel Brückhöfer", "Bayern München"), move("Udo Bruckhofer", "Everton"))
+    for asked in (("--person", "Brueckhoefer"), ("--person", "Samuel Brueckhoefer"), ("--club", "Bayern Muenchen")):
+        assert [row["person"] for row in at_home.rows("claims", *asked)] == ["Samuel Brückhöfer"], asked
+        assert [row["person_name"] for row in at_home.rows("rumours", *asked)] == ["Samuel Brückhöfer"], asked
