@@ -1,5 +1,6 @@
 """Putting the register together: what the package ships first, and what the user has imported merged into it."""
 
+import logging
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
@@ -24,6 +25,8 @@ from mercato.register.tables import shipped_digest
 if TYPE_CHECKING:
     from mercato.register.store import RegisterStore, Row
 
+_LOG = logging.getLogger("mercato.register")
+
 
 def load_register(user: bool = True, path: Path | None = None) -> Register:
     """The shipped register, and with `user` what stands in the user's own (at `path`, else where the settings say).
@@ -33,13 +36,25 @@ def load_register(user: bool = True, path: Path | None = None) -> Register:
     place = path or settings.register_path()
     with collecting_paused():
         shipped = load_shipped()
-        if not user or not place.exists():
+        if not user or not _is_there(place):
             return shipped
         # Imported here: SQLite and msgspec cost more than loading the shipped tables.
         from mercato.register.store import RegisterStore
 
         with RegisterStore(place, write=False) as store:
             return with_store(shipped, store)
+
+
+def _is_there(place: Path) -> bool:
+    """`Path.exists` says no as well where it may not look: texts would be read without the user's people, unnoticed."""
+    try:
+        place.stat()
+    except PermissionError:
+        _LOG.warning("%s: no right to look into its folder, so the shipped register is used alone.", place)
+        return False
+    except OSError:
+        return False
+    return True
 
 
 def with_store(shipped: Register, store: RegisterStore) -> Register:
