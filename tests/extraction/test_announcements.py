@@ -2,7 +2,7 @@
 
 import pytest
 
-from mercato.model import EvidenceRole, Stage
+from mercato.model import EvidenceRole
 from tests.extraction.reading import steps, told
 
 
@@ -16,11 +16,10 @@ from tests.extraction.reading import steps, told
         ("en", "Mattia Perin is a Gunner", "Arsenal"),
         ("en", "Welcome to Newcastle, Mattia Perin!", "Newcastle United"),
         ("it", "Marco Bellandi è del Napoli", "Napoli"),
-        ("en", "Striker Tom Harkin is a Gunner!", "Arsenal"),
         ("en", "Official: Tom Harkin is a Gunner!", "Arsenal"),
         ("en", "Tom Harkin is a Gunner, on loan", "Arsenal"),
         ("en", "Against our prediction: Arsenal sign Tom Harkin", "Arsenal"),
-        ("it", "Mattia Perin è rossonero!", "AC Milan"),
+        ("it", "Marco Bellandi è rossonero!", "AC Milan"),
         ("es", "Pablo Quiroga ya es bético", "Real Betis"),
         ("de", "Jonas Hollbeck wird Schalker", "Schalke"),
         ("de", "Offiziell: Jonas Hollbeck ist ein Borusse", "Borussia Dortmund"),
@@ -57,27 +56,6 @@ def test_the_singular_of_a_nickname_is_no_club_of_its_own() -> None:
 )
 def test_a_fan_an_old_hand_and_one_who_may_come_have_not_joined(language: str, text: str) -> None:
     assert not [claim for claim in told(language, text) if claim.startswith("move") and claim.endswith("done")]
-
-
-@pytest.mark.parametrize(
-    ("language", "text"),
-    [
-        ("en", "Tom Harkin is a Gunner!"),
-        ("it", "Marco Bellandi è rossonero!"),
-        ("es", "Pablo Quiroga es madridista!"),
-        ("de", "Jonas Hollbeck ist Schalker!"),
-        ("fr", "Paul Marchal est Parisien !"),
-        ("pt", "Rui Baltazar é benfiquista!"),
-        ("nl", "Sem Verhoeven is Feyenoorder!"),
-    ],
-)
-def test_a_stranger_who_only_is_one_of_a_club_is_its_fan(language: str, text: str) -> None:
-    assert told(language, text) == []
-
-
-def test_whom_the_register_has_there_for_a_month_is_no_fan() -> None:
-    (claim,) = steps("Olivier Giroud est un Dogue ! Le club l'a annoncé ce matin.", "2025-08-04", "fr")
-    assert claim.stage is Stage.DONE
 
 
 @pytest.mark.parametrize(

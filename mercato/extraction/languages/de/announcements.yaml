@@ -5,6 +5,7 @@ announcements:
   new_members:
     - "<person> wird <club> [ende]"
     - "<person> ist jetzt|nun|offiziell|wieder|ab_sofort|endlich <club> [ende]"
+    - "<person> ist <club> !"
   members:
     - "<person> ist <club> [ende]"
     - "willkommen bei|beim <club> ,? <person> !|."

@@ -6,6 +6,7 @@ announcements:
   new_members:
     - "<person> is now|officially|finally <club> [end]"
     - "<person> is our|the new|newest|latest <club> [end]"
+    - "<person> is <club> !"
     - "<person> becomes|has_become <club> [end]"
   # These are said of a fan, a native or a guest too.
   members:

@@ -5,7 +5,7 @@ announcements:
   new_members:
     - "<person> ya es de|del|de_la? <club> [fin]"
     - "<person> es oficialmente|por_fin|nuevo|nueva <club> [fin]"
-    - "<person> es de|del <club> !"
+    - "<person> es de|del? <club> !"
     - "<person> se viste de <club> [fin]"
   members:
     - "<person> es de|del? <club> [fin]"

@@ -4,6 +4,7 @@ lists:
 announcements:
   new_members:
     - "<person> est officiellement|désormais|enfin|de_nouveau <club> [fin]"
+    - "<person> est <club> !"
     - "<person> devient <club> [fin]"
     - "<person> ,|est_un nouveau|nouvel <club> [fin]|du|de"
   members:

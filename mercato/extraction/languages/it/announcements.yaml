@@ -7,7 +7,8 @@ announcements:
     - "<person> ora|adesso|finalmente è [del]? <club> [fine]"
     - "<person> è ufficialmente|finalmente|ora|di_nuovo [del]? <club> [fine]"
     - "<person> è un|una nuovo|nuova <club> [fine]"
-    - "<person> è [del] <club> .|!|,|:|-|–"
+    - "<person> è [del]? <club> !"
+    - "<person> è [del] <club> .|,|:|-|–"
     - "<person> diventa <club> [fine]"
   members:
     - "<person> è <club> [fine]"

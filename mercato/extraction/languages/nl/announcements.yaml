@@ -5,6 +5,7 @@ announcements:
   new_members:
     - "<person> wordt <club> [eind]"
     - "<person> is? nu|officieel|definitief|weer|eindelijk <club> [eind]"
+    - "<person> is <club> !"
     - "<person> mag zich <club> noemen"
   members:
     - "<person> is <club> [eind]"

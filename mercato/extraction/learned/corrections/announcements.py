@@ -26,23 +26,13 @@ def _settle(odds: Odds, wording: Wording, being: Being, club: ClubName) -> None:
     move = odds.find(being, ClaimKind.MOVE, club)
     if move is None or odds.trace.sentences[wording.sentence].row.is_question:
         return
+    is_old_hand = club.nickname and odds.trace.resolver.has_served(being, club)
     is_new = _has_done_step(odds) or odds.has_sum() or odds.has_word("labels")  # and perhaps a fan too
-    if _is_one_at_heart(odds, wording, being, club) and not is_new:
+    if (is_old_hand or odds.has_word("fan_words")) and not is_new:
         odds.claimed[move] = -math.inf
     elif _is_news(odds, wording, being, club) and not _has_been_there(odds, being, club):
         odds.disown(move)
         odds.tell_done(move, wording)
-
-
-def _is_one_at_heart(odds: Odds, wording: Wording, being: Being, club: ClubName) -> bool:
-    """A fan, a native or an old hand. Who just "is a Gunner" is one, unless something shows a player who comes."""
-    resolver = odds.trace.resolver
-    if odds.has_word("fan_words") or (club.nickname and resolver.has_served(being, club)):
-        return True
-    is_player = being.positions or resolver.plays_elsewhere(being, club) or resolver.was_at(being, club)
-    if is_player or not club.nickname or wording.name != "members":
-        return False
-    return not (odds.trace.events or odds.has_mark("deal", "contracts"))
 
 
 def _has_done_step(odds: Odds) -> bool:
