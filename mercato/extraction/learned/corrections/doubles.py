@@ -30,8 +30,7 @@ def _club_or_person(odds: Odds, being: Being) -> None:
     best = max((max(odds.claimed[at], odds.home[at]) for at in as_club), default=-math.inf)
     is_known = is_persons_name(being.name) or fold_name(being.name) in last_names()
     if not is_known and best >= max(odds.claimed[at] for at in odds.his[being]):
-        for at in odds.his[being]:
-            odds.claimed[at] = -math.inf
+        odds.drop(odds.his[being])
         return
     for at in as_club:
         odds.home[at] = -math.inf

@@ -86,8 +86,7 @@ def _unlike(odds: Odds, wording: Wording, name: Mention) -> None:
     if not isinstance(being := name.value, Being) or len(events) != 1 or events[0].negated:
         return
     if odds.candidates.mentions[being] == [name]:
-        for step in odds.steps(being):
-            odds.claimed[step] = -math.inf
+        odds.drop(odds.steps(being))
 
 
 def _same_club(odds: Odds, wording: Wording, name: Mention) -> None:
@@ -137,8 +136,7 @@ def _as_person(odds: Odds, being: Being, peer: Being) -> dict[int, int]:
     repeated = {at: his[at] for at in odds.steps(peer) if at in his and at != home}
     if not repeated or (is_player(peer) and not is_player(being)):  # the coach who thinks the same
         return {}
-    for wrong in odds.steps(being):
-        odds.claimed[wrong] = -math.inf
+    odds.drop(odds.steps(being))
     if home in his and being.club is None and repeated.keys().isdisjoint(odds.likely(peer, _MOVE)):
         odds.home[his[home]] = math.inf
     return repeated

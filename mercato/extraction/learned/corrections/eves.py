@@ -150,8 +150,7 @@ def _tell(odds: Odds, being: Being, move: int, wording: Wording) -> None:
         odds.hand_over(others[0], move)
         odds.home[others[0]] = math.inf
     odds.claimed[move], odds.home[move] = max(odds.claimed[move], TOLD), -math.inf
-    for wrong in odds.likely(being, ClaimKind.EXIT):
-        odds.claimed[wrong] = -math.inf
+    odds.drop(odds.likely(being, ClaimKind.EXIT))
     price, sums = odds.find(being, ClaimKind.PRICE), wording.every(Money)
     if price is not None and sums and _EVES[wording.name].is_price:
         odds.claimed[price] = max(odds.claimed[price], TOLD)

@@ -44,8 +44,7 @@ def _settle(odds: Odds, wording: Wording, formula: Formula, being: Being) -> Non
         return
     rivals = {*odds.likely(being, ClaimKind.EXIT), *odds.likely(being, ClaimKind.STAY)} - {step}
     if is_alone or not (was_told or (rivals and buyer is None)):  # else the networks have it from the teaser
-        for rival in rivals:
-            odds.claimed[rival] = -math.inf
+        odds.drop(rivals)
         odds.claimed[step], odds.ruled_out[step] = SURE, set(Stage) - {formula.stage}
 
 

@@ -1,6 +1,5 @@
 """A president who resigns, or a captain who "stays on" as one, is no transfer news: a language's `offices.yaml`."""
 
-import math
 from collections.abc import Sequence
 
 from mercato.extraction.learned.corrections.odds import Odds
@@ -15,8 +14,7 @@ def settle_offices(odds: Odds, wordings: Sequence[Wording]) -> None:
         if (being := wording.first(Being)) is None or meets(wording.start, wording.start + 1, no_titles):
             continue  # "according to the president Harkin is leaving"
         if _presides(odds, being, wording) or _is_only_of_the_armband(odds, wording):
-            for at in odds.his[being]:
-                odds.claimed[at] = -math.inf
+            odds.drop(odds.his[being])
 
 
 def _presides(odds: Odds, being: Being, wording: Wording) -> bool:

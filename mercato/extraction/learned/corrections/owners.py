@@ -145,8 +145,7 @@ def _sent_away(odds: Odds, wording: Wording) -> None:
     if own is None or leaving is None or len(odds.clubs(being)) > 1 or not _opens_undated(odds, wording):
         return
     is_paid = wording.last(Money) is not None  # that sum is a fee, and no price
-    for wrong in (*odds.likely(being, _MOVE), *(odds.likely(being, ClaimKind.PRICE) if is_paid else ())):
-        odds.claimed[wrong] = -math.inf
+    odds.drop((*odds.likely(being, _MOVE), *(odds.likely(being, ClaimKind.PRICE) if is_paid else ())))
     odds.claimed[leaving], odds.home[own] = max(odds.claimed[leaving], TOLD), math.inf
     if len(odds.trace.sentences) == 1:  # a teaser may say how far it has really come
         odds.ruled_out[odds.staged_as.get(leaving, leaving)] = set(Stage) - {Stage.DONE}
@@ -231,8 +230,7 @@ def _lend(odds: Odds, being: Being, borrower: int, wording: Wording) -> bool:
         odds.claimed[borrower], odds.staged_as[borrower] = min(odds.claimed[buyer], SURE), buyer
     odds.lent_by[borrower] = clubs[buyer]
     odds.deals_ruled_out |= {buyer: {*LOANS, Deal.SWAP}, borrower: NO_LOANS}
-    for stay in () if odds.may_stay(being) else odds.likely(being, _STAY):
-        odds.claimed[stay] = -math.inf
+    odds.drop(() if odds.may_stay(being) else odds.likely(being, _STAY))
     return True
 
 

@@ -153,15 +153,13 @@ class Parts:
         being, events = wording.last(Being), self._trace.events
         is_all = self._odds.is_in_one_sentence(being) and all(meets(*event.span, [wording]) for event in events)
         if is_all and len(self._candidates.clubs) == 1:  # a club that watches another's player is a suitor
-            for move in self._odds.likely(being, _MOVE):
-                self._odds.claimed[move] = -math.inf
+            self._odds.drop(self._odds.likely(being, _MOVE))
 
     def _absence(self, wording: Wording) -> None:
         """ "Es baja" is said of who has left and of who is hurt: beside an ailment and no other step it is no exit."""
         words, is_hurt = self._said["absences"], self._said["ailments"] and not self._said["no_absences"]
         if is_hurt and all(meets(*event.span, words) for event in self._trace.events):
-            for leaving in self._odds.likely(self._odds.subject(wording), _EXIT):
-                self._odds.claimed[leaving] = -math.inf
+            self._odds.drop(self._odds.likely(self._odds.subject(wording), _EXIT))
 
     def _outing(self, wording: Wording) -> None:
         """Who leaves the camp, is back from a holiday or is spared the sack has not moved, though he still may."""
@@ -249,8 +247,7 @@ class Parts:
             return
         if not self._odds.may_stay(being) and set(self._odds.likely(being, _MOVE)) <= {club}:
             self._odds.hand_over(stay, club)
-            for leaving in self._odds.likely(being, _EXIT):
-                self._odds.claimed[leaving] = -math.inf
+            self._odds.drop(self._odds.likely(being, _EXIT))
 
     def _option_year(self, wording: Wording) -> None:
         """The option of a further year makes no renewal of a text that is a bare name, a signing and its terms.
@@ -288,8 +285,7 @@ class Parts:
         being = self._odds.subject(wording)
         moves, home = self._odds.likely(being, _MOVE), self._odds.likeliest_home(being)
         if being and moves and home in (None, *moves) and not self._odds.may_stay(being):
-            for stay in self._odds.likely(being, _STAY):
-                self._odds.claimed[stay] = -math.inf
+            self._odds.drop(self._odds.likely(being, _STAY))
 
     def _unwanted(self, wording: Wording) -> None:
         """ "will not be offered a new deal" has all the words of a renewal."""

@@ -4,7 +4,6 @@
 gültigen Vertrag verlängern", as long as nothing is signed. The networks weigh the renewal and no more.
 """
 
-import math
 from collections import defaultdict
 from collections.abc import Sequence
 
@@ -91,8 +90,7 @@ def _put_behind(odds: Odds, being: Being, renewal: Event) -> None:
     """A settled stay is none; the end in the renewal's clause is his contract's."""
     trace = odds.trace
     if not renewal.history:  # of those that the rules have dated the vetoes take care
-        for at in (at for at in odds.likely(being, ClaimKind.STAY) if odds.stage(at) in SETTLED):
-            odds.claimed[at] = -math.inf
+        odds.drop(at for at in odds.likely(being, ClaimKind.STAY) if odds.stage(at) in SETTLED)
     row, until = trace.sentences[renewal.sentence].row, any_of(trace.language.words["until_words"])
 
     def is_its_end(date: Mention) -> bool:
