@@ -71,14 +71,8 @@ def _saying(database: Database, role: NameRole, name: int, moment: datetime | No
     return database.execute(sql, [*chosen.parameters, *where.parameters, most])
 
 
-def document_numbers(database: Database, ids: Sequence[str]) -> list[int]:
-    """The numbers of the documents of some ids; as many as one statement takes."""
-    rows = database.execute(f"SELECT number FROM document WHERE id IN ({', '.join('?' * len(ids))})", ids)
-    return [int(str(number)) for (number,) in rows]
-
-
 def places_in_lists(database: Database, ids: Sequence[str]) -> list[tuple[str, int]]:
-    """Of the same the date that lists go by, and the number: the greatest stands first there."""
+    """The date that lists go by and the number, of the documents of some ids; as many as one statement takes."""
     sql = f"SELECT {DATED}, d.number FROM document d WHERE d.id IN ({', '.join('?' * len(ids))})"
     return [(str(dated), int(str(number))) for dated, number in database.execute(sql, ids)]
 

@@ -22,7 +22,6 @@ from mercato.ledger.queries import (
 )
 from mercato.ledger.records import ClaimFilter, Counts, Skip, StoredClaim, StoredDocument
 from mercato.ledger.rows import WHOLE, skip, stored_claim, stored_document
-from mercato.ledger.search import document_numbers
 from mercato.model import ClaimKind
 
 _SHOWN_CANDIDATES = 5
@@ -223,10 +222,10 @@ class TextsAtHand(LedgerView):
     def _fetch(self, ids: Sequence[str]) -> None:
         where = Where([f"d.id IN ({', '.join('?' * len(ids))})"], list(ids))
         visible_documents(where, self.moment)
-        rows = self._database.execute(f"SELECT {WHOLE} FROM document d{where.sql}", where.parameters)
-        self._documents |= {stored.document.id: stored for stored in map(stored_document, rows)}
-        numbers = document_numbers(self._database, ids)
-        for stored in self.claims_in(numbers, ClaimFilter(versions="all")) if numbers else ():
+        rows = self._database.execute(f"SELECT d.number, {WHOLE} FROM document d{where.sql}", where.parameters)
+        found = {int(str(row[0])): stored_document(row[1:]) for row in rows}
+        self._documents |= {stored.document.id: stored for stored in found.values()}
+        for stored in self.claims_in([*found], ClaimFilter(versions="all")) if found else ():
             self._claims.setdefault(stored.source.id, []).append(stored)
 
     @override

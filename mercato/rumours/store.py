@@ -123,7 +123,7 @@ class RumourStore:
         Raises LedgerBusy, LedgerError.
         """
         try:
-            return self._update(step, anew=True)
+            return 0 if self.is_current else self._update(step, anew=True)
         except LedgerBusy:
             self._busy_until = time.monotonic() + _LEFT_ALONE
             raise
@@ -147,8 +147,7 @@ class RumourStore:
         return self.is_usable
 
     def _update(self, step: Callable[[int], None] | None, *, anew: bool) -> int:
-        if self.is_current:
-            return 0
+        """For a store that is behind."""
         if not anew and self._is_of_others(self._held_state(self._ledger.database)):
             return 0
         with self._ledger.deriving() as database:

@@ -25,6 +25,6 @@ def test_a_name_is_found_by_its_beginning_and_given_as_written(ledger: Ledger) -
 def test_publications_are_those_behind_a_number_or_of_a_moment(ledger: Ledger) -> None:
     first = say(ledger, "2025-06-01", "Marca")
     say(ledger, "2025-07-01", "Kicker")
-    (number,) = search.document_numbers(ledger.database, [first.id, "none"])
+    ((_, number),) = search.places_in_lists(ledger.database, [first.id, "none"])
     assert [row[1:3] for row in search.publications(ledger.database, number, None)] == [("Kicker", None)]
     assert [row[:2] for row in search.publications(ledger.database, 0, JUNE)] == [(number, "Marca")]
