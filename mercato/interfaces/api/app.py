@@ -20,7 +20,7 @@ lazy from mercato.interfaces.web import visit
 
 PREFIX = "/api/v1"
 _GZIP_FROM = 1_000
-_GZIP_LEVEL = 4  # the highest, which is the default, takes several times as long for a slightly smaller page
+_GZIP_LEVEL = 4  # the highest, which is the default, takes longer for a page that is hardly smaller
 _LOG = logging.getLogger("mercato.serve")
 _ABOUT = (
     "Everything that mercato has read and joined: rumours, claims with their words, documents, sources, changes. "
