@@ -12,7 +12,7 @@ from mercato.rumours.joining import first_seen
 from mercato.rumours.names import Names
 from mercato.rumours.placing import trail_of
 
-FORM = "60"
+FORM = "61"
 """Counted up when the same ledger would give other rows; the store is then made again."""
 
 TABLES = {

@@ -191,6 +191,12 @@ def test_a_year_beyond_the_table_takes_the_nearest() -> None:
     assert found.year == max(load_rates().yearly)
 
 
+@pytest.mark.parametrize("currency", ["TRY", "MXN", "CZK", "HUF", "AUD", "CAD", "INR"])
+def test_money_that_is_read_and_that_the_bank_quotes_has_a_rate_of_its_year(currency: str) -> None:
+    found = [load_rates().to_euros(1, currency, date(year, 7, 1)) for year in (2015, 2025, 2026)]
+    assert [one and one.year for one in found] == [2015, 2025, 2026]
+
+
 def test_the_banks_archive_is_read_too() -> None:
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w") as archive:
