@@ -8,6 +8,7 @@ from typing import Any
 from mercato.extraction.grammar.bare_sums import BareSums
 from mercato.extraction.grammar.items import Figure, ItemKind
 from mercato.extraction.grammar.loose_figures import LooseFigures
+from mercato.extraction.grammar.measures import Measures
 from mercato.extraction.grammar.short_dates import ShortDates
 from mercato.extraction.grammar.sums import NO_CURRENCY, SumReader
 from mercato.extraction.grammar.tokens import one_of, without_case_twins
@@ -35,6 +36,7 @@ class FigureReader:
     def __init__(self, data: Mapping[str, Any]) -> None:
         self.sums = SumReader(data)
         self.bare = BareSums(data, self.sums)
+        self._measures = Measures(data, self.sums)
         self._local: list[str] = data.get("local_currencies", [])
         self.months: dict[str, int] = data["months"]
         self._short_dates = ShortDates(data)
@@ -63,7 +65,7 @@ class FigureReader:
         """
         words = one_of({*self.months, *self._short_dates.clipped, *self._age_words, *self._born_before, *self._spans})
         starts = rf"{self.sums.begins}|(?:{words})(?!\w)"
-        return re.compile(rf"(?<![^\W_])(?<!\.)(?:{starts})")
+        return re.compile(rf"(?<![^\W_])(?<!\.)(?<!\d,)(?:{starts})")
 
     @staticmethod
     def _age_pattern(data: Mapping[str, Any]) -> re.Pattern[str]:
@@ -148,7 +150,7 @@ class FigureReader:
             return Figure(ItemKind.AGE, start, match.end(), date=match["born"])
         if not digit and (figure := self._told_age(text, start)) is not None:
             return figure
-        if figure := self.sums.at(text, start, understood) or self.bare.rising(text, start, understood):
+        if (figure := self._sum_at(text, start, understood)) is not None:
             return self._converted(text, figure)
         if self._span is not None and (match := self._span.match(text, start)) is not None:
             return Figure(ItemKind.LENGTH, start, match.end(), number=self._spans[match[0].lower()], word="year")
@@ -157,6 +159,11 @@ class FigureReader:
             number = self.sums.number(match["n"]) + (0.5 if match["half"] or match["later"] else 0)
             return Figure(ItemKind.LENGTH, start, match.end(), number=number, word=unit)
         return self._date_at(text, start)
+
+    def _sum_at(self, text: str, start: int, understood: str | None) -> Figure | None:
+        """What may be a measure is a sum only where it names its currency: "1,90 m", but "1,90 m €"."""
+        figure = self.sums.at(text, start, understood) or self.bare.rising(text, start, understood)
+        return self.sums.at(text, start, None) if figure and self._measures.is_one(text, start) else figure
 
     def _converted(self, text: str, figure: Figure) -> Figure:
         """ "40 million rand (£1.7m)": a sum that would be left out is what its conversion says."""

@@ -46,7 +46,7 @@ range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
 counted: ["stunden", "minuten", "tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent", "uhr"]
 numbered: ["nummer|rückennummer|trikotnummer|u|ligue|platz|rang"]
-crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots", "dauerkarten", "tickets", "karten", "mitglieder", "mitgliedern"]
+crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots", "dauerkarten", "tickets", "karten", "mitglieder", "mitgliedern", "minuten", "meter", "metern"]
 changes: ["erhöht|erhöhte|erhöhen|steigt|stieg|senkt|senkte|sinkt|sank .. von"]
 no_changes: ["kann|können|könnte von", "durch|mit|dank boni|bonuszahlungen von"]
 change_links: ["auf"]
@@ -86,7 +86,7 @@ loose:
   years: {"anderthalb jahre": 1.5, "eineinhalb jahre": 1.5, "ein halbes jahr": 0.5, "halbjahresvertrag": 0.5, "18-monats-vertrag": 1.5, "1+1-vertrag": 1, "2+1-vertrag": 2, "3+1-vertrag": 3}
   per_cent: ["prozentige", "prozentigen", "prozentiger"]
   shares: {"ein zehntel": 10, "ein fünftel": 20, "ein viertel": 25, "die hälfte": 50}
-  no_pay: ["handgeld", "berater", "provision", "unterschriftsprämie", "budget", "schulden"]
+  no_pay: ["handgeld", "berater", "provision", "unterschriftsprämie", "budget", "schulden", "strafe"]
   periods:
     week: ["pro woche", "in der woche", "jede woche", "wöchentlich", "wochenlohn", "wochengehalt", "wochensalär"]
     month: ["pro monat", "im monat", "jeden monat", "monatlich", "monatslohn", "monatsgehalt", "monatssalär"]

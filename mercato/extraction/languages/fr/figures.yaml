@@ -49,7 +49,7 @@ range_openers: {"et": "entre"}
 # A bare number before one of these is no fee.
 counted: ["minutes", "e", "ème", "buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions", "pour cent", "h", "heures"]
 numbered: ["numéro|n°|ligue|national|u"]
-crowds: ["d'abonnés", "d’abonnés", "abonnés", "de followers", "followers", "de fans", "supporters", "de supporters", "spectateurs", "de téléspectateurs", "personnes", "de personnes", "habitants", "d'habitants", "d’habitants", "de vues", "de maillots"]
+crowds: ["d'abonnés", "d’abonnés", "abonnés", "de followers", "followers", "de fans", "supporters", "de supporters", "spectateurs", "de téléspectateurs", "personnes", "de personnes", "habitants", "d'habitants", "d’habitants", "de vues", "de maillots", "minutes", "mètres"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passe|passé|passée|passera|passant de", "relève|relevé|augmente|augmenté|porté|rehaussé|baisse|baissé|abaissé|ramené .. de"]
 plus_words: ["plus", "+"]
@@ -88,7 +88,7 @@ loose:
   years: {"un semestre": 0.5, "triennal": 3, "quadriennal": 4, "quinquennal": 5, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
   per_cent: ["pourcent"]
   shares: {"un dixième": 10, "un cinquième": 20, "un quart": 25, "la moitié": 50}
-  no_pay: ["commission", "agent", "prime à la signature", "budget", "dette"]
+  no_pay: ["commission", "agent", "prime à la signature", "budget", "dette", "amende"]
   periods:
     week: ["par semaine", "chaque semaine", "hebdo"]
     month: ["par mois", "chaque mois", "tous les mois", "mensuel"]

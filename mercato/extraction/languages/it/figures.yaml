@@ -41,7 +41,7 @@ between: ["tra|fra", "tra|fra i|gli"]
 # A bare number before one of these is no fee.
 counted: ["ore", "minuti", "gol", "reti", "assist", "presenze", "partite", "gare", "punti", "rate", "tranche", "giocatori", "contropartite", "club", "squadre", "giorni", "settimane", "volte", "di commissioni", "di commissione", "alla firma", "di ingaggio", "di stipendio", "versamenti", "esercizi", "pagamenti", "per cento", "in più", "in meno"]
 numbered: ["numero|maglia|giorno|under|ligue|liga|radio|ore"]
-crowds: ["di follower", "follower", "di tifosi", "tifosi", "spettatori", "di spettatori", "di telespettatori", "persone", "di persone", "abitanti", "di abitanti", "abbonati", "abbonamenti", "di visualizzazioni", "visualizzazioni", "maglie", "posti"]
+crowds: ["di follower", "follower", "di tifosi", "tifosi", "spettatori", "di spettatori", "di telespettatori", "persone", "di persone", "abitanti", "di abitanti", "abbonati", "abbonamenti", "di visualizzazioni", "visualizzazioni", "maglie", "posti", "minuti", "metri"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 # "da 30 a 33 milioni" is one; a range is "dai 30 ai 33".
 changes: ["da", "alzato|alza|alzare|aumentato|ritoccato|portato|abbassato|abbassa|ridotto|salito|salita|sale|sceso|scesa|scende|passato|passata|passa .. dai|dagli"]
@@ -84,7 +84,7 @@ loose:
   years: {"un annuale": 1, "rinnovo annuale": 1, "un'altra stagione": 1, "semestrale": 0.5, "biennio": 2, "triennio": 3, "quadriennio": 4, "quinquennio": 5, "lustro": 5, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
   per_cent: ["percento"]
   shares: {"un decimo": 10, "un quinto": 20, "un quarto": 25, "metà di": 50, "metà del": 50, "metà della": 50, "la metà": 50}
-  no_pay: ["commission", "provvigion", "agent", "procurator", "alla firma", "budget", "debit"]
+  no_pay: ["commission", "provvigion", "agent", "procurator", "alla firma", "budget", "debit", "multa"]
   periods:
     week: ["a settimana", "alla settimana", "ogni settimana", "settimanal"]
     month: ["al mese", "ogni mese", "mensil"]

@@ -46,7 +46,7 @@ costs: ["transfervrij", "gratis", "symbolisch bedrag", "klein bedrag", "recordbe
 cost_openers: ["een", "de", "voor", "tegen"]
 cost_links: ["of", "en", "voor", "een", ","]
 # Money that is neither a fee nor pay for a stated period: an agent's, a budget, the price of buying back.
-other_sums: ["tekengeld|commissie|salaris|jaarsalaris|budget|schuld [of] [about]? <money>", "<money> aan? tekengeld|commissie|salaris", "hij verdient|verdiende <money>"]
+other_sums: ["tekengeld|commissie|salaris|jaarsalaris|budget|schuld [of] [about]? <money>", "<money> aan? tekengeld|commissie|salaris", "hij verdient|verdiende <money>", "boete [of] <money>", "<money> boete"]
 # A contract is his already, and not on offer; asked only where the text names no club of his.
 running_contract: ["contract loopt", "verbintenis loopt", "loopt af", "loopt nog", "loopt door", "loopt tot", "loopt medio", "afloopt", "aflopend*", "eindigt", "staat onder contract", "onder contract staat", "nog onder contract", "vastligt", "ligt nog", "nog tot", "wiens", "zijn contract", "haar contract", "zijn verbintenis", "nog een contract", "nog een verbintenis", "heeft een contract", "beschikt over een contract", "beschikt over een verbintenis", "contractjaar"]
 wages:

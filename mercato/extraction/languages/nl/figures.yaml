@@ -82,7 +82,7 @@ loose:
   units: ["seizoen", "voetbaljaar", "voetbaljaren"]
   years: {"anderhalf jaar": 1.5, "een half jaar": 0.5, "tweeënhalf jaar": 2.5, "drieënhalf jaar": 3.5, "vierenhalf jaar": 4.5, "eenjarige": 1, "tweejarige": 2, "driejarige": 3, "vierjarige": 4, "vijfjarige": 5}
   shares: {"een tiende": 10, "een vijfde": 20, "een kwart": 25, "de helft": 50}
-  no_pay: ["tekengeld", "commissie", "zaakwaarnemer", "budget", "schuld"]
+  no_pay: ["tekengeld", "commissie", "zaakwaarnemer", "budget", "schuld", "boete"]
   periods:
     week: ["per week", "wekelijks", "weeksalaris", "weekloon"]
     month: ["per maand", "maandelijks", "maandsalaris"]

@@ -44,7 +44,7 @@ between: ["entre", "entre os"]
 # A bare number before one of these is no fee.
 counted: ["horas", "minutos", "gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão", "por cento", "anos", "meses", "tranches"]
 numbered: ["camisa|camisola|número|dia|sub|liga|ligue|antena|às"]
-crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos"]
+crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos", "minutos", "metros"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passa|passou|passaram|desce|caiu de", "sobe|subiu|subiram|aumenta|aumentou|elevou|baixa|baixou|reduz|reduziu .. de"]
 no_changes: ["pode|poderá|podem subir|passar|aumentar de"]
@@ -81,7 +81,7 @@ loose:
   units: ["campanhas"]
   years: {"ano e meio": 1.5, "época e meia": 1.5, "temporada e meia": 1.5, "meio ano": 0.5, "bienal": 2, "biénio": 2, "triénio": 3, "triênio": 3, "um 1+1": 1, "um 2+1": 2, "um 3+1": 3, "um 4+1": 4}
   shares: {"um décimo": 10, "um quinto": 20, "um quarto": 25, "metade": 50}
-  no_pay: ["comiss", "empresário", "luvas", "prémio de assinatura", "orçamento", "dívida"]
+  no_pay: ["comiss", "empresário", "luvas", "prémio de assinatura", "orçamento", "dívida", "coima"]
   periods:
     week: ["por semana", "semanal", "semanais"]
     month: ["por mês", "ao mês", "todo mês", "mensal", "mensais"]
