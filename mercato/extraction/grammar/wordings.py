@@ -290,6 +290,7 @@ MEANINGS = {
     "obligations": Meaning("terms", Trait.HAPPENS),
     "options": Meaning("terms", Trait.HAPPENS),
     "offered_ends": Meaning("terms"),
+    "other_ends": Meaning("terms"),
     "old_ends": Meaning("terms"),
     "plain_loans": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),
     "raised": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS | Trait.ANY_SUITOR),

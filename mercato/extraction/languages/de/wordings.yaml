@@ -408,10 +408,18 @@ terms:
     # What is asked, where the offer falls short of it.
     - "unter den .. geforderten|verlangten|aufgerufenen <money>"
     - "entfernt|weg von den .. geforderten|verlangten|aufgerufenen <money>"
+    # A club's other business.
+    - "neue|neues stadion|trainingszentrum .. kostet|kostete [etwa]? <money>"
+    - "an tv-geld|tv-geldern|fernsehgeld|fernsehgeldern kassiert|erhält|bekommt <club> [etwa]? <money>"
+    - "<money> an? tv-geld|tv-geldern|fernsehgeld|fernsehgeldern|preisgeld"
+    - "<competition> bringt|garantiert [etwa]? <money>"
   raised:
     - "[angebot] .. auf [etwa]? <money> erhöht|aufgestockt|nachgebessert|verbessert|angehoben .|,|und"
     - "erhöhte|erhöhten .. [angebot] .. auf [etwa]? <money>"
     - "neue|zweite|verbesserte|nachgebesserte [angebot] liegt|beläuft bei|sich auf? [etwa]? <money>"
+  other_ends:
+    - "mit dem|seinem|ihrem? sponsor|hauptsponsor|trikotsponsor|ausrüster"
+    - "bis <date> gesperrt"
   old_ends:
     - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
     - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"

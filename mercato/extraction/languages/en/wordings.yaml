@@ -437,6 +437,12 @@ terms:
     - "short|shy of <club>|the|their|his|her 's|'? <money> valuation|asking|price|release|demanded|<club>"
     - "below <club>|the|their|his|her 's|'? <money> valuation|asking|price|release|demanded"
     - "less than <club>|the|their|his|her 's|'? <money> valuation|asking|price|demanded"
+    # A club's other business.
+    - "new stadium|stand|training_ground .. cost|costs|costing [about]? <money>"
+    - "<money> new? stadium|training_ground|takeover|sponsorship"
+    - "shirt|kit|sponsorship|tv|broadcast deal|money|rights|income is|are? worth|of [about]? <money>"
+    - "<money> in|of|from prize|tv|broadcast money|income|revenue"
+    - "promotion|survival|qualification is|would_be worth [about]? <money>"
   raised:
     - "raised|increased|upped|improved|lifted their|the|that|its first|opening|initial? [offer] to [about]? <money>"
     - "raised|increased|upped|improved|lifted their|the|its [offer] for him|her|<person> to [about]? <money>"
@@ -444,6 +450,9 @@ terms:
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] [offer] of|worth [about]? <money>"
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] <money> [offer]"
     - "the|their improved|new|second|latest [offer] is worth|of|for? [about]? <money>"
+  other_ends:
+    - "shirt|kit|sponsorship|tv|broadcast deal|contract|agreement"
+    - "banned|suspended until"
   old_ends:
     - "previous|old|original|former contract|deal|agreement|terms"
     - "old|previous one would|was|had|ran|expired"

@@ -459,10 +459,19 @@ terms:
     # What is asked, where the offer falls short of it.
     - "lejos|alejada|debajo de los <money> que pide|pedía|exige|exigía|reclama"
     - "lejos|alejada|debajo de los <money> de su|la cláusula"
+    # A club's other business.
+    - "nuevo|nueva estadio|ciudad_deportiva .. cuesta|costará|costó|costado [unos]? <money>"
+    - "derechos de_televisión|televisivos|audiovisuales dejan|suponen|reportan|aportan [unos]? <money>"
+    - "<money> por|en|de derechos de_televisión|televisivos|audiovisuales"
+    - "<competition>|champions reporta|deja|supone|garantiza [unos]? <money>"
   raised:
     - "ha|han subido|elevado|aumentado|mejorado|incrementado la|su [oferta] a|hasta [unos]? <money>"
     - "subió|elevó|aumentó|mejoró|incrementó|subieron|elevaron la|su [oferta] a|hasta [unos]? <money>"
     - "la nueva|segunda|última [oferta] es|asciende de|a [unos]? <money>"
+  other_ends:
+    - "con su|el patrocinador"
+    - "contrato|acuerdo de patrocinio"
+    - "sancionado|sancionada|inhabilitado hasta"
   old_ends:
     - "anterior|antiguo contrato|vínculo|acuerdo|vinculación"
     - "contrato|vínculo|acuerdo|vinculación anterior"

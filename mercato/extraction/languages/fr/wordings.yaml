@@ -423,10 +423,18 @@ terms:
     - "[offre] de <money> pour la porter à"
     # What is asked, where the offer falls short of it.
     - "est|reste|encore|bien|très|trop|mais|,|en loin|éloignée|éloigné|deçà|dessous des <money> réclamés|demandés|exigés|attendus|espérés"
+    # A club's other business.
+    - "nouveau stade|centre .. coûte|coûtera|coûté [environ]? <money>"
+    - "droits tv|télé|télévisés rapportent|représentent [environ]? <money>"
+    - "<money> de droits tv|télé|télévisés"
+    - "<competition> rapporte|garantit [environ]? <money>"
   raised:
     - "[a_fait] depuis|désormais|finalement? porté|relevé|augmenté|rehaussé|monté [son_offre] à [environ]? <money>"
     - "[a_fait] depuis|désormais|finalement? revu [son_offre] à la hausse ,? à|avec [environ]? <money>"
     - "la nouvelle|deuxième|seconde|dernière [offre] est de [environ]? <money>"
+  other_ends:
+    - "avec l'|le|son équipementier|sponsor"
+    - "suspendu|suspendue jusqu'"
   old_ends:
     - "précédent|ancien contrat|bail"
     - "contrat|bail précédent|initial"

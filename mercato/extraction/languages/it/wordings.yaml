@@ -412,11 +412,20 @@ terms:
     - "è|resta|rimane|ancora|ben|troppo|molto|ma|, lontana|lontano|distante dai|dagli <money> della clausola|richiesta|valutazione"
     - "inferiore ai|agli <money> chiesti|richiesti|pretesi"
     - "inferiore ai|agli <money> della clausola|richiesta|valutazione"
+    # A club's other business.
+    - "nuovo stadio|centro_sportivo .. costa|costerà|costato|costerebbe [circa]? <money>"
+    - "diritti tv|televisivi valgono|portano|fruttano|garantiscono [circa]? <money>"
+    - "<money> di|dai|in diritti tv|televisivi"
+    - "<competition>|champions vale|frutta|porta|garantisce [circa]? <money>"
   raised:
     - "ha|hanno già|poi|ora|quindi? alzato|portato|aumentato|migliorato|ritoccato l'|la propria|sua|loro? offerta|proposta fino? a [circa]? <money>"
     - "ha|hanno già|poi|ora|quindi? rilanciato fino? a|con|offrendo [circa]? <money>"
     - "arrivato|ore|ieri|ecco il rilancio a|da [circa]? <money>"
     - "la nuova|seconda|ultima offerta|proposta è di|da [circa]? <money>"
+  other_ends:
+    - "con lo sponsor"
+    - "contratto|accordo di sponsorizzazione"
+    - "squalificato|squalificata fino"
   old_ends:
     - "precedente|vecchio contratto|accordo|intesa|scadenza"
     - "contratto|accordo precedente"

@@ -310,9 +310,16 @@ terms:
     - "[bod] [midden] met [circa]? <money> verhoogd"
     # What is asked, where the offer falls short of it.
     - "onder de gevraagde|verlangde|geëiste <money>"
+    # A club's other business.
+    - "nieuwe stadion|trainingscomplex .. kost|kostte [circa]? <money>"
+    - "<money> aan? tv-geld|tv-gelden|prijzengeld"
+    - "<competition> levert [circa]? <money> op"
   raised:
     - "[bod] [midden] verhoogd|opgetrokken naar|tot [circa]? <money>"
     - "verhoogt|verhoogde .. [bod] [midden] naar|tot [circa]? <money>"
+  other_ends:
+    - "met de? sponsor|hoofdsponsor|shirtsponsor"
+    - "tot <date> geschorst"
   old_ends:
     - "vorige|oude contract|verbintenis"
     - "<date> lopende|doorlopende|aflopende|lopend|doorlopend|aflopend"

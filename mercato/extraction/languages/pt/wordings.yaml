@@ -413,9 +413,19 @@ terms:
     # What is asked, where the offer falls short of it.
     - "longe|distante|aquém|abaixo dos <money> exigidos|pedidos|pretendidos"
     - "longe|distante|aquém|abaixo dos <money> da cláusula|multa"
+    # A club's other business.
+    - "novo|nova estádio|arena .. custa|custar|custará|custou [uns]? <money>"
+    - "direitos televisivos|de_transmissão|de_tv rendem|valem|garantem [uns]? <money>"
+    - "<money> em|de direitos televisivos|de_transmissão|de_tv"
+    - "<competition>|champions rende|vale|garante [uns]? <money>"
+    - "premiação da|do|na <competition> é? de [uns]? <money>"
   raised:
     - "subiu|subiram|aumentou|aumentaram|elevou|elevaram|melhorou|melhoraram a sua? [oferta] para|até [uns]? <money>"
     - "a nova|segunda|última [oferta] é de [uns]? <money>"
+  other_ends:
+    - "com o patrocinador"
+    - "contrato|acordo de patrocínio"
+    - "suspenso|suspensa até"
   old_ends:
     - "anterior|antigo contrato|vínculo|acordo"
     - "contrato|vínculo|acordo anterior|antigo"

@@ -30,19 +30,21 @@ def expiries_of_others(trace: Trace, wordings: Sequence[Wording]) -> dict[ClaimK
 
     No renewal or loan ends when the "previous contract" did, and no contract is running that is "on offer".
     Nor does a loan or a contract end in the month "since" which it runs, or a loan at a time that nothing calls an end.
+    None ends when a ban does, or a sponsor's contract.
     """
-    ends: dict[str, set[Mention]] = {"old_ends": set(), "offered_ends": set(), "starts": set(), "bound_since": set()}
+    names = "old_ends", "offered_ends", "starts", "bound_since", "other_ends"
+    ends: dict[str, set[Mention]] = {name: set() for name in names}
     for words in (wording for wording in wordings if wording.name in ends):
         dates = (m for m in trace.mentions if m.sentence == words.sentence and isinstance(m.value, str))
         date = next((m for m in dates if words.start <= m.start <= words.end + _REACH), None)
         if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[words.end : date.start]):
             ends[words.name].add(date)
-    old, offered, starts, signed = ends.values()
+    old, offered, starts, signed, others = ends.values()
     starts.update(m for m in trace.mentions if isinstance(m.value, str) and not _may_end_a_loan(m, trace))
     return {
-        ClaimKind.STAY: old,
-        ClaimKind.CONTRACT: offered | signed,
-        ClaimKind.MOVE: old | offered | starts | _beyond_any_loan(trace),
+        ClaimKind.STAY: old | others,
+        ClaimKind.CONTRACT: offered | signed | others,
+        ClaimKind.MOVE: old | offered | others | starts | _beyond_any_loan(trace),
         ClaimKind.EXIT: starts,
     }
 

@@ -1,0 +1,86 @@
+"""Articles tell a player's height and a club's other business beside a transfer; neither is a term of it."""
+
+import pytest
+
+from tests.extraction.reading import steps
+
+WANTED = {
+    "en": "Leeds want to sign Tom Harkin from Hull.",
+    "it": "Il Torino vuole Marco Bellandi del Lecce.",
+    "es": "El Betis quiere fichar a Pablo Quiroga, del Getafe.",
+    "de": "Mainz will Jonas Hollbeck aus Bochum holen.",
+    "fr": "Nantes veut recruter Paul Marchal, de Lorient.",
+    "pt": "O Braga quer contratar Rui Baltazar, do Arouca.",
+    "nl": "Ajax wil Sem Verhoeven van Twente halen.",
+}
+MEASURES = [
+    ("it", "È alto 1,90 m."),
+    ("es", "Mide 1,90 metros y pesa 85 kilos."),
+    ("es", "Es un central de 1,90 y 85 kilos."),
+    ("es", "Ha perdido cinco kilos."),
+    ("es", "Manda entre los tres palos."),
+    ("de", "Er ist 1,90 m groß."),
+    ("fr", "Il a marqué de 25 m."),
+    ("pt", "É um zagueiro de 1,90m."),
+    ("it", "Ha giocato oltre 2 mila minuti."),
+    ("es", "Suma más de dos mil minutos."),
+]
+FINES = [
+    ("it", "È stato multato di 50mila euro."),
+    ("es", "Fue multado con 50.000 euros."),
+    ("fr", "Il a reçu une amende de 50 000 euros."),
+]
+BUSINESS = [
+    ("en", "The new training ground cost £25m."),
+    ("en", "Promotion is worth £140m."),
+    ("it", "Il nuovo stadio costerà 150 milioni."),
+    ("it", "La Champions vale 60 milioni."),
+    ("it", "I diritti tv valgono 40 milioni."),
+    ("es", "El nuevo estadio costará 150 millones."),
+    ("es", "La Champions reporta 60 millones."),
+    ("es", "Los derechos de televisión dejan 40 millones."),
+    ("de", "Das neue Stadion kostet 150 Millionen Euro."),
+    ("de", "Die Champions League bringt 60 Millionen Euro."),
+    ("de", "An TV-Geldern kassiert Mainz 40 Millionen Euro."),
+    ("fr", "Le nouveau stade coûtera 150 M€."),
+    ("fr", "La Ligue des champions rapporte 60 M€."),
+    ("fr", "Les droits TV rapportent 40 M€."),
+    ("pt", "O novo estádio vai custar 150 milhões."),
+    ("pt", "A Champions rende 60 milhões."),
+    ("pt", "Os direitos televisivos rendem 40 milhões."),
+    ("pt", "A premiação da Copa do Brasil é de R$ 70 milhões."),
+    ("nl", "Het nieuwe stadion kost 150 miljoen euro."),
+    ("nl", "De Champions League levert 60 miljoen euro op."),
+]
+ENDS = [
+    ("en", "Leeds' shirt deal with Adidas runs until 2030."),
+    ("it", "Il contratto del Torino con lo sponsor scade nel 2030."),
+    ("es", "El contrato del Betis con su patrocinador acaba en 2030."),
+    ("es", "Está sancionado hasta 2028."),
+    ("de", "Der Vertrag mit dem Hauptsponsor läuft bis 2030."),
+    ("de", "Er ist bis 2028 gesperrt."),
+    ("fr", "Le contrat avec l'équipementier court jusqu'en 2030."),
+    ("pt", "O contrato com o patrocinador vai até 2030."),
+    ("nl", "Het contract met de hoofdsponsor loopt tot 2030."),
+]
+
+
+@pytest.mark.parametrize(("language", "sentence"), [*MEASURES, *FINES, *BUSINESS, *ENDS])
+def test_it_gives_no_fee_pay_or_contract(language: str, sentence: str) -> None:
+    claims = steps(f"{WANTED[language]} {sentence}", "2027-01-09", language)
+    assert [(one.kind, one.fee, one.deal, one.until, one.terms.wage) for one in claims] == [("move", *[None] * 4)]
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "millions"),
+    [
+        ("es", "El Betis ofrece 1,9 M por Pablo Quiroga.", 1.9),
+        ("es", "El Betis ofrece cinco kilos por Pablo Quiroga, que pesa 85 kilos.", 5),
+        ("es", "River ofreció los tres palos verdes por Pablo Quiroga.", 3),
+        ("fr", "Nantes a offert 1,75 m € pour Paul Marchal.", 1.75),
+        ("it", "Il Torino offre 12m per Marco Bellandi.", 12),
+        ("it", "Con i diritti tv il Torino ha offerto 12 milioni per Marco Bellandi.", 12),
+    ],
+)
+def test_a_fee_that_looks_like_them_stays_one(language: str, text: str, millions: float) -> None:
+    assert [one.fee and one.fee.low / 1e6 for one in steps(text, language=language)] == [millions]
