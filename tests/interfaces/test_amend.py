@@ -99,3 +99,15 @@ def test_the_id_of_a_row_is_not_taken_for_the_beginning_of_a_claims(at_home, rea
     at_home.run("read", str(tmp_path / "rows.jsonl"))
     assert [row["person"] for row in at_home.rows("show", number)] == ["Joe Reed"]
     assert "is a text" in at_home.run("amend", number, "--strike", code=2).err
+
+
+@pytest.mark.parametrize("given", ["amend ab --strike", "merge Ada Bea", "split Ada Bea"])
+def test_an_author_is_not_blank(at_home, given):
+    assert "it is empty" in at_home.run(*given.split(), "--author", " ", code=2).err
+
+
+def test_a_field_is_not_both_set_and_cleared_but_for_the_sources(at_home, read):
+    claim = read(f"{TEXT} So says Tuttosport.")["Marco Bellandi"]
+    assert "--from and --clear from" in at_home.run("amend", claim, "--from", "Genoa", "--clear", "from", code=2).err
+    assert at_home.rows("amend", "--list") == []
+    at_home.run("amend", claim, "--source", "Tuttosport", "--clear", "sources")

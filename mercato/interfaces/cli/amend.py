@@ -9,7 +9,7 @@ from typing import Any
 import click
 
 from mercato.errors import Misused, NotFound
-from mercato.interfaces.cli.options import day, json_option, ledger_option
+from mercato.interfaces.cli.options import day, json_option, ledger_option, not_empty
 from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.cli.show import find
 from mercato.interfaces.opening import open_ledger
@@ -61,7 +61,7 @@ def _one_of(values: Iterable[str]) -> click.Choice[str]:
     type=day,
     help="Take back a wrong --date with --as-published: of TEXT, else of all texts that were moved back to DAY.",
 )
-@click.option("--author", metavar="NAME", help="Who says so; else your user name.")
+@click.option("--author", metavar="NAME", type=not_empty, help="Who says so; else your user name.")
 @click.option("--list", "list_", is_flag=True, help="Show the amendments in force.")
 @click.option("--undo", metavar="NUMBER", type=int, help="Take an amendment back.")
 @ledger_option
@@ -82,6 +82,9 @@ def amend(what: str | None, ledger_file: Path | str | None, as_json: bool, autho
             "Give a claim with new values, --strike, --confirm or --add; or only --list, or --undo NUMBER; "
             "or --not-seen DAY, with a text or without."
         )
+    # Not the sources: clearing them also takes away who is quoted in person, which --source leaves.
+    for field in sorted(set(options["clear"]) & {name.rstrip("_") for name in values} - {"sources"}):
+        raise Misused(f"--{field} and --clear {field} go against each other. Leave one out.")
     with open_ledger(ledger_file) as ledger:
         if list_:
             _list(ledger, as_json)

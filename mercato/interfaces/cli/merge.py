@@ -8,7 +8,7 @@ import click
 lazy import msgspec
 
 from mercato.errors import Misused
-from mercato.interfaces.cli.options import json_option, ledger_option
+from mercato.interfaces.cli.options import json_option, ledger_option, not_empty
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import open_ledger
 lazy from mercato.interfaces.cli.book_options import join, open_book
@@ -25,7 +25,7 @@ _WHO = "A person is a name, a register id, or NAME @ CLUB for one of several peo
 @click.argument("people", metavar="[ONE OTHER]", nargs=-1)
 @ledger_option
 @json_option
-@click.option("--author", metavar="NAME", help="Who says so; else your user name.")
+@click.option("--author", metavar="NAME", type=not_empty, help="Who says so; else your user name.")
 @click.option("--list", "list_", is_flag=True, help="Show the verdicts in force.")
 @click.option("--undo", metavar="NUMBER", type=int, help="Take a verdict back, on a merge or a split.")
 def merge(
@@ -51,7 +51,7 @@ def merge(
 @click.argument("people", metavar="ONE OTHER", nargs=-1)
 @ledger_option
 @json_option
-@click.option("--author", metavar="NAME", help="Who says so; else your user name.")
+@click.option("--author", metavar="NAME", type=not_empty, help="Who says so; else your user name.")
 def split(people: tuple[str, ...], ledger_file: Path | str | None, as_json: bool, author: str | None) -> None:
     """Say that two names are not one person. `mercato merge --undo NUMBER` takes it back."""
     _judge(ledger_file, people, author, as_json, same=False)
