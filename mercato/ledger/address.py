@@ -20,8 +20,10 @@ def is_address(place: Path | str) -> bool:
 def as_place(text: str) -> Path | str:
     """What a user gave as the ledger: an address as it is, anything else as a path with `~` resolved.
 
-    Raises Misused for an address of another form.
+    Raises Misused for an address of another form, and for a blank: as a path that is the current folder.
     """
+    if not text.strip():
+        raise Misused("The path is empty, as that of a variable that is not set. Give the path of a file.")
     if is_address(text.strip()):
         return text.strip()
     if other := _OTHER_ADDRESS.search(text.strip()):

@@ -365,3 +365,11 @@ def test_a_copy_is_not_laid_under_the_log_of_another_ledger(tmp_path: Path) -> N
     with pytest.raises(LedgerError, match="sqlite-wal is there already"):
         transfer.copy(tmp_path / "good.sqlite", tmp_path / "new.sqlite")
     assert not (tmp_path / "new.sqlite").exists()
+
+
+@pytest.mark.parametrize("blank", ["", " "])
+def test_a_blank_is_no_place_for_a_backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, blank: str) -> None:
+    Ledger.open(path := tmp_path / "ledger.sqlite").close()
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(Misused, match="is empty"):
+        run("backup", blank, "--ledger", str(path))
