@@ -39,6 +39,7 @@ _OF_NO_CLUB = frozenset({"born", "birth_year", "club"})  # a list of players may
 _OF_NO_PERSON = frozenset({"city", "ground", "training_ground", "official", "codes"})
 _DAY_COLUMNS = frozenset({"born", "club_as_of", "contract", "opens", "closes"})
 _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
+_SEASON = re.compile(r"^(\d{4})[/–-](?:\d\d)?(\d\d)$")
 _LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
 
 
@@ -154,8 +155,9 @@ class WindowRows:
         for column in ("opens", "closes") if row["opens"] else ("closes",):
             if not (valid_day(row[column]) and row[column].count("-") == 2):
                 return Fault(line, f"{column} {row[column]!r} is no day; write it as YYYY-MM-DD")
+        season = _SEASON.sub(r"\1/\2", row["season"])
         try:
-            window = tables.window_from({**row, "country": country, "kind": row["kind"].lower()})
+            window = tables.window_from({**row, "country": country, "season": season, "kind": row["kind"].lower()})
         except (tables.RowError, ValueError) as fault:
             return Fault(line, str(fault))
         wrong = next(window_faults(window, self._shipped), "") or self._misnamed(window)

@@ -43,3 +43,9 @@ def test_a_slip_is_refused(store, write, row: str, why: str) -> None:
 def test_every_shipped_window_would_be_taken(store, write) -> None:
     rows = (f"{w.country},{w.season},{w.kind},{w.opens or ''},{w.closes}" for w in load_register(user=False).windows)
     assert import_file(write("w.csv", HEAD, *rows), store).unreadable == ()
+
+
+@pytest.mark.parametrize("season", ["2039-40", "2039/2040", "2039–2040"])
+def test_a_season_may_be_written_otherwise(store, place, write, season: str) -> None:
+    import_file(write("w.csv", HEAD, f"ENG,{season},winter,,2040-02-03"), store)
+    assert [one.season for one in load_register(path=place).windows if not one.shipped] == ["2039/40"]
