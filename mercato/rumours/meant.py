@@ -25,13 +25,18 @@ class Meant(NamedTuple):
 
 
 def person_meant(book: RumourBook, person: str) -> Meant:
-    """Whom a verdict is on: by an id, a name, NAME @ CLUB, or a part of a name. Raises Misused where several fit."""
+    """Whom a verdict is on: by an id, a name, NAME @ CLUB, or a part of a name.
+
+    Raises Misused where several fit, or only a club.
+    """
     key = book.person_key(person)
     if key in book.register.people or book.rumours(RumourFilter(people=frozenset([key]), limit=1)):
         return Meant(key)
     name, _, club = (part.strip() for part in person.partition("@"))
     found = book.rumours(RumourFilter(person=name, club=club or None))
     names = sorted({said for rumour in found for said in rumour.names})
+    if not found and not club and (name in book.register.clubs or book.register.is_club(name)):
+        raise Misused(f"{name!r} is a club, and verdicts are on people. For a person called so, write NAME @ CLUB.")
     if not found or fold(name) in map(fold, names):
         return Meant(key, is_known=bool(found))
     if len({rumour.person for rumour in found}) > 1:

@@ -317,3 +317,12 @@ def test_namesakes_are_two_nodes_of_linked_data_from_their_split_on(at_home):
     at_home.run("split", f"{VARNEK} @ Ajax", f"{VARNEK} @ Benfica")
     assert len(nodes()) == 2
     assert nodes("--as-of", "2025-07-03") == before
+
+
+def test_a_club_is_no_person_to_merge(at_home, tmp_path):
+    (tmp_path / "a.txt").write_text("Leeds want Genoa winger Marco Bellandi.")
+    at_home.run("read", str(tmp_path / "a.txt"))
+    assert "'Arsenal' is a club" in at_home.run("merge", "Arsenal", "Chelsea", code=2).err
+    assert "'Q2641' is a club" in at_home.run("split", "Marco Bellandi", "Q2641", code=2).err
+    assert at_home.rows("merge", "--list") == []
+    at_home.run("merge", "Marco Bellandi", "Santos @ Genoa")
