@@ -47,8 +47,11 @@ def extract(
 ) -> list[Claim]:
     """The claims of a text. `date` is when it was published; the language is found out where not given.
 
-    Raises DocumentSkipped where the text is none (empty, binary), Misused for a date or a language that is none.
+    Raises DocumentSkipped where the text is none (empty, binary), Misused for what is no string, and for a date or a
+    language that is none.
     """
+    if not isinstance(text, str):
+        raise Misused(f"The text is of the type {type(text).__name__}. Give a string, and leave out empty cells.")
     told = _declared(date, language, outlet)
     document = document_from_text(text, key="text", date=told.date, language=language, outlet=outlet)
     if language is not None:

@@ -119,3 +119,9 @@ def test_a_ledger_stays_open_from_cell_to_cell_until_it_is_closed(ledger_file: P
     for closed in (news, other):
         with pytest.raises(MercatoError, match="closed"):
             closed.claims(limit=1)
+
+
+@pytest.mark.parametrize("given", [None, float("nan"), b"Chelsea want Ruben Dias."])
+def test_what_is_no_string_is_told(given: Any) -> None:
+    with pytest.raises(Misused, match=type(given).__name__):
+        mercato.extract(given)
