@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 from mercato.engines.batches import Reader
 from mercato.engines.watch import Event, Policy, Watch, WatchState
 from mercato.engines.watch.loop import Clock, Fetcher, Ingest, Tools
-from mercato.errors import DocumentSkipped, MercatoError, NotFound
+from mercato.errors import DataFileError, DocumentSkipped, MercatoError, NotFound
 from mercato.interfaces.ingest import Event as IngestEvent
 from mercato.interfaces.ingest import Ingested, ingest
 from mercato.interfaces.wording.harmless import one_line
@@ -44,12 +44,12 @@ class SystemClock:
         time.sleep(min(seconds, 0.25))
 
 
-def watched(path: Path | None) -> tuple[WatchList, Path | None]:
+def watched(path: Path | None, skipped: list[DataFileError] | None = None) -> tuple[WatchList, Path | None]:
     """The list to watch and its file: the one named, else the user's, else the shipped one (then None)."""
     if path is not None:
-        return read_list(path), path
+        return read_list(path, skipped), path
     own = sources_path()
-    return (read_list(own), own) if own.exists() or SOURCES.value else (starter_list(), None)
+    return (read_list(own, skipped), own) if own.exists() or SOURCES.value else (starter_list(), None)
 
 
 def names_no_contact() -> bool:

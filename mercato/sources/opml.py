@@ -15,8 +15,11 @@ _IN_CATEGORY = ("kind", "outlet", "under")
 _FEED_SCHEME = re.compile(r"^feed:/{0,2}(https?://)?", re.IGNORECASE)
 
 
-def sources_in_opml(data: bytes, where: str) -> list[Source]:
-    """The feeds of an OPML file, each once. DataFileError where it is none."""
+def sources_in_opml(data: bytes, where: str, skipped: list[DataFileError] | None = None) -> list[Source]:
+    """The feeds of an OPML file, each once. DataFileError where it is none.
+
+    What is wrong with one feed is noted in `skipped`; without that list it is raised.
+    """
     parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False, huge_tree=False)
     try:
         root = etree.fromstring(data, parser)
@@ -26,8 +29,15 @@ def sources_in_opml(data: bytes, where: str) -> list[Source]:
         raise DataFileError(f"{where}: is no OPML: its outermost element is {root.tag!r}.")
     found: dict[str, Source] = {}
     for number, outline in enumerate(root.iter("outline"), 1):
-        if outline.get("xmlUrl"):
+        if not outline.get("xmlUrl"):
+            continue
+        try:
             source = source_from(_row(outline), f"{where}, outline {number}")
+        except DataFileError as fault:
+            if skipped is None:
+                raise
+            skipped.append(fault)
+        else:
             found.setdefault(source.address, source)
     return list(found.values())
 

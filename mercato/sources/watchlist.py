@@ -53,14 +53,17 @@ class WatchList:
         return True
 
 
-def read_list(path: Path) -> WatchList:
-    """The list in a file, YAML or OPML by its ending or its first letter; DataFileError names file and entry."""
+def read_list(path: Path, skipped: list[DataFileError] | None = None) -> WatchList:
+    """The list in a file, YAML or OPML by its ending or its first letter; DataFileError names file and entry.
+
+    With `skipped`, a bad entry of OPML is noted there instead. A file that is written anew would lose it.
+    """
     try:
         data = path.read_bytes()
     except OSError as error:
         raise DataFileError(f"{path}: can't be read ({error.strerror}). Give the path of a list of sources.") from None
     if path.suffix.lower() in (".opml", ".xml") or data.lstrip()[:1] == b"<":
-        return _listed(sources_in_opml(data, str(path)), str(path))
+        return _listed(sources_in_opml(data, str(path), skipped), str(path))
     return _listed(_in_yaml(data, str(path)), str(path))
 
 

@@ -238,3 +238,18 @@ def test_misuse_is_said(user: Path) -> None:
 def test_opml_may_have_an_address_as_a_browser_handed_to_a_reader(given: str, scheme: str) -> None:
     opml = f'<opml><body><outline xmlUrl="{given}desk.example/feed"/></body></opml>'
     assert [one.address for one in sources_in_opml(opml.encode(), "x.opml")] == [f"{scheme}://desk.example/feed"]
+
+
+def test_a_bad_address_in_opml_costs_itself(user: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    path, bad = user / "reader.opml", '<outline xmlUrl="ftp://old.example/"/>'
+    path.write_text(f'<opml><body>{bad}<outline xmlUrl="https://desk.example/feed"/></body></opml>')
+    for asked in (["opml", str(path)], ["health", "--list", str(path)]):
+        assert main(["sources", *asked]) == 0
+        said = capsys.readouterr().err
+        assert "outline 1: address 'ftp://old.example/'" in said
+        assert "1 source skipped" in said
+    assert list(read_list(user / "sources.yaml").sources) == ["https://desk.example/feed"]
+    # Written anew, the file would lose what was skipped.
+    assert main(["sources", "remove", "https://desk.example/feed", "--list", str(path)]) == 1
+    path.write_text(f"<opml><body>{bad}</body></opml>")
+    assert main(["sources", "opml", str(path)]) == 1

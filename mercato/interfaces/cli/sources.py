@@ -14,7 +14,7 @@ import click
 from mercato.errors import MercatoError, Misused, NotFound
 from mercato.interfaces.cli.options import InputPath, json_option, language, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
-from mercato.interfaces.cli.watch import list_option, state_option
+from mercato.interfaces.cli.watch import list_option, state_option, usable_sources
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.model.counting import counted
@@ -151,12 +151,13 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
     if (file is None) == (out is None):
         raise click.UsageError("Give an OPML file to take in, or --out FILE to write the list.")
     if file is not None:
+        offered, _ = usable_sources(file)
         watch_list, place = _own_list(list_file)
-        added = sum(watch_list.add(source) for source in read_list(file).sources.values())
+        added = sum(watch_list.add(source) for source in offered.sources.values())
         _write(watch_list, place)
         say(f"mercato: {counted(added, 'source')} added to {place}, which now holds {len(watch_list.sources):,}.")
         return
-    data = opml_of(watched(list_file)[0].sources.values())
+    data = opml_of(usable_sources(list_file)[0].sources.values())
     if str(out) == "-":
         sys.stdout.write(data.decode())
         return
@@ -187,7 +188,7 @@ def _show(
     records: Callable[[str], Record | None] | None = None,
 ) -> None:
     """Print how each source of the list does; with `records` (by outlet) also what came of what it told."""
-    watch_list, _ = watched(list_file)
+    watch_list, _ = usable_sources(list_file)
     known: dict[str, Health] = {}
     memory = state_file or watch_path()
     if memory.exists():

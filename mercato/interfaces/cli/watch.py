@@ -21,6 +21,7 @@ from mercato.settings import SOURCES, WATCH, watch_path
 lazy from mercato.engines.watch import Event, EventKind, Totals, Watch, WatchState
 lazy from mercato.interfaces.readers import RenewedReader
 lazy from mercato.interfaces.watching import names_no_contact, open_watch, watched
+lazy from mercato.sources.watchlist import WatchList
 
 _DURATION = re.compile(r"(\d{1,6}(?:\.\d{1,3})?)\s?([smhd]?)")
 _UNITS = {"": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0, "d": 86_400.0}
@@ -46,6 +47,19 @@ def state_option(function: Any) -> Any:
         type=InputPath(path_type=Path),
         help=f"What the watch remembers between runs; else {WATCH.variable}, else a file in your data folder.",
     )(function)
+
+
+def usable_sources(path: Path | None) -> tuple[WatchList, Path | None]:
+    """A list that is only read, and its file. Bad entries of OPML are named; DataFileError where it has no others."""
+    skipped: list[DataFileError] = []
+    watch_list, place = watched(path, skipped)
+    for fault in skipped:
+        say(f"mercato: {fault}")
+    if skipped and not watch_list.sources:
+        raise DataFileError(f"{place}: none of its sources can be used. Correct them.")
+    if skipped:
+        say(f"mercato: {place}: {counted(len(skipped), 'source')} skipped; correct or remove what is named above.")
+    return watch_list, place
 
 
 def duration(value: str) -> float:
@@ -85,7 +99,7 @@ def watch(
     robots.txt, asks a host one thing at a time, and asks the less often the less changes. `mercato sources health`
     tells how each source does. Give sites a way to reach you: MERCATO_USER_AGENT="name (you@example.org)".
     """
-    watch_list, place = watched(list_file)
+    watch_list, place = usable_sources(list_file)
     sources = list(watch_list.sources.values())
     if not sources:
         raise DataFileError(f"{place}: the list is empty. `mercato sources add ADDRESS` adds a source.")
