@@ -253,3 +253,16 @@ def test_a_bad_address_in_opml_costs_itself(user: Path, capsys: pytest.CaptureFi
     assert main(["sources", "remove", "https://desk.example/feed", "--list", str(path)]) == 1
     path.write_text(f"<opml><body>{bad}</body></opml>")
     assert main(["sources", "opml", str(path)]) == 1
+
+
+def test_an_outlet_that_the_register_lacks_is_said(user: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    def said(outlet: str) -> str:
+        assert main(["sources", "add", f"{town.sites[0].root}/feed", "--outlet", outlet]) == 0
+        return capsys.readouterr().err
+
+    with Town(1) as town:
+        town.sites[0].habits = frozenset()
+        town.publish(2)
+        assert "no outlet 'Tutosport'; its articles go by that name. Did you mean Tuttosport" in said("Tutosport")
+        for known in ("Tuttosport", "kurier-at", "Fabrizio Romano"):
+            assert "no outlet" not in said(known)

@@ -24,6 +24,8 @@ lazy from mercato.forecasting.records import Record
 lazy from mercato.interfaces.forecasting import needs_numbers, open_store, open_world, records_of
 lazy from mercato.interfaces.watching import asker, watched
 lazy from mercato.model.folding import fold
+lazy from mercato.register import load_register
+lazy from mercato.rumours.names import PLAIN, Names
 lazy from mercato.rumours.spellings import Spellings
 lazy from mercato.sources.canonical import canonical_address
 lazy from mercato.sources.discovery import find_source
@@ -95,6 +97,8 @@ def add(
         raise Misused(
             f"{source.address} is listed for {listed.under}, and a source has one section. Change `under` in {place}."
         )
+    if outlet:
+        _say_if_unknown(outlet)
     if (memory := state_file or watch_path()).exists():
         with WatchState(memory) as state:
             if state.revive(source.address):
@@ -165,6 +169,18 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
     with written_whole(out) as beside:
         beside.write_bytes(data)
     say(f"mercato: {out} written.")
+
+
+def _say_if_unknown(outlet: str) -> None:
+    """A slip in the name would be an outlet of its own; but so is, rightly, any small site."""
+    register = load_register()
+    if outlet in register.outlets or not Names(register).outlet_key(outlet, None).startswith(PLAIN):
+        return
+    ids = register.outlet_ids
+    close = difflib.get_close_matches(fold(outlet), ids, cutoff=0.8)
+    near = " or ".join(dict.fromkeys(register.outlets[ids[name]].name for name in close))
+    hint = f" Did you mean {near}?" if near else ""
+    say(f"mercato: the register has no outlet {outlet!r}; its articles go by that name.{hint}")
 
 
 def _address_of(given: str, watch_list: WatchList, place: Path) -> str:
