@@ -166,6 +166,12 @@ def test_records_list_sources_and_an_unknown_one_gets_the_nearest_names(capsys, 
     assert "good.example" in err
 
 
+def test_a_word_of_a_sources_name_gets_the_whole(capsys, tmp_path):
+    (tmp_path / "a.txt").write_text("Leeds want Genoa winger Marco Bellandi.")
+    run(capsys, "read", tmp_path / "a.txt", "--outlet", "Sky Sports", "--ledger", tmp_path / "l.sqlite")
+    assert "Did you mean: Sky Sports?" in run(capsys, "source", "--ledger", tmp_path / "l.sqlite", "Sky")[2]
+
+
 def test_a_backtest_in_which_nothing_can_be_judged_says_what_to_do(capsys, ledger):
     days = ("--fit-since", "2021-02-01", "--judge-since", "2021-07-01", "--judge-until", "2021-07-31")
     code, _, err = run(capsys, "backtest", "--ledger", ledger, *days)

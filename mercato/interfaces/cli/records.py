@@ -28,6 +28,7 @@ lazy from mercato.interfaces.claims import claims_asked
 lazy from mercato.ledger import ClaimFilter
 lazy from mercato.model.folding import fold
 lazy from mercato.register import load_register
+lazy from mercato.rumours.filters import has_words
 lazy from mercato.rumours.meant import sources_meant
 lazy from mercato.rumours.names import Names
 
@@ -75,18 +76,19 @@ def source(
     keys = sources_meant(Names(load_register()), {record.source: record.name for record in found}, name)
     record = next((one for one in found if one.source in keys), None)
     if record is None:
-        if _has_claims(ledger_file, name):
+        by_name = {fold(key): one for one in found for key in (one.source, one.name)}
+        holding = [key for key in by_name if has_words([key], name)]  # a short part is not like the whole
+        if not holding and _has_claims(ledger_file, name):
             days = " in those days" if since or until else ""
             raise NotFound(
                 f"{name!r} has claims here, but no rumour that counts for a record{days}: "
                 "only talk of a move to a named club does, not an announcement or a report of a move already made. "
                 f"`mercato claims --outlet {shlex.quote(name)}` lists them."
             )
-        by_name = {fold(key): one for one in found for key in (one.source, one.name)}
-        near = difflib.get_close_matches(fold(name), by_name, n=3)
+        near = dict.fromkeys(by_name[key].name for key in holding or difflib.get_close_matches(fold(name), by_name))
         raise NotFound(
             f"No source {name!r} has told a rumour here; `mercato records` lists those that have.",
-            tuple(by_name[key].name for key in near),
+            tuple(near)[:_SHOWN],
         )
     if as_json:
         print_json(as_plain(record))
