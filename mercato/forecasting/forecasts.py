@@ -2,7 +2,7 @@
 
 import hashlib
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
 from typing import Any
@@ -209,22 +209,40 @@ class Judgement:
     probability: float | None
 
 
-def judge(kept: Sequence[tuple[datetime, Forecast]], maker: CaseMaker, as_of: date) -> list[Judgement]:
+def judge(
+    kept: Sequence[tuple[datetime, Forecast]],
+    maker: CaseMaker,
+    as_of: date,
+    by_date: Callable[[], CaseMaker] | None = None,
+) -> list[Judgement]:
     """What came of the forecasts whose window was over by a day. Outcomes are sought as they are known that day.
 
     One that was made after the move is not judged, even where the list with its date came in later.
+    `by_date` gives the cases with reports known from their dates, for the forecasts that were made on those.
     """
     found = []
     for said_at, said in kept:
         if not said.chances or maker.world.outcomes.window_known_at(said.window) > as_of:
             continue
-        case = maker.case(said.person_key, said.window, said.moment.date())
+        its_maker, case = _made_on(said, maker, by_date)
         if case is not None and case.settled is not None:
             continue
-        label = maker.label(case, as_of) if case else None
+        label = its_maker.label(case, as_of) if case else None
         happened = _as_named(label, said, case) if case and label else None
         found.append(Judgement(said, said_at, happened, None if happened is None else said.of(happened)))
     return found
+
+
+def _made_on(
+    said: Forecast, maker: CaseMaker, by_date: Callable[[], CaseMaker] | None
+) -> tuple[CaseMaker, Case | None]:
+    """A forecast's case with its maker. Whether it went by dates, only the digest of its reports tells."""
+    asked = said.person_key, said.window, said.moment.date()
+    case = maker.case(*asked)
+    if by_date is None or (case and data_digest(case) == said.data):
+        return maker, case
+    dated = (other := by_date()).case(*asked)
+    return (other, dated) if dated and (case is None or data_digest(dated) == said.data) else (maker, case)
 
 
 def _as_named(label: str, said: Forecast, case: Case) -> str:

@@ -93,7 +93,7 @@ def test_a_forecast_adds_up_is_kept_and_is_scored_when_its_window_is_over(capsys
     rows = run(capsys, "score", "--ledger", ledger, "--by-date", "--each")[1].splitlines()
     one = json.loads(run(capsys, "score", "--ledger", ledger, "--by-date", "--json")[1].splitlines()[0])
     assert any(row.startswith(one["person"]) and row.endswith(f" {one['probability']:.0%}") for row in rows)
-    assert "--by-date" in run(capsys, "score", "--ledger", ledger)[2]
+    assert run(capsys, "score", "--ledger", ledger, "--each")[1].splitlines() == rows
 
 
 def test_without_by_date_an_archive_read_today_says_nothing_of_the_past(capsys, ledger):

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import UTC, date, datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -174,7 +175,8 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
         world = open_world(ledger, store, by_date=by_date)
         kept = store.forecasts()
         last = _known_by(at)
-        judged = judge(kept, CaseMaker(world), last)
+        dated = cache(lambda: CaseMaker(open_world(ledger, store, by_date=True)))
+        judged = judge(kept, CaseMaker(world), last, None if by_date else dated)
         over = sum(world.outcomes.window_known_at(said.window) <= last for _, said in kept)
         if judged and at is None:
             with keeping():
@@ -201,8 +203,8 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
         say(f"{late:,} of those had --as-of an earlier day than they were made on: they were not said beforehand.")
     if over > len(judged):
         say(f"{over - len(judged):,} not judged: without chances, or made on the day of the move or later.")
-    if judged and not by_date and all(one.happened is None for one in judged):
-        say("No outcome is known. Import moves; and forecasts that were made with --by-date are judged with it.")
+    if judged and all(one.happened is None for one in judged):
+        say("No outcome is known. `mercato outcomes import FILE` takes completed moves.")
     if any(one.happened is None for one in judged):
         say(
             "Unknown outcomes are left out, so the scores may be of those who moved alone. That somebody stayed is "
