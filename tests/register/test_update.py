@@ -15,6 +15,7 @@ from pathlib import Path
 import pytest
 
 from mercato.errors import DataFileError, SourceUnusable
+from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.main import main
 from mercato.register import load_register
 from mercato.register.files import local_files
@@ -399,3 +400,12 @@ def test_an_import_during_an_update_is_not_lost(folder: Path, register: Path, tm
         update_register(local_files(folder), register, step=meanwhile)
     update_register(local_files(folder), register)
     assert {"Dario Velasko", "Ada Zomar"} <= {one.name for one in load_register(path=register).people.values()}
+
+
+def test_one_update_at_a_time(folder: Path, register: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    asked = ["register", "update", "--from", str(folder), "--register", str(register)]
+    register.parent.mkdir(exist_ok=True)
+    with alone_with(register, "register update"):
+        assert main(asked) == 1
+    assert "another `mercato register update` is running" in capsys.readouterr().err
+    assert main(asked) == 0

@@ -9,7 +9,8 @@ from typing import Any
 import click
 lazy import httpx2
 
-from mercato.errors import Misused, SourceUnusable
+from mercato.errors import DataFileError, Misused, SourceUnusable
+from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.options import json_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.cli.register import register_option
@@ -55,16 +56,17 @@ def update(
     place = source or REGISTER_SOURCE.value
     digests = dict(_sum(one) for one in sums)
     wanted = [checked_id(one) for one in ids]
-    with _network() as client:
-        files = _files(place, digests, client)
-        chosen = [_entity((entities or ENTITY_ADDRESS).replace("{id}", one), client) for one in wanted]
-    with progress("reading") as step:
-        done = update_register(
-            files,
-            register_file.expanduser() if register_file else register_path(),
-            chosen,
-            lambda _, count: step(count),
-        )
+    register = register_file.expanduser() if register_file else register_path()
+    try:
+        register.parent.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise DataFileError(f"{register.parent}: can't be made ({error.strerror}). Give another --register.") from None
+    with alone_with(register, "register update"):  # two would write into one download, and one copy of the register
+        with _network() as client:
+            files = _files(place, digests, client)
+            chosen = [_entity((entities or ENTITY_ADDRESS).replace("{id}", one), client) for one in wanted]
+        with progress("reading") as step:
+            done = update_register(files, register, chosen, lambda _, count: step(count))
     for report in (done.clubs, done.people, done.chosen):
         if report is not None:
             print_json(_record(report)) if as_json else print_lines([_line(report)])
