@@ -16,8 +16,10 @@ _SHARED = (
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
-_LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", "walls", "notices", "bylines", "photo", *_DATES)
+_BARRIERS = ("walls", "offers", "notices")
+_LISTS = ("links", "starts", "inside", "whole", *_AROUND, "follow", *_BARRIERS, "bylines", "photo", *_DATES)
 _FIELDS = (*_LISTS, "months")
+_SMALL_PRICE = r"(?:[€£$] ?\d\d?(?:[.,]\d\d)?|(?<![\d.,])\d\d?(?:[.,]\d\d)? ?[€£$])"  # no wage is under 100
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,8 +27,8 @@ class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
     `links`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are matched at
-    a block's start; `wall`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one that ends
-    a line) and `behind_date` are searched.
+    a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one
+    that ends a line) and `behind_date` are searched.
     `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
     The words that are no patterns are in lower case.
@@ -39,6 +41,7 @@ class Cues:
     comments: re.Pattern[str]
     follow: re.Pattern[str]
     wall: re.Pattern[str]
+    offer: re.Pattern[str]
     notice: re.Pattern[str]
     byline: re.Pattern[str]
     closing_credit: re.Pattern[str]
@@ -181,6 +184,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
         wall=re.compile(_either(every["walls"]), re.IGNORECASE),
+        offer=re.compile(rf"{_SMALL_PRICE} ?{_edge(every['offers'])}", re.IGNORECASE),
         notice=re.compile(_either(every["notices"]), re.IGNORECASE),
         byline=_byline(every["bylines"], shared["joiners"], shared["pairing"]),
         closing_credit=_closing_credit(every["photo"], shared["also_outlets"], wire, agency),

@@ -1,4 +1,4 @@
-"""What a page has around its article, told by several lines together: menus, teasers, comments.
+"""What a page has around its article, told by several lines together: menus, teasers, comments, a paywall's offer.
 
 Each names clubs and players beside the article's own, and would lend them to its claims. To lose news is worse, so no
 rule goes by the shortness of lines alone: a list of signings has that too.
@@ -19,16 +19,35 @@ _BREAKS_OFF = re.compile(r" [a-zß-ÿ]{1,30}(?:…|\.\.\.| \[…\])$")
 _LEAST_TEASERS = 3
 _LEAST_ARTICLE = 300  # characters of prose; fewer may be a standfirst
 _FIRST_COMMENT = re.compile(r"1\. .{1,40} [a-z]{2,10} ?:")  # "1. Somebody says:"
+MAX_WALL = 1_000
+"""Characters that a wall spends on its notice and its offers; behind a longer one the article goes on."""
+SENTENCE_END = re.compile(r"[.!?…]\s|\n")
 
 
 def mark_furniture(text: str, pieces: Sequence[Piece], kinds: Kinds, words: Cues) -> None:
     """Makes boilerplate of such lines."""
+    for at in _offers(text, pieces, words):
+        if kinds[at] is not BlockKind.HEADLINE:
+            kinds[at] = BlockKind.BOILERPLATE
     if len(pieces) <= _LEAST_TEASERS:
         return
     lines = [text[piece.start : piece.end] for piece in pieces]
     for at in (*_menus(lines, pieces, words), *_teasers(lines, kinds), *_comments(lines, words)):
         if kinds[at] in (None, BlockKind.LIST_ITEM):
             kinds[at] = BlockKind.BOILERPLATE
+
+
+def _offers(text: str, pieces: Sequence[Piece], words: Cues) -> Iterator[int]:
+    """Lines with a subscription's price, in a text that ends in a paywall. Not all below a wall: news may follow."""
+    tail = max(0, len(text) - MAX_WALL)
+    if (wall := words.wall.search(text, tail)) is None:
+        return
+    for at, piece in enumerate(pieces):
+        is_near = piece.start >= tail and piece.end - piece.start <= MAX_REQUEST
+        if is_near and (price := words.offer.search(text, piece.start, piece.end)):
+            may_begin_with_news = SENTENCE_END.search(text, piece.start, min(price.start(), wall.start()))
+            if not may_begin_with_news:
+                yield at
 
 
 def _menus(lines: Sequence[str], pieces: Sequence[Piece], words: Cues) -> Iterator[int]:

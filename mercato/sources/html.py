@@ -304,7 +304,8 @@ def _assemble(
 ) -> Document:
     text, pieces = _joined(parts)
     blocks = classify(text, pieces)
-    if not any(block.kind.is_read and block.kind is not BlockKind.HEADLINE for block in blocks):
+    read = {block.kind for block in blocks if block.kind.is_read}
+    if not read - {BlockKind.HEADLINE} and not (read and cues().wall.search(text)):  # no browser would show more
         raise skipped(name, Reason.SCRIPTS_ONLY)
     address = _canonical(head.address, declared.address, key)
     canonical, site = address or key, address or head.address

@@ -8,12 +8,10 @@ from mercato.model import BlockKind, Document
 from mercato.model.documents import ELLIPSIS_MARKS
 from mercato.model.folding import fold
 from mercato.sources.cues import cues
+from mercato.sources.furniture import MAX_WALL, SENTENCE_END
 from mercato.sources.skips import Reason, skipped
 
-# Characters that a wall spends on its notice and its offers; behind a longer one the article goes on.
-_MAX_WALL = 1_000
 _NAME = re.compile(r"\b[A-ZÀ-ÞĀ-Ž]\w{2,}")
-_SENTENCE_END = re.compile(r"[.!?…]\s|\n")
 # Characters of a notice at most, and those within which it says what it is.
 _MAX_NOTICE, _TOP = 2_000, 200
 _COUNT = re.compile(r" \d[\d.,]*(?= )")  # a request for consent says how many partners the site has
@@ -37,7 +35,7 @@ def is_notice(document: Document, address: str, title: str | None = None) -> boo
 
 def ends_in_wall(document: Document) -> bool:
     """Whether a text says near its end that it is for those who pay: no other can be walled off."""
-    return cues().wall.search(document.text[-_MAX_WALL:]) is not None
+    return cues().wall.search(document.text[-MAX_WALL:]) is not None
 
 
 def check_not_walled_off(document: Document, earlier: Iterable[Document]) -> None:
@@ -58,8 +56,8 @@ def is_walled_off(document: Document, earlier: Document) -> bool:
     notice = cues().wall.search(document.text)
     if notice is None or cues().wall.search(earlier.text):
         return False
-    wall = max((end.end() for end in _SENTENCE_END.finditer(document.text, 0, notice.start())), default=0)
-    if len(document.text) - wall > _MAX_WALL:
+    wall = max((end.end() for end in SENTENCE_END.finditer(document.text, 0, notice.start())), default=0)
+    if len(document.text) - wall > MAX_WALL:
         return False
     last = next((block for block in reversed(earlier.blocks) if block.kind.is_read), None)
     if last is None or earlier.text[last.start : last.end] in document.text:

@@ -131,3 +131,29 @@ def test_the_time_that_a_sentence_ends_in_does_not_date_it() -> None:
     post = "Fulham have agreed a deal. The medical is booked for 15:00 · 4 July 2025"
     assert read(post) == post
     assert document_from_text(post, key="test").published is None
+
+
+@pytest.mark.parametrize(
+    "wall",
+    [
+        "Subscribe to continue reading.\nOur best deal is £12 a month on a two-year contract.",
+        "Our best deal is £12 a month.\nAlready a subscriber?",
+        "Articolo riservato agli abbonati.\nScegli la nostra offerta. Costa solo 5,99 € al mese.",
+    ],
+)
+def test_a_paywalls_offer_is_not_read(wall: str) -> None:
+    assert read(f"{ARTICLE}\n{wall}").startswith(ARTICLE)
+    assert not any(map(str.isdigit, read(f"{ARTICLE}\n{wall}")))
+
+
+@pytest.mark.parametrize(
+    "end",
+    [
+        "As a boy he earned £12 a week.",
+        "Already a subscriber?\nHe would earn £40,000 a week, or £2m a year.",
+        "Already a subscriber?\nHe would earn 100 000 € a month.",
+        "Celtic want to keep him. Subscribe to read on for £1 a month.",
+    ],
+)
+def test_news_beside_a_paywall_is_read(end: str) -> None:
+    assert read(f"{ARTICLE}\n{end}").endswith(end.rpartition("\n")[2])

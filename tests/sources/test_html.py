@@ -354,3 +354,9 @@ FLASH = "Milan have asked Juventus about Mattia Perin."
 def test_a_flash_of_one_sentence_comes_without_the_menu_and_its_headline_once(body: str) -> None:
     document = document_from_html(f"<html><body>{body}</body></html>".encode(), key="/saved.html")
     assert document.text == f"Milan want Perin\n\n{FLASH}"
+
+
+def test_the_headline_above_a_paywall_and_its_offer_is_read() -> None:
+    wall = "<p>Subscribe to continue reading.</p><p>Get all that we write on your club for £1 a month.</p>"
+    page = document_from_html(f"<html><title>Milan want Perin</title><body>{wall}</body></html>".encode(), key="a")
+    assert [page.text[one.start : one.end] for one in page.blocks if one.kind.is_read] == ["Milan want Perin"]

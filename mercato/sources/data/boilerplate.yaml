@@ -10,6 +10,7 @@
 #   comments     words behind the number of comments; the article's title may follow in quotes
 #   follow       a block of at most 300 characters that begins so and names a platform or an @account is boilerplate
 #   walls        words by which a page says that its article is for those who pay
+#   offers       words behind a small price, by which a line near those `walls` is the paywall's offer, and boilerplate
 #   notices      words at the top of a page that is sent in an article's place: maintenance, a check for robots, consent
 #   bylines      words before the author's name on a line at the top
 #   photo        words that open a photo credit: in brackets, or at the start of a block
@@ -155,6 +156,7 @@ languages:
     comments: [comment, comments, response to, responses to, thought on, thoughts on]
     follow: [Follow, You can follow, You can also follow, Like us, Find us]
     walls: [for subscribers only, only available to subscribers, exclusive to subscribers, subscriber-only article, subscribe to continue reading, subscribe to read, subscribe to unlock, already a subscriber]
+    offers: [a week, a month, a year, per week, per month, per year, /week, /month, /year, for the first month]
     notices: [undergoing maintenance, under maintenance, down for maintenance, scheduled maintenance, maintenance mode, request is being verified, checking your browser, verify you are human, verifying you are human, are not a robot, enable JavaScript and cookies, we and our partners, we value your privacy, error establishing a database connection, page not found]
     bylines: [By, Written by, Words by, Story by]
     photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Pictures:", "Photos:"]
@@ -217,6 +219,7 @@ languages:
     comments: [commento, commenti, commenti su, risposte a]
     follow: [Segui, Seguite, Seguiteci, Puoi seguire]
     walls: [riservato agli abbonati, riservata agli abbonati, solo per abbonati, abbonati per continuare, abbonati per leggere, sei già abbonato]
+    offers: [a settimana, al mese, all'anno, all’anno, /mese, /anno, il primo mese]
     notices: [sito in manutenzione, sito è in manutenzione, non sei un robot, noi e i nostri partner, pagina non trovata]
     bylines: [Di, A cura di, Scritto da, Articolo di]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
@@ -297,6 +300,7 @@ languages:
     comments: [comentario, comentarios, comentarios en, respuestas a]
     follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir]
     walls: [exclusivo para suscriptores, solo para suscriptores, sólo para suscriptores, suscríbete para seguir leyendo, ya eres suscriptor]
+    offers: [a la semana, al mes, al año, por mes, /mes, /año, el primer mes]
     notices: [sitio en mantenimiento, modo mantenimiento, no eres un robot, nosotros y nuestros socios, página no encontrada]
     bylines: [Por, Escrito por]
     photo: [Foto de, "Foto:", "Fotografía:", "Imagen:", "Crédito:", "Cortesía:"]
@@ -356,6 +360,7 @@ languages:
     comments: [Kommentar, Kommentare, Kommentare zu, Antworten auf]
     follow: [Folge, Folgt, Folgen Sie]
     walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
+    offers: [pro Woche, pro Monat, pro Jahr, im Monat, monatlich, /Woche, /Monat, im ersten Monat]
     notices: [Wartungsmodus, wegen Wartungsarbeiten, kein Roboter sind, wir und unsere Partner, Seite nicht gefunden]
     bylines: [Von, Ein Artikel von]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
@@ -428,6 +433,7 @@ languages:
     comments: [commentaire, commentaires, commentaires sur, réponses à]
     follow: [Suivez, Rejoignez]
     walls: [réservé aux abonnés, réservée aux abonnés, réservé à nos abonnés, abonnez-vous pour lire, déjà abonné]
+    offers: [par semaine, par mois, par an, /mois, /an, le premier mois]
     notices: [site en maintenance, site est en maintenance, êtes pas un robot, nos partenaires et nous, nous et nos partenaires, page introuvable]
     bylines: [Par, Rédigé par, Écrit par]
     photo: ["Photo :", Crédit photo, Crédits photo, "Crédit :", "Crédit:", Photo de, Credit photo]
@@ -492,6 +498,7 @@ languages:
     comments: [comentário, comentários, comentários em, respostas a]
     follow: [Siga, Segue o, Segue a]
     walls: [exclusivo para assinantes, exclusiva para assinantes, apenas para assinantes, assine para continuar, já é assinante]
+    offers: [por semana, por mês, por ano, ao mês, /mês, /ano, no primeiro mês]
     notices: [site em manutenção, modo de manutenção, não é um robô, nós e os nossos parceiros, página não encontrada]
     bylines: [Por, Texto de]
     photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
@@ -541,6 +548,7 @@ languages:
     comments: [reactie, reacties, reacties op]
     follow: [Volg]
     walls: [alleen voor abonnees, exclusief voor abonnees, abonneer om verder te lezen, ben je al abonnee]
+    offers: [per week, per maand, per jaar, /week, /maand]
     notices: [onderhoudsmodus, site is in onderhoud, geen robot bent, wij en onze partners, pagina niet gevonden]
     bylines: [Door, Geschreven door]
     photo: ["Foto:", "Foto's:", "Beeld:"]
