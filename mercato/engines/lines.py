@@ -105,14 +105,15 @@ def read_line(number: int, line: bytes, reader: Reader, options: LineOptions) ->
 def _opened(number: int, line: bytes, options: LineOptions) -> _Text | Reading:
     """The text of a line, or why it has none."""
     if isinstance(line, CutLine):
-        return _refused(number, line)
+        detail = f"more than {len(line):,} bytes; set MERCATO_MAX_BYTES to read it"
+        return _refused(number, line, Trouble.TOO_LONG, detail)
     try:
         row = with_whole_id(json.loads(line.rstrip(b"\r\n")))
     except json.JSONDecodeError as fault:  # its own words count lines from this one
         why = fault.msg.removesuffix(" at")
-        return Reading(number, None, Trouble.NOT_JSON, f"{why} at character {fault.pos + 1}")
+        return _refused(number, line, Trouble.NOT_JSON, f"{why} at character {fault.pos + 1}")
     except (ValueError, RecursionError) as fault:
-        return Reading(number, None, Trouble.NOT_JSON, str(fault))
+        return _refused(number, line, Trouble.NOT_JSON, str(fault))
     if not isinstance(row, dict):
         return Reading(number, None, Trouble.NOT_JSON, f"it is a {type(row).__name__}")
     if row.get("id") is None:
@@ -153,14 +154,13 @@ def _failed(number: int, id_: str | int, fault: Exception) -> Reading:
     return _answered(number, id_, [], Trouble.SKIPPED, f"{fault.reason}. {fault.advice}")
 
 
-def _refused(number: int, line: CutLine) -> Reading:
-    """An over-long line is answered all the same where its id stands near its beginning."""
+def _refused(number: int, line: bytes, trouble: Trouble, detail: str) -> Reading:
+    """A broken or over-long line is answered all the same where its id stands near its beginning."""
     found = _ID.match(line)
-    detail = f"more than {len(line):,} bytes; set MERCATO_MAX_BYTES to read it"
     if found is not None:
         with suppress(ValueError):  # it only looks like JSON
-            return _answered(number, json.loads(found.group(1)), [], Trouble.TOO_LONG, detail)
-    return Reading(number, None, Trouble.TOO_LONG, detail)
+            return _answered(number, json.loads(found.group(1)), [], trouble, detail)
+    return Reading(number, None, trouble, detail)
 
 
 def _answered(

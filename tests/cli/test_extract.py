@@ -18,6 +18,7 @@ from mercato.engines.lines import LineOptions, Trouble, read_line, read_lines
 from mercato.errors import SourceUnusable
 from mercato.interfaces.cli import extract as command
 from mercato.model import Claim, ClaimKind, ClubRef, Document, PersonRef, Stage
+from tests.cli.support import mercato
 
 TWO_WORKERS = Pace(texts=2, workers=2)
 FIRST_LINES = FIRST_BATCHES * TWO_WORKERS.texts  # no worker gets these
@@ -83,7 +84,7 @@ def test_order_and_ids_are_kept(tmp_path: Path, workers: str) -> None:
 
 
 def test_broken_lines_cost_themselves_alone(tmp_path: Path) -> None:
-    """A line that isn't JSON gets no row and is reported; one with an id and no text gets an empty one."""
+    """A line that isn't JSON is reported; it gets an empty row if it begins with its id, as one without a text does."""
     path = lines_file(
         tmp_path,
         text("a", "A to B."),
@@ -96,9 +97,10 @@ def test_broken_lines_cost_themselves_alone(tmp_path: Path) -> None:
         text(7, "C to D."),
     )
     result = run(path)
-    assert [(r["id"], len(r["claims"])) for r in rows(result)] == [("a", 1), ("c", 0), ("d", 0), ("e", 0), (7, 1)]
+    answers = [(r["id"], len(r["claims"])) for r in rows(result)]
+    assert answers == [("a", 1), ("b", 0), ("c", 0), ("d", 0), ("e", 0), (7, 1)]
     assert result.exit_code == 1
-    assert f"{path}:2: not a JSON object: Unterminated string starting at character 13\n" in result.stderr
+    assert f"{path}:2: not a JSON object: id b: Unterminated string starting at character 13\n" in result.stderr
     assert "7 lines, of which 3 no text, 2 not a JSON object" in result.stderr
 
 
@@ -315,3 +317,18 @@ def test_a_date_that_is_none_is_told_of_and_the_line_answered(tmp_path: Path) ->
     result = run(lines_file(tmp_path, {"id": "a", "text": "Perin to Milan.", "date": "05/12/2026", "language": "en"}))
     assert (result.exit_code, len(rows(result)[0]["claims"])) == (0, 1)
     assert "with a date that can't be read: id a: '05/12/2026'" in result.stderr
+
+
+def test_lines_are_known_without_their_ending(tmp_path: Path) -> None:
+    """In a pipe or under another name, every id is answered as it was given."""
+    path = Path(lines_file(tmp_path, text(7, "Rain."), {"id": "d"})).rename(tmp_path / "texts.json")
+    piped = mercato("extract", "-", "--json", home=tmp_path, stdin=path.read_text())
+    for out in (run(str(path), "--json").stdout, piped.stdout):
+        assert [json.loads(line)["id"] for line in out.splitlines()] == [7, "d"]
+
+
+def test_an_empty_file_of_lines_is_named(tmp_path: Path) -> None:
+    """As any empty file is; a pipe may well bring nothing."""
+    result = run(lines_file(tmp_path))
+    assert (result.exit_code, "texts.jsonl: holds no text" in result.stderr) == (1, True)
+    assert run("-", "--jsonl", stdin="").exit_code == 0

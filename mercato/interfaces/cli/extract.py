@@ -1,9 +1,10 @@
 """`mercato extract`: the claims of a text, without a ledger."""
 
+import io
 import sys
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import closing
+from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import groupby
@@ -24,8 +25,8 @@ lazy from mercato.model.languages import is_foreign
 lazy from mercato.sources import Declared, open_source
 lazy from mercato.sources.dates import check_date
 lazy from mercato.sources.files import max_bytes
-lazy from mercato.sources.jsonl import bounded_lines
-lazy from mercato.sources.skips import DateUnreadable, RecordSkipped
+lazy from mercato.sources.jsonl import bounded_lines, looks_like_records
+lazy from mercato.sources.skips import DateUnreadable, Reason, RecordSkipped, skipped
 
 LINES_SUFFIXES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 SHOWN = 5
@@ -43,7 +44,21 @@ class Options:
 
     def has_lines(self, name: str) -> bool:
         """Whether an input is JSON Lines."""
-        return "://" not in name and (self.jsonl or Path(name).suffix.lower() in LINES_SUFFIXES)
+        if "://" in name:
+            return False
+        is_said = self.jsonl or Path(name).suffix.lower() in LINES_SUFFIXES
+        return is_said or (self.as_json and looks_like_records(_first_line(name)))
+
+
+def _first_line(name: str) -> bytes:
+    """The beginning of an input, where it can be looked at without using it up."""
+    with suppress(OSError, ValueError):  # whoever reads it tells what is wrong
+        if name == "-" and isinstance(sys.stdin.buffer, io.BufferedReader):
+            return sys.stdin.buffer.peek().partition(b"\n")[0]
+        if name != "-" and Path(name).is_file():
+            with Path(name).open("rb") as file:
+                return file.readline(io.DEFAULT_BUFFER_SIZE)
+    return b""
 
 
 @click.command()
@@ -84,8 +99,8 @@ def extract(
 
     FILE is a text, an HTML page or JSON Lines ("id" and "text" on each line; "date", "url", "outlet", "language" and
     "title" where known); URL the address of a page; "-" is standard input. JSON Lines give one line
-    {"id": ..., "claims": [...]} for each line (on standard input: with --jsonl). So does CSV with such columns for
-    each row, with --json.
+    {"id": ..., "claims": [...]} for each line (on standard input: with --json or --jsonl). So does CSV with such
+    columns for each row, with --json.
     """
     check_date(date, "--date")
     from mercato.interfaces.readers import make_reader
@@ -133,6 +148,9 @@ def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
             talk.about(reading)
             step()
     output.flush()
+    if not talk.lines and name != "-":
+        say(f"mercato extract: {skipped(name, Reason.EMPTY)}")
+        return True
     talk.sum_up()
     return talk.failed
 
