@@ -111,3 +111,10 @@ def test_a_field_is_not_both_set_and_cleared_but_for_the_sources(at_home, read):
     assert "--from and --clear from" in at_home.run("amend", claim, "--from", "Genoa", "--clear", "from", code=2).err
     assert at_home.rows("amend", "--list") == []
     at_home.run("amend", claim, "--source", "Tuttosport", "--clear", "sources")
+
+
+def test_a_saved_page_is_found_by_its_path_though_it_names_an_address(at_home, tmp_path):
+    head = '<head><title>News</title><link rel="canonical" href="https://ball.example/news/bellandi-to-leeds"></head>'
+    (page := tmp_path / "a.html").write_text(f"<html>{head}<body><p>{TEXT}</p></body></html>")
+    at_home.run("read", str(page))
+    assert {row["person"] for row in at_home.rows("show", str(page))} == {"Marco Bellandi", "Tom Marsh"}

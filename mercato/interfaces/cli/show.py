@@ -1,19 +1,22 @@
 """`mercato show`: what a text or a claim of the ledger says, in English, beside the words it says it in."""
 
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
 import click
 
 from mercato.errors import Misused, NotFound
-from mercato.interfaces.cli.options import json_option, ledger_option
+from mercato.interfaces.cli.options import json_option, ledger_option, parse_apart
 from mercato.interfaces.cli.output import print_json, print_lines, print_table, say
 from mercato.interfaces.opening import book_of, open_ledger
 from mercato.interfaces.wording.harmless import one_line
 lazy from mercato.interfaces.claims import as_meant
 lazy from mercato.interfaces.wording.claims import SHORT_ID, Field, as_record, clubs, document_head, fields
 lazy from mercato.ledger import Ledger, StoredClaim, StoredDocument
+lazy from mercato.model import Document
+lazy from mercato.sources import open_source
 
 ENGLISH = "en"
 
@@ -67,6 +70,7 @@ def find(ledger: Ledger, what: str) -> Found:
             claim, source = ledger.claim(what)
             return Found([claim], source, is_text=False)
         source = next(ledger.documents(address=what, versions="latest"), None)  # last, as no index has addresses
+    source = source or _saved_in(ledger, what)
     if source is None:
         raise NotFound(
             f"{what!r} is neither a claim nor a text of {ledger.place}. `mercato claims` lists claims with their ids."
@@ -88,6 +92,14 @@ def _text(ledger: Ledger, what: str) -> StoredDocument | None:
         return ledger.document(what)
     keys = dict.fromkeys([what, str(Path(what).absolute())])
     return next((stored for key in keys for stored in ledger.documents(key, versions="latest")), None)
+
+
+def _saved_in(ledger: Ledger, path: str) -> StoredDocument | None:
+    """The article that a file holds: a saved page is kept under the address that it names, not under its path."""
+    held = list(islice(open_source(path, parse=parse_apart), 2)) if Path(path).is_file() else []
+    if len(held) != 1 or not isinstance(held[0], Document):
+        return None
+    return next(ledger.documents(held[0].key, versions="latest"), None)
 
 
 def _language(asked: str, source: StoredDocument) -> str:
