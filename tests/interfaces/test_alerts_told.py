@@ -65,3 +65,10 @@ def test_an_address_copied_from_the_list_does_not_replace_the_real_one(at_home, 
     [shown] = at_home.rows("alerts", "list")[0]["to"]
     assert "cut short" in at_home.run("alerts", "add", "all", "--to", shown, code=2).err
     assert "s3cret" in alerts_path().read_text()
+
+
+def test_changes_of_the_rules_are_told_as_json_and_without_secrets(at_home):
+    added = at_home.rows("alerts", "add", "mine", "--to", "webhook:https://hooks.example/hush?key=hush")
+    assert added == at_home.rows("alerts", "list")
+    assert "hush" not in str(added)
+    assert at_home.rows("alerts", "remove", "mine") == [{"removed": "mine"}]

@@ -25,3 +25,9 @@ def test_a_currency_that_the_bank_lacks_comes_from_a_file_of_ones_own(at_home: H
     (tmp_path / "own.csv").write_text("Date,SAR\n2024-07-01,4\n")
     at_home.run("rates", "update", str(tmp_path / "own.csv"))
     assert at_home.run(*asked).out == "EUR 2.00\n"
+
+
+def test_an_update_is_told_as_json(at_home: Home, tmp_path: Path) -> None:
+    (tmp_path / "own.csv").write_text("Date,SAR\n2024-07-02,4\n2024-07-01,4\n")
+    told = at_home.rows("rates", "update", str(tmp_path / "own.csv"))
+    assert told == [{"days": 2, "first": "2024-07-01", "last": "2024-07-02"}]

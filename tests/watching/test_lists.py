@@ -266,3 +266,11 @@ def test_an_outlet_that_the_register_lacks_is_said(user: Path, capsys: pytest.Ca
         assert "no outlet 'Tutosport'; its articles go by that name. Did you mean Tuttosport" in said("Tutosport")
         for known in ("Tuttosport", "kurier-at", "Fabrizio Romano"):
             assert "no outlet" not in said(known)
+
+
+def test_changes_of_the_list_are_told_as_json(user: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (user / "a.opml").write_text('<opml><body><outline text="Desk" xmlUrl="https://desk.example/feed"/></body></opml>')
+    for asked in (["opml", str(user / "a.opml")], ["remove", "Desk"]):
+        assert main(["sources", *asked, "--json"]) == 0
+        assert json.loads(capsys.readouterr().out)["address"] == "https://desk.example/feed"
+    assert main(["sources", "opml", "--out", "-", "--json"]) == 2

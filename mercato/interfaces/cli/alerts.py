@@ -56,6 +56,7 @@ def alerts() -> None:
 @click.option("--kind", "kinds", multiple=True, type=click.Choice([*map(str, STEP_KINDS)]), help="Else: all three.")
 @click.option("--stage", type=click.Choice([str(stage) for stage in Stage]), help="The least stage.")
 @click.option("--probability", type=float, help="With `--on probability`: the figure that is crossed, such as 0.5.")
+@json_option
 def add(
     name: str,
     ledger_file: Path | str | None,
@@ -67,6 +68,7 @@ def add(
     kinds: tuple[str, ...],
     stage: str | None,
     probability: float | None,
+    as_json: bool,
 ) -> None:
     """Add a rule, or put another in the place of the one of that name. It looks at what comes from now on."""
     wanted = events or (("probability",) if probability is not None else ("news",))
@@ -81,11 +83,17 @@ def add(
         with Outbox(outbox_path()) as outbox:
             outbox.added(rule.name, datetime.now(UTC))
     save_rules(alerts_path(), [*others, rule])
+    if as_json:
+        print_json(_shown(rule).plain())
     say(f"{'changed' if len(others) < len(rules) else 'added'}: {rule.name}; rules in {alerts_path()}")
     for doubt in doubts:
         say(doubt)
     if any(receiver.startswith("mail:") for receiver in rule.to) and (why := why_no_mail()):
         say(f"{why} where `mercato alerts send` runs")
+
+
+def _shown(rule: Rule) -> Rule:
+    return replace(rule, to=tuple(map(without_secrets, rule.to)))
 
 
 def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
@@ -101,12 +109,15 @@ def _doubts(rule: Rule, ledger_file: Path | str | None) -> list[str]:
 
 @alerts.command()
 @click.argument("name")
-def remove(name: str) -> None:
+@json_option
+def remove(name: str, as_json: bool) -> None:
     """Remove a rule. What it has found is still sent."""
     rules = load_rules(alerts_path())
     if name not in {rule.name for rule in rules}:
         raise NotFound(f"No rule is called {name!r}; `mercato alerts list` has them.")
     save_rules(alerts_path(), [rule for rule in rules if rule.name != name])
+    if as_json:
+        print_json({"removed": name})
     say(f"removed: {name}")
 
 
@@ -114,7 +125,7 @@ def remove(name: str) -> None:
 @json_option
 def list_(as_json: bool) -> None:
     """List the rules."""
-    rules = [replace(rule, to=tuple(map(without_secrets, rule.to))) for rule in load_rules(alerts_path())]
+    rules = [_shown(rule) for rule in load_rules(alerts_path())]
     if as_json:
         for rule in rules:
             print_json(rule.plain())
@@ -254,7 +265,8 @@ def log(as_json: bool, limit: int) -> None:
 
 @alerts.command()
 @click.argument("alert")
-def again(alert: str) -> None:
+@json_option
+def again(alert: str, as_json: bool) -> None:
     """Send an alert again that is put off, unsure or failed: its id, or the beginning of it."""
     if len(alert) < _SHORT or not alert.isascii():
         raise Misused(f"{alert!r} is too short, or no id: give {_SHORT} characters of the alert's id or more.")
@@ -264,6 +276,8 @@ def again(alert: str) -> None:
         raise NotFound(
             f"No alert that begins with {alert!r} is put off, unsure or failed; `mercato alerts log` has them."
         )
+    if as_json:
+        print_json({"due": count})
     say(f"{count} due again; `mercato alerts send` sends them")
 
 

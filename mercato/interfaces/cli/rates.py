@@ -39,13 +39,16 @@ def rates() -> None:
 
 @rates.command()
 @click.argument("source", metavar="[FILE|URL]", default=BANK)
-def update(source: str) -> None:
+@json_option
+def update(source: str, as_json: bool) -> None:
     """Load the European Central Bank's daily rates, from its address or from a copy (eurofxref-hist.csv or .zip)."""
     data = _fetched(source) if "://" in source else _read(Path(source))
     found = parse_daily(data, source)
     if not any(len(code) == 3 and code.isupper() for of_day in found.daily.values() for code in of_day):
         raise DataFileError(f"{source}: has rates for no currency. Name the columns by their codes: Date,USD,GBP.")
     _keep(found.daily)
+    if as_json:
+        print_json({"days": len(found.days), "first": str(found.days[0]), "last": str(found.days[-1])})
     say(f"Daily rates of {counted(len(found.days), 'day')}, {found.days[0]} to {found.days[-1]}, in {rates_path()}.")
 
 

@@ -123,16 +123,19 @@ def add(
 @click.argument("source", metavar="URL_OR_NAME")
 @list_option
 @state_option
-def remove(source: str, list_file: Path | None, state_file: Path | None) -> None:
+@json_option
+def remove(source: str, list_file: Path | None, state_file: Path | None, as_json: bool) -> None:
     """Remove a source from the list. What was read from it stays in the ledger."""
     watch_list, place = watched(list_file)[0], list_file or sources_path()
     address = _address_of(source, watch_list, place)
-    del watch_list.sources[address]
+    removed = watch_list.sources.pop(address)
     _write(watch_list, place)
     memory = state_file or watch_path()
     if memory.exists():
         with WatchState(memory) as state:
             state.forget_source(address)
+    if as_json:
+        print_json(_row(removed))
     say(f"mercato: removed from {place}, which now holds {counted(len(watch_list.sources), 'source')}.")
 
 
@@ -150,16 +153,21 @@ def health(list_file: Path | None, state_file: Path | None, as_json: bool, faili
 @click.argument("file", required=False, type=InputPath(path_type=Path))
 @list_option
 @click.option("--out", metavar="FILE", type=click.Path(path_type=Path), help="Write the list there; - is the screen.")
-def opml(file: Path | None, list_file: Path | None, out: Path | None) -> None:
+@json_option
+def opml(file: Path | None, list_file: Path | None, out: Path | None, as_json: bool) -> None:
     """Take in the feeds of an OPML FILE, or write the list as OPML with --out."""
     if (file is None) == (out is None):
         raise click.UsageError("Give an OPML file to take in, or --out FILE to write the list.")
+    if as_json and out is not None:
+        raise click.UsageError("--out writes OPML. `mercato sources health --json` gives the list as JSON.")
     if file is not None:
         offered, _ = usable_sources(file)
         watch_list, place = _own_list(list_file)
-        added = sum(watch_list.add(source) for source in offered.sources.values())
+        added = [source for source in offered.sources.values() if watch_list.add(source)]
         _write(watch_list, place)
-        say(f"mercato: {counted(added, 'source')} added to {place}, which now holds {len(watch_list.sources):,}.")
+        for source in added if as_json else ():
+            print_json(_row(source))
+        say(f"mercato: {counted(len(added), 'source')} added to {place}, which now holds {len(watch_list.sources):,}.")
         return
     data = opml_of(usable_sources(list_file)[0].sources.values())
     if str(out) == "-":
