@@ -228,6 +228,7 @@ class Names:
             is_placed = "(" in name or "." in name  # "TNT Sports (Mexico)" is not the register's
             known = self.register.outlet_ids.get(fold(name))
             known = known or (None if is_placed else self._titles.get(title_words(name)))
+            known = known or (name if name in self.register.outlets else None)  # a list of sources may give the id
             return known or self._journalists.get(fold(name), PLAIN + fold(name))
         return PLAIN + (_site(address)[0] or "unknown")
 

@@ -69,6 +69,11 @@ def test_a_post_is_its_writers_and_not_the_platforms(ledger: Ledger, register: R
     assert [node.name for node in only(ledger, register).independent_origins] == ["Fabrizio Romano", "@ada_watch"]
 
 
+def test_every_outlet_is_known_by_its_id(register: Register) -> None:
+    key = Names(register).outlet_key
+    assert [id_ for id_ in register.outlets if key(id_, None) != id_] == []
+
+
 def test_an_outlet_is_known_without_its_article_unless_one_word_is_left(register: Register) -> None:
     key = Names(register).outlet_key
     assert key("Laatste Nieuws", None) == key("Het Laatste Nieuws", None)

@@ -182,7 +182,7 @@ def opml(file: Path | None, list_file: Path | None, out: Path | None, as_json: b
 def _say_if_unknown(outlet: str) -> None:
     """A slip in the name would be an outlet of its own; but so is, rightly, any small site."""
     register = load_register()
-    if outlet in register.outlets or not Names(register).outlet_key(outlet, None).startswith(PLAIN):
+    if not Names(register).outlet_key(outlet, None).startswith(PLAIN):
         return
     ids = register.outlet_ids
     close = difflib.get_close_matches(fold(outlet), ids, cutoff=0.8)
