@@ -253,6 +253,8 @@ parts:
     - "in der? <country>|<competition> bleiben"
     - "bleibt <competition> erhalten"
   no_sources:
+    - "spiel|partie läuft bei|auf <outlet>"
+    - "<outlet> -? note|notenschnitt"
     - "uhr ,|/? live bei|auf <outlet>"
     - "läuft|spiel|partie .. live bei|auf <outlet>"
     - "<outlet> überträgt"

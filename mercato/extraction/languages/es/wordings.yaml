@@ -264,6 +264,7 @@ parts:
     - "seguir|continuar|quedarse|permanecer en <country>|<competition>|europa"
     - "con opción de renovación|renovar|ampliación"
   no_sources:
+    - "partido|encuentro .. verá|emitirá|retransmitirá|televisado en|por <outlet>"
     - "sigue|siga|síguelo|seguir|ver|verse .. en directo|vivo en|por <outlet>"
     - "en directo|vivo a través de <outlet>"
     - "podrá ver|seguir en|por <outlet>"

@@ -241,6 +241,7 @@ parts:
     - "con rinnovo automatico"
     - "restare|rimanere in <country>|<competition>|europa"
   no_sources:
+    - "partita|gara|match|sfida .. trasmessa|trasmesso|visibile da|su <outlet>"
     - "streaming su <outlet>"
     - "segui|guarda tutta|tutte|tutto? la|le|il? partita|partite|gara|match|diretta|<competition> .. su <outlet>"
     - "sarà|trasmessa|trasmesso|visibile in diretta tv|esclusiva? su <outlet>"

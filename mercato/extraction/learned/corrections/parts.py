@@ -54,7 +54,15 @@ class Parts:
         """Whether an outlet is named for another reason: it shows the match, or is a suitor, as Sport of Recife."""
         clubs = (one.club for at, one in enumerate(self._candidates.all) if one.club and self._odds.claimed[at] >= SURE)
         is_suitor = any((m.start, m.end) == (source.start, source.end) for club in clubs for m in self._mentions(club))
-        return is_suitor or any(source in wording.named for wording in self._said["no_sources"])
+        return is_suitor or any(source in one.named or self._goes_on(one, source) for one in self._said["no_sources"])
+
+    def _goes_on(self, wording: Wording, source: Mention) -> bool:
+        """ "live on Sky and TNT Sports.": a second outlet that ends the sentence shares the part of the first."""
+        trace, first = self._trace, wording.named[-1:]
+        if not first or first[0].end != wording.end or source.sentence != wording.sentence:
+            return False
+        link = trace.text[wording.end : source.start].strip()
+        return link in trace.language.words["conjunctions"] and trace.closes_sentence(source)
 
     def plays(self, being: Being) -> bool:
         """Whether somebody takes a place on the pitch: who succeeds another is mostly a coach."""
