@@ -11,7 +11,7 @@ from typing import Protocol
 from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
-from mercato.register import Register
+from mercato.register import WOMENS_SIDE, Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.clubs import are_alike, first_team
@@ -106,9 +106,23 @@ def listed_clubs(sides: Sequence[ClubRef | None], register: Register, told: Coll
     """Both clubs of a row. Who leaves Sporting Gijón for "Sporting" joins another."""
     sure = {club.id for side in sides if (club := listed_club(side, register))}
     others = set(told).difference(sure)
-    clubs = [listed_club(side, register, others) for side in sides]
+    named = (listed_club(side, register, others) for side in sides)
+    clubs = [club and _as_womens_team(club, register, told) for club in named]
     firsts = [club and _as_first_team(club, register, others) for club in clubs]
     return clubs if firsts[0] == firsts[1] else firsts
+
+
+def _as_womens_team(club: ClubRef, register: Register, told: Collection[str]) -> ClubRef:
+    """Chelsea Women for "Chelsea" where only they are `told`: lists call them as the men's team, as texts do."""
+    known = register.clubs.get(club.id or "")
+    name = known.name if known else club.name
+    side = register.womens_side(name)
+    womens = ClubRef(side.name, side.id) if side else ClubRef(WOMENS_SIDE.format(name))
+    return womens if _is_among(womens, told) and not _is_among(club, told) else club
+
+
+def _is_among(club: ClubRef, told: Collection[str]) -> bool:
+    return any(key in told for key in (club.id, fold(club.name), PLAIN + fold(club.name)))
 
 
 def _as_first_team(club: ClubRef, register: Register, told: Collection[str]) -> ClubRef:

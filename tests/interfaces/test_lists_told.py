@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from mercato.model import Role
 from tests.interfaces.test_signings_told import OTHERS, SOLD, titles
 from tests.rumours.made import move
 from tests.rumours.test_paths import ADA
@@ -165,3 +166,25 @@ def test_its_entry_is_of_the_import_and_outlasts_further_lists_and_reports(at_ho
     imports(minutes=2, file="other.csv")
     at_home.say("2024-07-11", "Bild", step("bid"))
     assert entries(at_home, "/feed/club/Arsenal")[1:] == [ending, report]
+
+
+@pytest.mark.parametrize(
+    ("team", "written"), [("Chelsea Women", "Chelsea"), ("OL Lyonnes", "Lyon"), ("Getafe Women", "Getafe")]
+)
+def test_a_list_may_call_a_womens_team_as_the_mens(at_home, tmp_path, team, written):
+    at_home.say("2024-07-05", "AS", move(ADA, team, "Roma Women", "talks"), move(ADA, "Arsenal Women", "Roma Women"))
+    (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{ADA},Roma,{written},2024-07-09")
+    at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
+    rows = at_home.rows("rumours")
+    assert {row["club_name"]: row["standing"]["status"] for row in rows} == {team: "done", "Arsenal Women": "elsewhere"}
+    (said,) = at_home.rows("forecast", ADA, "--at", "2024-07-10")
+    assert team in json.dumps(said["joined"])
+
+
+def test_a_coach_who_is_linked_with_both_teams_joins_the_one_that_is_listed(at_home, tmp_path):
+    links = (move(ADA, team, "Roma", role=Role.COACH) for team in ("Chelsea", "Chelsea Women"))
+    at_home.say("2024-07-05", "AS", *links)
+    (tmp_path / "moves.csv").write_text(f"player,from,to,date\n{ADA},Roma,Chelsea,2024-07-09")
+    at_home.run("outcomes", "import", str(tmp_path / "moves.csv"))
+    came_true = {row["club_name"]: row["outcome"]["came_true"] for row in at_home.rows("rumours")}
+    assert came_true == {"Chelsea": True, "Chelsea Women": False}
