@@ -186,6 +186,7 @@ def test_an_archive_read_as_published_can_be_asked_of_any_day(run: Run, tmp_path
         (0, 2 * 86_400 - 1, "up to 2 days"),
         (86_400, 3 * 86_400, "1 to 3 days"),
         (3_660, 2 * 86_400, "1 h 1 min to 2 days"),
+        (25 * 3_600, 2 * 86_400, "25 h to 2 days"),
         (600, 600, "10 min"),
         (600, None, "at least 10 min"),
     ],

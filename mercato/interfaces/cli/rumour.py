@@ -17,7 +17,7 @@ from mercato.model import ClaimKind, Stage
 from mercato.model.counting import counted
 lazy from mercato.interfaces.wording.claims import SHORT_ID
 lazy from mercato.interfaces.wording.rumours import (
-    fee_words,
+    all_fees,
     lead_words,
     path_tree,
     record,
@@ -52,7 +52,7 @@ def rumour(asked: str, ledger_file: Path | str | None, as_json: bool, as_of: dat
             return
         print_lines(one_line(line) if line.strip() else "" for line in _head(found, standing))
         print_lines(_path(found))
-        print_lines(_facts(found, standing))
+        print_lines(_facts(found, all_fees(found, standing, book.rates)))
         print_lines(_others(book, found))
         show_prices(book, found.person if found.person in book.register.people else found.person_name, found.closes)
         print_lines(_evidence(book, found))
@@ -124,7 +124,7 @@ def _path(found: Rumour) -> Iterator[str]:
     yield from (f"  {line}" for line in path_tree(found))
 
 
-def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
+def _facts(found: Rumour, fees: str) -> Iterator[str]:
     if found.contract:
         whose = f" with {found.contract_club}" if found.contract_club else ""
         yield from ("", f"contract{whose} until {found.contract} ({', '.join(found.contract_origins)})")
@@ -138,7 +138,7 @@ def _facts(found: Rumour, standing: Standing) -> Iterator[str]:
     if found.terms:
         yield from ("", "terms, as last said", *(f"  {said_terms(said)}" for said in found.terms))
     if found.fees:
-        yield from ("", f"fee: {fee_words(standing.fee) if standing.fee else 'not known'}")
+        yield from ("", f"fee: {fees or 'not known'}")
         yield from (f"  {said_fee(fee)}" for fee in found.fees)
     for conflict in found.conflicts:
         yield from ("", f"conflict: {conflict.what}; taken: {conflict.chosen}")

@@ -23,7 +23,7 @@ from mercato.interfaces.claims import contracts_asked
 from mercato.interfaces.finding import clubs_fitting
 from mercato.interfaces.web import drawing, plot, show
 from mercato.interfaces.web.visit import MOST_ROWS, Asked, Part, Visit
-from mercato.interfaces.wording.rumours import fee_words, lead_words, said_fee, said_terms
+from mercato.interfaces.wording.rumours import all_fees, lead_words, said_fee, said_terms
 from mercato.model.reports import Report
 from mercato.model.rumours import Rumour
 from mercato.register.tables import LINE_UP
@@ -62,7 +62,7 @@ def rumour(visit: Asked, rumour_id: Part, report: Annotated[str, Query(max_lengt
         return visit.page(
             "rumour.html", rumour=found, standing=standing, closed=found.closes < book.now.date(),
             lead=lead_words(found.lead), purchase=said_fee(found.purchase) if found.purchase else "",
-            fee=fee_words(standing.fee) if standing.fee else "", nodes=nodes,
+            fee=all_fees(found, standing, book.rates), nodes=nodes,
             terms=[(said.claim, said_terms(said)) for said in found.terms],
             drawing=drawing.story(nodes, visit.carried, link), plot=plot.plot(found, history, book.now),
             forecast=history[-1] if history else None, chance=history[-1].of(found) if history else None,

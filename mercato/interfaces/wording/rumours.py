@@ -10,6 +10,7 @@ from mercato.model import ClaimKind, Stage
 from mercato.model.counting import counted
 from mercato.model.reports import Lead, Report
 from mercato.model.rumours import FusedFee, Rumour, SaidFee, SaidTerms
+from mercato.rumours.rates import Rates, current_fees
 from mercato.rumours.status import Standing
 
 _MINUTE, _DAY = 60, 86_400
@@ -166,6 +167,8 @@ def _span(seconds: int) -> str:
     if days and (days > 1 or rest < _MINUTE):
         return counted(days, "day")
     hours, minutes = divmod(seconds // _MINUTE, 60)
+    if hours and not minutes:
+        return f"{hours} h"
     return f"{hours} h {minutes} min" if hours else f"{minutes} min"
 
 
@@ -175,6 +178,14 @@ def fee_words(fee: FusedFee) -> str:
     span = f"{_millions(fee.low)} to {_millions(fee.high)}, " if fee.low != fee.high else ""
     said = f"{_sum(fee.said)}, " if fee.said.currency != "EUR" else ""
     return f"{said}{about}EUR {_millions(fee.middle)} ({span}{counted(fee.origins, 'origin')})"
+
+
+def all_fees(rumour: Rumour, standing: Standing, rates: Rates) -> str:
+    """The fused fee, and the sums that it leaves out for want of a rate; empty where no fee stands."""
+    current = current_fees(rumour.fees)
+    apart = dict.fromkeys(_sum(fee) for fee in current if not rates.to_euros(1, fee.currency, fee.day))
+    words = (standing.fee and fee_words(standing.fee), apart and f"{', '.join(apart)} (no rate for euros)")
+    return "; ".join(one for one in words if isinstance(one, str))
 
 
 def said_fee(fee: SaidFee) -> str:
