@@ -8,11 +8,14 @@ from typing import Any
 
 import pytest
 
+from mercato.interfaces.api.app import create_app
 from mercato.ledger import Ledger
 from mercato.sources import document_from_text
 from tests.extraction.reading import reader
 from tests.interfaces.browsing import Site, Watched, needs_chromium, serving
 from tests.interfaces.conftest import make_app
+from tests.interfaces.home import Home
+from tests.rumours.made import move
 
 pytestmark = [needs_chromium, pytest.mark.long]
 
@@ -251,3 +254,14 @@ def test_contracts_that_end_soon_are_marked(browser: Any, saga_site: Site) -> No
             watched.page.goto(f"{saga_site.url}/club/Juventus?as_of={day}")
             row = watched.page.locator("tr", has_text="Mattia Perin")
             assert row.inner_text().count("ends within a year") == marks
+
+
+def test_a_note_on_a_chance_leaves_most_of_a_narrow_card_to_the_name(browser: Any, at_home: Home) -> None:
+    pytest.importorskip("numpy", reason="the extra `forecast` is not installed")
+    at_home.say("2024-07-01", "Marca", move("Ada Novello", "Arsenal", "Roma", "done"))
+    at_home.run("forecast", "--at", "2024-07-02")
+    with at_home.desk() as desk, serving(create_app(desk, "")) as url, Watched(browser, 360) as watched:
+        watched.page.goto(url)
+        name, odds = watched.page.locator(".card h3"), watched.page.locator(".card .odds")
+        assert "unconfirmed" in odds.inner_text()
+        assert name.bounding_box()["width"] > odds.bounding_box()["width"]
