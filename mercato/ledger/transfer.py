@@ -103,6 +103,8 @@ def restore(
     with _up_to_date(source, target) as current, Ledger.open(current, create=False) as opened:
         _check(opened, source)
         if is_address(target):
+            if replace:
+                _check_empty(str(target))
             return _copied_to_server(opened, str(target), step or _no_step, along)
         try:
             kept = _restored(opened, Path(target), replace)
@@ -136,6 +138,16 @@ def _check_places(backup: Path, target: Path | str) -> None:
         raise Misused(f"{target} is a folder. Give the ledger's file with --ledger.")
     if backup.samefile(target):
         raise Misused(f"{target} is the ledger itself. Give the backup's file, and the ledger with --ledger.")
+
+
+def _check_empty(address: str) -> None:
+    """Who asks to replace a server's ledger is told why that is not done, and how to go on."""
+    with Ledger.open(address) as there:
+        if _has_content(there):
+            raise LedgerError(
+                f"{there.place} is a ledger with content, and stays as it is: --replace is for files. Restore into an "
+                "empty database or schema (createdb NAME), grant your colleagues' rights there, and set MERCATO_LEDGER."
+            )
 
 
 def _check_opens(backup: Path) -> None:

@@ -163,6 +163,8 @@ def test_a_backup_comes_back(place: Path | str, tmp_path: Path, request: pytest.
     if isinstance(place, str):
         with pytest.raises(LedgerError, match="with content"):
             transfer.restore(saved, place)
+        with pytest.raises(LedgerError, match=r"--replace is for files.*empty database"):
+            transfer.restore(saved, place, replace=True)
         cluster: Cluster = request.getfixturevalue("cluster")
         fresh: Path | str = cluster.new_address()
         transfer.restore(saved, fresh)

@@ -68,7 +68,7 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
 @ledger.command()
 @click.argument("source", metavar="FROM", type=InputPath())
 @ledger_option
-@click.option("--replace", is_flag=True, help="Put it in the place of a ledger with content, which is kept beside it.")
+@click.option("--replace", is_flag=True, help="Put it in the place of a ledger's file with content, kept beside it.")
 @json_option
 def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json: bool) -> None:
     """Make the ledger what the backup FROM holds. FROM is checked before anything is touched."""
