@@ -122,6 +122,8 @@ def test_other_money_is_not_taken_for_euros(language: str, mark: str, currency: 
         ("fr", "Nantes a offert 5 millions de dollars canadiens pour Paul Marchal.", "CAD"),
         ("de", "Mainz hat 500 Millionen japanische Yen für Jonas Hollbeck geboten.", "JPY"),
         ("en", "Leeds have bid 80m Saudi riyals for Tom Harkin.", "SAR"),
+        ("es", "El Al-Hilal ha ofrecido 400 millones de riales saudíes por Pablo Quiroga.", "SAR"),
+        ("es", "El Al-Sadd ha ofrecido 40 millones de riales cataríes por Pablo Quiroga.", None),
         ("pt", "O Braga ofereceu 500 milhões de kwanzas por Rui Baltazar.", "AOA"),
         ("es", "El Betis ha ofrecido 500 millones de pesetas por Pablo Quiroga.", None),
         ("it", "Il Torino ha offerto 50 miliardi di lire per Marco Bellandi.", None),

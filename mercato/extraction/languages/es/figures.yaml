@@ -7,7 +7,7 @@ currencies:
   EUR: ["€", "eur", "euros", "euro"]
   USD: ["$", "us$", "usd", "dólares", "dólar", "dólares estadounidenses", "u$s", "u$d", "verdes", "palo verde", "mdd"]
   AUD: ["dólares australianos"]
-  SAR: ["riyales"]
+  SAR: ["riyales", "riales"]
   BRL: ["r$", "reales", "brl"]
   CHF: ["francos suizos", "chf"]
   ARS: ["pesos argentinos"]
@@ -27,7 +27,7 @@ currencies:
   CAD: ["dólares canadienses"]
   EGP: ["libras egipcias"]
   TRY: ["liras turcas"]
-  XXX: ["coronas", "pesetas", "las antiguas pesetas", "liras", "marcos alemanes", "florines", "escudos", "francos", "dírhams", "dirhams", "dinares", "rands", "nairas", "forintos", "grivnas", "wones", "séqueles", "bolívares", "colones", "quetzales", "lempiras"]
+  XXX: ["coronas", "riales cataríes", "riales qataríes", "pesetas", "las antiguas pesetas", "liras", "marcos alemanes", "florines", "escudos", "francos", "dírhams", "dirhams", "dinares", "rands", "nairas", "forintos", "grivnas", "wones", "séqueles", "bolívares", "colones", "quetzales", "lempiras"]
   PLN: ["eslotis", "zlotys"]
 magnitudes:
   1000: ["mil", "k"]
