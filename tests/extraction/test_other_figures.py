@@ -19,15 +19,22 @@ MEASURES = [
     ("es", "Es un central de 1,90 y 85 kilos."),
     ("es", "Ha perdido cinco kilos."),
     ("es", "Manda entre los tres palos."),
+    ("es", "Es muy seguro bajo los tres palos."),
+    ("es", "Es el dueño de los tres palos."),
+    ("es", "Son 190 cm y 85 kilos."),
     ("de", "Er ist 1,90 m groß."),
     ("fr", "Il a marqué de 25 m."),
     ("pt", "É um zagueiro de 1,90m."),
     ("it", "Ha giocato oltre 2 mila minuti."),
+    ("it", "Ha giocato oltre 2mila minuti."),
+    ("it", "Ha giocato oltre duemila minuti."),
     ("es", "Suma más de dos mil minutos."),
+    ("pt", "Soma mais de 2 mil minutos."),
 ]
 FINES = [
     ("it", "È stato multato di 50mila euro."),
     ("es", "Fue multado con 50.000 euros."),
+    ("es", "Recibió una multa de 50.000 euros."),
     ("fr", "Il a reçu une amende de 50 000 euros."),
 ]
 BUSINESS = [
@@ -35,6 +42,7 @@ BUSINESS = [
     ("en", "Promotion is worth £140m."),
     ("it", "Il nuovo stadio costerà 150 milioni."),
     ("it", "La Champions vale 60 milioni."),
+    ("it", "La qualificazione in Champions League vale 60 milioni."),
     ("it", "I diritti tv valgono 40 milioni."),
     ("es", "El nuevo estadio costará 150 millones."),
     ("es", "La Champions reporta 60 millones."),
@@ -58,7 +66,9 @@ ENDS = [
     ("es", "El contrato del Betis con su patrocinador acaba en 2030."),
     ("es", "Está sancionado hasta 2028."),
     ("de", "Der Vertrag mit dem Hauptsponsor läuft bis 2030."),
+    ("de", "Der Vertrag mit dem Hauptsponsor läuft noch bis zum 30. Juni 2030."),
     ("de", "Er ist bis 2028 gesperrt."),
+    ("en", "He is banned until the end of 2028."),
     ("fr", "Le contrat avec l'équipementier court jusqu'en 2030."),
     ("pt", "O contrato com o patrocinador vai até 2030."),
     ("nl", "Het contract met de hoofdsponsor loopt tot 2030."),
@@ -80,7 +90,40 @@ def test_it_gives_no_fee_pay_or_contract(language: str, sentence: str) -> None:
         ("fr", "Nantes a offert 1,75 m € pour Paul Marchal.", 1.75),
         ("it", "Il Torino offre 12m per Marco Bellandi.", 12),
         ("it", "Con i diritti tv il Torino ha offerto 12 milioni per Marco Bellandi.", 12),
+        ("es", "El Betis ofrece entre 15 y 20 kilos por Pablo Quiroga.", 15),
+        ("es", "El Betis ofrece entre 1,75 y 2 kilos por Pablo Quiroga.", 1.75),
+        ("es", "River pagará los tres palos de la cláusula de Pablo Quiroga.", 3),
+        ("es", "El Betis pagará la multa de 12 millones de euros por Pablo Quiroga.", 12),
+        ("es", "El Betis pagará la multa rescisoria de 12 millones de euros por Pablo Quiroga.", 12),
+        ("es", "El Betis fichó a Pablo Quiroga por 12 millones minutos antes del cierre del mercado.", 12),
+        ("pt", "O Braga contratou Rui Baltazar por 12 milhões minutos antes do fecho do mercado.", 12),
+        ("de", "Mainz holt Jonas Hollbeck aus Bochum für 12 Millionen Minuten vor dem Ende der Frist.", 12),
+        ("en", "Leeds have signed Tom Harkin from Hull until 2030,£12m fee agreed.", 12),
+        ("en", "Leeds have signed Tom Harkin from Hull. The man who fired them to promotion is worth £12m.", 12),
+        ("it", "Marco Bellandi dal Lecce al Fulham: la cessione in Premier League frutta 30 milioni.", 30),
+        ("es", "Pablo Quiroga ficha por el Fulham. Su traspaso a la Premier supone 30 millones para el Getafe.", 30),
+        ("de", "Jonas Hollbeck geht zu Fulham. Der Wechsel in die Premier League bringt 30 Millionen Euro.", 30),
+        ("fr", "Paul Marchal quitte Lorient pour Fulham. Son départ en Premier League rapporte 30 M€.", 30),
+        ("fr", "Nantes a recruté Paul Marchal. Le nouveau centre avant a coûté 12 M€.", 12),
+        ("pt", "Rui Baltazar troca o Braga pelo Fulham. A venda para a Premier League rende 30 milhões.", 30),
+        ("nl", "Sem Verhoeven gaat naar Fulham. De transfer naar de Premier League levert 30 miljoen euro op.", 30),
     ],
 )
 def test_a_fee_that_looks_like_them_stays_one(language: str, text: str, millions: float) -> None:
     assert [one.fee and one.fee.low / 1e6 for one in steps(text, language=language)] == [millions]
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Leeds want Tom Harkin, who is suspended until Saturday and under contract at Hull until 2030."),
+        ("en", "Tom Harkin has followed his boot sponsorship deal with a new Leeds contract until 2030."),
+        ("it", "Il Torino vuole Marco Bellandi, squalificato fino a domenica e legato al Lecce fino al 2030."),
+        ("es", "Pablo Quiroga está sancionado hasta el domingo y tiene contrato con el Betis hasta 2030."),
+        ("de", "Jonas Hollbeck verlängert in Mainz nach Gesprächen mit dem Hauptsponsor bis 2030."),
+        ("fr", "Nantes veut Paul Marchal, suspendu jusqu'à dimanche et sous contrat avec Lorient jusqu'en 2030."),
+        ("pt", "Rui Baltazar está suspenso até domingo e tem contrato com o Braga até 2030."),
+    ],
+)
+def test_a_contract_beside_a_ban_or_a_sponsor_keeps_its_end(language: str, text: str) -> None:
+    assert [one.until for one in steps(text, "2027-01-09", language) if one.until] == ["2030"]

@@ -65,7 +65,7 @@ class FigureReader:
         """
         words = one_of({*self.months, *self._short_dates.clipped, *self._age_words, *self._born_before, *self._spans})
         starts = rf"{self.sums.begins}|(?:{words})(?!\w)"
-        return re.compile(rf"(?<![^\W_])(?<!\.)(?<!\d,)(?:{starts})")
+        return re.compile(rf"(?<![^\W_])(?<!\.)(?!(?<=\d,)\d)(?:{starts})")
 
     @staticmethod
     def _age_pattern(data: Mapping[str, Any]) -> re.Pattern[str]:

@@ -8,8 +8,9 @@ from mercato.extraction.grammar.sums import SumReader
 from mercato.extraction.grammar.tokens import one_of
 
 # The metre is a small "m". Millions are so too, but not at a man's height or apart from their number.
-_METRES = re.compile(r"(?:(?:1[.,][5-9]|2[.,][01])\d[ -]?|\d+(?:[.,]\d+)? )m\b")
-_NUMBER = "#"
+_HEIGHT = r"(?:1[.,][5-9]|2[.,][01])\d"
+_METRES = re.compile(rf"(?:{_HEIGHT}[ -]?|\d+(?:[.,]\d+)? )m\b")
+_WEIGHT = r"(?:[5-9]|10)\d"
 _REACH = 40  # characters of a phrase before and behind its number
 
 
@@ -17,9 +18,9 @@ class Measures:
     """Tells them in one language. `data` is its `figures.yaml`, of which they have the phrases `no_sums`."""
 
     def __init__(self, data: Mapping[str, Any], sums: SumReader) -> None:
-        number = rf"(?:\d+(?:[.,]\d+)?|{sums.in_words})"
+        numbers = {"#": rf"\d+(?:[.,]\d+)?|{sums.in_words}", "<height>": _HEIGHT, "<weight>": _WEIGHT}
         phrases = [
-            r"\s".join(number if word == _NUMBER else f"(?:{one_of(word.split('|'))})" for word in phrase.split())
+            r"\s?".join(f"(?:{numbers.get(word) or one_of(word.split('|'))})" for word in phrase.split())
             for phrase in data.get("no_sums", ())
         ]
         self._phrase = re.compile(rf"\b(?:{'|'.join(phrases) or one_of(())})\b", re.I)

@@ -28,6 +28,8 @@ class Trait(Flag):
     """Words of staying among them tell of no stay."""
     OPENS = auto()
     """They count in the first sentence only: an article is full of them."""
+    LEADS = auto()
+    """They count only at the head of a clause: "the Champions League brings", not "his move to the league brings"."""
     CAVEAT = auto()
     """They tell what is still missing, and undo no step that was taken."""
     ANY_SUITOR = auto()
@@ -290,6 +292,7 @@ MEANINGS = {
     "obligations": Meaning("terms", Trait.HAPPENS),
     "options": Meaning("terms", Trait.HAPPENS),
     "offered_ends": Meaning("terms"),
+    "prizes": Meaning("terms", Trait.LEADS),
     "other_ends": Meaning("terms"),
     "old_ends": Meaning("terms"),
     "plain_loans": Meaning("terms", Trait.HAPPENS | Trait.AFFIRMS),

@@ -46,7 +46,9 @@ range_openers: {"und": "zwischen"}
 # A bare number before one of these is no fee.
 counted: ["stunden", "minuten", "tore", "toren", "treffer", "treffern", "vorlagen", "spiele", "spielen", "einsätze", "einsätzen", "partien", "punkte", "raten", "spieler", "klubs", "vereine", "tage", "tagen", "wochen", "handgeld", "prozent", "uhr"]
 numbered: ["nummer|rückennummer|trikotnummer|u|ligue|platz|rang"]
-crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots", "dauerkarten", "tickets", "karten", "mitglieder", "mitgliedern", "minuten", "meter", "metern"]
+crowds: ["follower", "followern", "fans", "zuschauer", "zuschauern", "menschen", "einwohner", "einwohnern", "abonnenten", "aufrufe", "klicks", "trikots", "dauerkarten", "tickets", "karten", "mitglieder", "mitgliedern", "meter", "metern"]
+# "Tausend" makes a sum, but not in these phrases; # is any number.
+no_sums: ["# tausend minuten"]
 changes: ["erhöht|erhöhte|erhöhen|steigt|stieg|senkt|senkte|sinkt|sank .. von"]
 no_changes: ["kann|können|könnte von", "durch|mit|dank boni|bonuszahlungen von"]
 change_links: ["auf"]

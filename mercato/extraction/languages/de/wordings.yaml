@@ -414,14 +414,15 @@ terms:
     - "neue|neues stadion|trainingszentrum .. kostet|kostete [etwa]? <money>"
     - "an tv-geld|tv-geldern|fernsehgeld|fernsehgeldern kassiert|erhält|bekommt <club> [etwa]? <money>"
     - "<money> an? tv-geld|tv-geldern|fernsehgeld|fernsehgeldern|preisgeld"
-    - "<competition> bringt|garantiert [etwa]? <money>"
   raised:
     - "[angebot] .. auf [etwa]? <money> erhöht|aufgestockt|nachgebessert|verbessert|angehoben .|,|und"
     - "erhöhte|erhöhten .. [angebot] .. auf [etwa]? <money>"
     - "neue|zweite|verbesserte|nachgebesserte [angebot] liegt|beläuft bei|sich auf? [etwa]? <money>"
+  prizes:
+    - "<competition> bringt|garantiert [etwa]? <money>"
   other_ends:
-    - "mit dem|seinem|ihrem? sponsor|hauptsponsor|trikotsponsor|ausrüster"
-    - "bis <date> gesperrt"
+    - "vertrag mit dem|seinem|ihrem? sponsor|hauptsponsor|trikotsponsor|ausrüster .. bis|endet zum|am|ende? <date>"
+    - "bis zum|ende? <date> gesperrt"
   old_ends:
     - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
     - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"

@@ -442,7 +442,6 @@ terms:
     - "<money> new? stadium|training_ground|takeover|sponsorship"
     - "shirt|kit|sponsorship|tv|broadcast deal|money|rights|income is|are? worth|of [about]? <money>"
     - "<money> in|of|from prize|tv|broadcast money|income|revenue"
-    - "promotion|survival|qualification is|would_be worth [about]? <money>"
   raised:
     - "raised|increased|upped|improved|lifted their|the|that|its first|opening|initial? [offer] to [about]? <money>"
     - "raised|increased|upped|improved|lifted their|the|its [offer] for him|her|<person> to [about]? <money>"
@@ -450,9 +449,11 @@ terms:
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] [offer] of|worth [about]? <money>"
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] <money> [offer]"
     - "the|their improved|new|second|latest [offer] is worth|of|for? [about]? <money>"
+  prizes:
+    - "promotion|survival|qualification is|would_be worth [about]? <money>"
   other_ends:
-    - "shirt|kit|sponsorship|tv|broadcast deal|contract|agreement"
-    - "banned|suspended until"
+    - "shirt|kit|sponsorship|tv|broadcast deal|contract|agreement .. runs|lasts|expires|ends until|to|in <date>"
+    - "banned|suspended until the_end_of? <date>"
   old_ends:
     - "previous|old|original|former contract|deal|agreement|terms"
     - "old|previous one would|was|had|ran|expired"

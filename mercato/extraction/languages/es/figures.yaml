@@ -47,9 +47,9 @@ between: ["entre", "entre los"]
 # A bare number before one of these is no fee.
 counted: ["horas", "minutos", "goles", "tantos", "asistencias", "partidos", "encuentros", "puntos", "plazos", "cuotas", "pagos", "anualidades", "jugadores", "clubes", "equipos", "días", "semanas", "veces", "en comisiones", "de comisión", "de prima", "por ciento", "años"]
 numbered: ["dorsal|número|camiseta|día|sub|ligue|radio|canal|las"]
-# "kilos" and "palos" are millions, but not in these phrases; # is any number.
-no_sums: ["los tres|dos palos", "pesa|pesaba|pesar|pesando|adelgazado|adelgazó|engordado|engordó|perdido|perdió|perder # kilos", "# kilos de más|peso|sobrepeso|músculo|masa", "# y # kilos", "m|metros|cm|centímetros|altura|estatura y # kilos"]
-crowds: ["seguidores", "de seguidores", "aficionados", "de aficionados", "hinchas", "de hinchas", "espectadores", "de espectadores", "personas", "de personas", "habitantes", "de habitantes", "socios", "abonados", "de visualizaciones", "de reproducciones", "camisetas", "de camisetas", "minutos", "metros"]
+# "kilos", "palos" and "mil" make sums, but not in these phrases; # is any number.
+no_sums: ["entre|bajo|en|defiende|defender|defendió|defenderá los tres|dos palos", "dueño|guardián|defensa de los tres palos", "pesa|pesaba|pesar|pesando|adelgazado|adelgazó|engordado|engordó|perdido|perdió|perder # kilos", "# kilos de más|peso|sobrepeso|músculo|masa", "<height> y <weight> kilos", "m|metros|cm|centímetros|altura|estatura y <weight> kilos", "# mil minutos"]
+crowds: ["seguidores", "de seguidores", "aficionados", "de aficionados", "hinchas", "de hinchas", "espectadores", "de espectadores", "personas", "de personas", "habitantes", "de habitantes", "socios", "abonados", "de visualizaciones", "de reproducciones", "camisetas", "de camisetas", "metros"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["pasa|pasó|pasará|pasado de", "sube|subió|subido|subir|eleva|elevó|elevado|aumenta|aumentó|aumentado|baja|bajó|bajado|rebaja|rebajó|rebajado .. de"]
 no_changes: ["puede|podría|podrá subir|pasar|aumentar de"]
@@ -86,7 +86,7 @@ loose:
   units: ["curso", "campaña", "ejercicios"]
   years: {"año y medio": 1.5, "temporada y media": 1.5, "otra temporada": 1, "otro año": 1, "otra campaña": 1, "un semestre": 0.5, "bienal": 2, "trienal": 3, "un lustro": 5, "un par de temporadas": 2, "un 1+1": 1, "un 2+1": 2, "un 3+1": 3, "un 4+1": 4}
   shares: {"una décima parte": 10, "una quinta parte": 20, "una cuarta parte": 25, "la mitad": 50}
-  no_pay: ["comisi", "agente", "prima de fichaje", "presupuesto", "deuda", "multa"]
+  no_pay: ["comisi", "agente", "prima de fichaje", "presupuesto", "deuda"]
   periods:
     week: ["a la semana", "por semana", "cada semana", "semanal"]
     month: ["al mes", "por mes", "cada mes", "mensual"]

@@ -460,19 +460,22 @@ terms:
     # What is asked, where the offer falls short of it.
     - "lejos|alejada|debajo de los <money> que pide|pedía|exige|exigía|reclama"
     - "lejos|alejada|debajo de los <money> de su|la cláusula"
+    # A fine; "la multa" is a release clause in America.
+    - "una multa|sanción de [unos]? <money>"
     # A club's other business.
     - "nuevo|nueva estadio|ciudad_deportiva .. cuesta|costará|costó|costado [unos]? <money>"
     - "derechos de_televisión|televisivos|audiovisuales dejan|suponen|reportan|aportan [unos]? <money>"
     - "<money> por|en|de derechos de_televisión|televisivos|audiovisuales"
-    - "<competition>|champions reporta|deja|supone|garantiza [unos]? <money>"
   raised:
     - "ha|han subido|elevado|aumentado|mejorado|incrementado la|su [oferta] a|hasta [unos]? <money>"
     - "subió|elevó|aumentó|mejoró|incrementó|subieron|elevaron la|su [oferta] a|hasta [unos]? <money>"
     - "la nueva|segunda|última [oferta] es|asciende de|a [unos]? <money>"
+  prizes:
+    - "la? <competition>|champions reporta|deja|supone|garantiza [unos]? <money>"
   other_ends:
-    - "con su|el patrocinador"
-    - "contrato|acuerdo de patrocinio"
-    - "sancionado|sancionada|inhabilitado hasta"
+    - "con su|el patrocinador .. acaba|termina|vence|expira|dura en|hasta <date>"
+    - "contrato|acuerdo de patrocinio .. en|hasta <date>"
+    - "sancionado|sancionada|inhabilitado hasta el? <date>"
   old_ends:
     - "anterior|antiguo contrato|vínculo|acuerdo|vinculación"
     - "contrato|vínculo|acuerdo|vinculación anterior"

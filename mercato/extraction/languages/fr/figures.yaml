@@ -49,7 +49,9 @@ range_openers: {"et": "entre"}
 # A bare number before one of these is no fee.
 counted: ["minutes", "e", "ème", "buts", "passes", "matches", "matchs", "rencontres", "points", "versements", "échéances", "fois", "joueurs", "clubs", "jours", "semaines", "de commission", "de commissions", "pour cent", "h", "heures"]
 numbered: ["numéro|n°|ligue|national|u"]
-crowds: ["d'abonnés", "d’abonnés", "abonnés", "de followers", "followers", "de fans", "supporters", "de supporters", "spectateurs", "de téléspectateurs", "personnes", "de personnes", "habitants", "d'habitants", "d’habitants", "de vues", "de maillots", "minutes", "mètres"]
+crowds: ["d'abonnés", "d’abonnés", "abonnés", "de followers", "followers", "de fans", "supporters", "de supporters", "spectateurs", "de téléspectateurs", "personnes", "de personnes", "habitants", "d'habitants", "d’habitants", "de vues", "de maillots", "mètres"]
+# "mille" makes a sum, but not in these phrases; # is any number.
+no_sums: ["# mille minutes"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passe|passé|passée|passera|passant de", "relève|relevé|augmente|augmenté|porté|rehaussé|baisse|baissé|abaissé|ramené .. de"]
 plus_words: ["plus", "+"]

@@ -424,17 +424,18 @@ terms:
     # What is asked, where the offer falls short of it.
     - "est|reste|encore|bien|très|trop|mais|,|en loin|éloignée|éloigné|deçà|dessous des <money> réclamés|demandés|exigés|attendus|espérés"
     # A club's other business.
-    - "nouveau stade|centre .. coûte|coûtera|coûté [environ]? <money>"
+    - "nouveau stade|centre_d'_entraînement|centre_de_formation .. coûte|coûtera|coûté [environ]? <money>"
     - "droits tv|télé|télévisés rapportent|représentent [environ]? <money>"
     - "<money> de droits tv|télé|télévisés"
-    - "<competition> rapporte|garantit [environ]? <money>"
   raised:
     - "[a_fait] depuis|désormais|finalement? porté|relevé|augmenté|rehaussé|monté [son_offre] à [environ]? <money>"
     - "[a_fait] depuis|désormais|finalement? revu [son_offre] à la hausse ,? à|avec [environ]? <money>"
     - "la nouvelle|deuxième|seconde|dernière [offre] est de [environ]? <money>"
+  prizes:
+    - "<competition> rapporte|garantit [environ]? <money>"
   other_ends:
-    - "avec l'|le|son équipementier|sponsor"
-    - "suspendu|suspendue jusqu'"
+    - "contrat|partenariat avec l'|le|son équipementier|sponsor .. en|au <date>"
+    - "suspendu|suspendue jusqu' en|au|à <date>"
   old_ends:
     - "précédent|ancien contrat|bail"
     - "contrat|bail précédent|initial"

@@ -41,7 +41,9 @@ between: ["tra|fra", "tra|fra i|gli"]
 # A bare number before one of these is no fee.
 counted: ["ore", "minuti", "gol", "reti", "assist", "presenze", "partite", "gare", "punti", "rate", "tranche", "giocatori", "contropartite", "club", "squadre", "giorni", "settimane", "volte", "di commissioni", "di commissione", "alla firma", "di ingaggio", "di stipendio", "versamenti", "esercizi", "pagamenti", "per cento", "in più", "in meno"]
 numbered: ["numero|maglia|giorno|under|ligue|liga|radio|ore"]
-crowds: ["di follower", "follower", "di tifosi", "tifosi", "spettatori", "di spettatori", "di telespettatori", "persone", "di persone", "abitanti", "di abitanti", "abbonati", "abbonamenti", "di visualizzazioni", "visualizzazioni", "maglie", "posti", "minuti", "metri"]
+crowds: ["di follower", "follower", "di tifosi", "tifosi", "spettatori", "di spettatori", "di telespettatori", "persone", "di persone", "abitanti", "di abitanti", "abbonati", "abbonamenti", "di visualizzazioni", "visualizzazioni", "maglie", "posti", "metri"]
+# "mila" makes a sum, but not in these phrases; # is any number.
+no_sums: ["# mila minuti"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 # "da 30 a 33 milioni" is one; a range is "dai 30 ai 33".
 changes: ["da", "alzato|alza|alzare|aumentato|ritoccato|portato|abbassato|abbassa|ridotto|salito|salita|sale|sceso|scesa|scende|passato|passata|passa .. dai|dagli"]

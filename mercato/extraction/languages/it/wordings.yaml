@@ -417,16 +417,18 @@ terms:
     - "nuovo stadio|centro_sportivo .. costa|costerà|costato|costerebbe [circa]? <money>"
     - "diritti tv|televisivi valgono|portano|fruttano|garantiscono [circa]? <money>"
     - "<money> di|dai|in diritti tv|televisivi"
-    - "<competition>|champions vale|frutta|porta|garantisce [circa]? <money>"
   raised:
     - "ha|hanno già|poi|ora|quindi? alzato|portato|aumentato|migliorato|ritoccato l'|la propria|sua|loro? offerta|proposta fino? a [circa]? <money>"
     - "ha|hanno già|poi|ora|quindi? rilanciato fino? a|con|offrendo [circa]? <money>"
     - "arrivato|ore|ieri|ecco il rilancio a|da [circa]? <money>"
     - "la nuova|seconda|ultima offerta|proposta è di|da [circa]? <money>"
+  prizes:
+    - "la? <competition>|champions vale|frutta|porta|garantisce [circa]? <money>"
+    - "la|l' qualificazione|accesso|ingresso in|alla <competition>|champions vale|frutta|porta|garantisce [circa]? <money>"
   other_ends:
-    - "con lo sponsor"
-    - "contratto|accordo di sponsorizzazione"
-    - "squalificato|squalificata fino"
+    - "con lo sponsor .. scade|scadrà|dura|valido|termina nel|a|il|fino_al|fino_a <date>"
+    - "contratto|accordo di sponsorizzazione .. nel|fino_al|fino_a <date>"
+    - "squalificato|squalificata fino a|al|ad <date>"
   old_ends:
     - "precedente|vecchio contratto|accordo|intesa|scadenza"
     - "contratto|accordo precedente"

@@ -313,12 +313,13 @@ terms:
     # A club's other business.
     - "nieuwe stadion|trainingscomplex .. kost|kostte [circa]? <money>"
     - "<money> aan? tv-geld|tv-gelden|prijzengeld"
-    - "<competition> levert [circa]? <money> op"
   raised:
     - "[bod] [midden] verhoogd|opgetrokken naar|tot [circa]? <money>"
     - "verhoogt|verhoogde .. [bod] [midden] naar|tot [circa]? <money>"
+  prizes:
+    - "<competition> levert [circa]? <money> op"
   other_ends:
-    - "met de? sponsor|hoofdsponsor|shirtsponsor"
+    - "contract met de? sponsor|hoofdsponsor|shirtsponsor .. tot|in <date>"
     - "tot <date> geschorst"
   old_ends:
     - "vorige|oude contract|verbintenis"

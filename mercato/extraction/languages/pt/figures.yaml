@@ -44,7 +44,9 @@ between: ["entre", "entre os"]
 # A bare number before one of these is no fee.
 counted: ["horas", "minutos", "gols", "golos", "assistências", "jogos", "partidas", "pontos", "parcelas", "prestações", "vezes", "jogadores", "clubes", "dias", "semanas", "em luvas", "de luvas", "em comissões", "de comissão", "por cento", "anos", "meses", "tranches"]
 numbered: ["camisa|camisola|número|dia|sub|liga|ligue|antena|às"]
-crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos", "minutos", "metros"]
+crowds: ["seguidores", "de seguidores", "adeptos", "de adeptos", "torcedores", "de torcedores", "espectadores", "de espectadores", "pessoas", "de pessoas", "habitantes", "de habitantes", "sócios", "de visualizações", "camisas", "camisolas", "ingressos", "metros"]
+# "mil" makes a sum, but not in these phrases; # is any number.
+no_sums: ["# mil minutos"]
 # Behind one of these two figures are an old sum and a new one, and no range.
 changes: ["passa|passou|passaram|desce|caiu de", "sobe|subiu|subiram|aumenta|aumentou|elevou|baixa|baixou|reduz|reduziu .. de"]
 no_changes: ["pode|poderá|podem subir|passar|aumentar de"]

@@ -417,15 +417,16 @@ terms:
     - "novo|nova estádio|arena .. custa|custar|custará|custou [uns]? <money>"
     - "direitos televisivos|de_transmissão|de_tv rendem|valem|garantem [uns]? <money>"
     - "<money> em|de direitos televisivos|de_transmissão|de_tv"
-    - "<competition>|champions rende|vale|garante [uns]? <money>"
     - "premiação da|do|na <competition> é? de [uns]? <money>"
   raised:
     - "subiu|subiram|aumentou|aumentaram|elevou|elevaram|melhorou|melhoraram a sua? [oferta] para|até [uns]? <money>"
     - "a nova|segunda|última [oferta] é de [uns]? <money>"
+  prizes:
+    - "a? <competition>|champions rende|vale|garante [uns]? <money>"
   other_ends:
-    - "com o patrocinador"
-    - "contrato|acordo de patrocínio"
-    - "suspenso|suspensa até"
+    - "contrato com o patrocinador .. até|em <date>"
+    - "contrato|acordo de patrocínio .. até|em <date>"
+    - "suspenso|suspensa até <date>"
   old_ends:
     - "anterior|antigo contrato|vínculo|acordo"
     - "contrato|vínculo|acordo anterior|antigo"

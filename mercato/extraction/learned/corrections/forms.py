@@ -63,7 +63,7 @@ def tells_no_fee(wording: Wording) -> bool:
     """Whether its sums are no fee. What a club gets from a move is a share only if it is neither buyer nor seller."""
     if wording.name == "shares":
         return len({club.key for club in wording.every(ClubName)}) == _WITH_A_THIRD
-    return wording.name == "no_fees"
+    return wording.name in ("no_fees", "prizes")
 
 
 def _payments(odds: Odds, move: Candidate, wordings: Sequence[Wording]) -> Iterator[Wording]:

@@ -32,14 +32,14 @@ def expiries_of_others(trace: Trace, wordings: Sequence[Wording]) -> dict[ClaimK
     Nor does a loan or a contract end in the month "since" which it runs, or a loan at a time that nothing calls an end.
     None ends when a ban does, or a sponsor's contract.
     """
-    names = "old_ends", "offered_ends", "starts", "bound_since", "other_ends"
-    ends: dict[str, set[Mention]] = {name: set() for name in names}
+    ends: dict[str, set[Mention]] = {"old_ends": set(), "offered_ends": set(), "starts": set(), "bound_since": set()}
     for words in (wording for wording in wordings if wording.name in ends):
         dates = (m for m in trace.mentions if m.sentence == words.sentence and isinstance(m.value, str))
         date = next((m for m in dates if words.start <= m.start <= words.end + _REACH), None)
         if date is not None and CLAUSE_MARKS.isdisjoint(trace.text[words.end : date.start]):
             ends[words.name].add(date)
-    old, offered, starts, signed, others = ends.values()
+    old, offered, starts, signed = ends.values()
+    others = {m for one in wordings if one.name == "other_ends" for m in one.named if isinstance(m.value, str)}
     starts.update(m for m in trace.mentions if isinstance(m.value, str) and not _may_end_a_loan(m, trace))
     return {
         ClaimKind.STAY: old | others,

@@ -109,6 +109,8 @@ def _in_sentence(trace: Trace, number: int, mentions: Sequence[Mention]) -> Iter
         is_negated = negations.isdisjoint(keys[at:after]) and not negations.isdisjoint(before)
         for entry in entries:
             wording = Wording(entry.name, number, first.start, end, named)
+            if wording.has(Trait.LEADS) and at and keys[at - 1] not in _CLOSING:
+                continue
             if not (is_negated and wording.has(Trait.AFFIRMS)) and not (number and wording.has(Trait.OPENS)):
                 yield wording
 
