@@ -60,6 +60,34 @@ BUSINESS = [
     ("nl", "Het nieuwe stadion kost 150 miljoen euro."),
     ("nl", "De Champions League levert 60 miljoen euro op."),
 ]
+ACCOUNTS = [
+    ("en", "Clubs are allowed to lose £105m over three years."),
+    ("en", "Clubs can lose a maximum of £105m over three seasons."),
+    ("en", "Hull's losses stood at £39m."),
+    ("it", "Il monte ingaggi del Torino è di 45 milioni."),
+    ("it", "Il Lecce ha registrato un utile di 14 milioni."),
+    ("it", "Il Lecce ha chiuso con una perdita di 14 milioni."),
+    ("es", "La masa salarial del Betis asciende a 90 millones."),
+    ("de", "Bochum hat Verbindlichkeiten von 20 Millionen Euro."),
+    ("de", "Bochum drücken 20 Millionen Euro Verbindlichkeiten."),
+    ("de", "Der Lizenzspieleretat liegt bei 40 Millionen Euro."),
+    ("de", "Mainz hat ein Eigenkapital von 40 Millionen Euro."),
+    ("fr", "La masse salariale du club s'élève à 40 M€."),
+    ("fr", "L'actionnaire a injecté 30 M€."),
+    ("fr", "Le propriétaire a dû injecter 30 M€ dans le club."),
+    ("pt", "O passivo é de 90 milhões."),
+    ("pt", "A dívida do clube é de R$ 900 milhões."),
+    ("pt", "O clube tem uma meta de vendas de R$ 180 milhões."),
+    ("nl", "De begroting van Twente is 40 miljoen euro."),
+]
+EMBARGOES = [
+    ("en", "Hull are under a transfer embargo until 2028."),
+    ("en", "Hull's transfer embargo runs until 2028."),
+    ("it", "Il Lecce ha il mercato bloccato fino al 2028."),
+    ("de", "Bochum hat eine Transfersperre bis 2028."),
+    ("pt", "O Arouca tem um transfer ban até 2028."),
+    ("nl", "Twente heeft een transferverbod tot 2028."),
+]
 ENDS = [
     ("en", "Leeds' shirt deal with Adidas runs until 2030."),
     ("it", "Il contratto del Torino con lo sponsor scade nel 2030."),
@@ -75,7 +103,7 @@ ENDS = [
 ]
 
 
-@pytest.mark.parametrize(("language", "sentence"), [*MEASURES, *FINES, *BUSINESS, *ENDS])
+@pytest.mark.parametrize(("language", "sentence"), [*MEASURES, *FINES, *BUSINESS, *ACCOUNTS, *EMBARGOES, *ENDS])
 def test_it_gives_no_fee_pay_or_contract(language: str, sentence: str) -> None:
     claims = steps(f"{WANTED[language]} {sentence}", "2027-01-09", language)
     assert [(one.kind, one.fee, one.deal, one.until, one.terms.wage) for one in claims] == [("move", *[None] * 4)]
@@ -107,6 +135,11 @@ def test_it_gives_no_fee_pay_or_contract(language: str, sentence: str) -> None:
         ("fr", "Nantes a recruté Paul Marchal. Le nouveau centre avant a coûté 12 M€.", 12),
         ("pt", "Rui Baltazar troca o Braga pelo Fulham. A venda para a Premier League rende 30 milhões.", 30),
         ("nl", "Sem Verhoeven gaat naar Fulham. De transfer naar de Premier League levert 30 miljoen euro op.", 30),
+        ("en", "Hull could lose £12m striker Tom Harkin after Leeds made a £10m bid.", 10),
+        ("it", "Il Torino, che deve ridurre il monte ingaggi, ha offerto 12 milioni per Marco Bellandi.", 12),
+        ("de", "Trotz hoher Verbindlichkeiten zahlt Mainz 12 Millionen Euro für Jonas Hollbeck.", 12),
+        ("fr", "Nantes a injecté 12 M€ dans le transfert de Paul Marchal.", 12),
+        ("pt", "O Braga comprou Rui Baltazar ao Santos por 12 milhões. A dívida do Braga é de 30 milhões.", 12),
     ],
 )
 def test_a_fee_that_looks_like_them_stays_one(language: str, text: str, millions: float) -> None:
@@ -121,6 +154,7 @@ def test_a_fee_that_looks_like_them_stays_one(language: str, text: str, millions
         ("it", "Il Torino vuole Marco Bellandi, squalificato fino a domenica e legato al Lecce fino al 2030."),
         ("es", "Pablo Quiroga está sancionado hasta el domingo y tiene contrato con el Betis hasta 2030."),
         ("de", "Jonas Hollbeck verlängert in Mainz nach Gesprächen mit dem Hauptsponsor bis 2030."),
+        ("de", "Jonas Hollbeck verlängert trotz Transfersperre bis 2030 in Bochum."),
         ("fr", "Nantes veut Paul Marchal, suspendu jusqu'à dimanche et sous contrat avec Lorient jusqu'en 2030."),
         ("pt", "Rui Baltazar está suspenso até domingo e tem contrato com o Braga até 2030."),
     ],

@@ -31,7 +31,8 @@ lists:
   betrag: ["von", "über", "in höhe von", ":", "beträgt", "betrug", "betrage", "liegt bei", "lag bei", "liege bei"]
   lohn: ["gehalt", "gehalts", "jahresgehalt", "grundgehalt", "nettogehalt", "salär", "jahressalär", "gage", "jahresgage", "lohn"]
   extra: ["handgeld", "abfindung", "provision", "beraterhonorar", "beraterhonorare", "beraterhonoraren", "gehaltswünsche"]
-  bilanz: ["transferplus", "transferminus", "transferüberschuss", "buchgewinn", "transferausgaben", "umsatz", "schulden", "etat"]
+  bilanz: ["transferplus", "transferminus", "transferüberschuss", "buchgewinn", "transferausgaben", "umsatz", "schulden", "etat",
+    "verbindlichkeiten", "eigenkapital", "fehlbetrag", "jahresfehlbetrag", "jahresüberschuss", "lizenzspieleretat"]
   anteil: ["weiterverkaufsbeteiligung", "weiterverkaufsklausel", "solidaritätsbeitrag", "solidaritätszahlung"]
   rekord: ["rekord", "vereinsrekord", "klubrekord", "transferrekord", "rekordtransfer", "rekordeinkauf", "rekordverkauf"]
   einst: ["einst", "damals", "seinerzeit", "vor <length>", "im vorjahr", "im vergangenen sommer", "im vergangenen jahr"]
@@ -423,6 +424,8 @@ terms:
   other_ends:
     - "vertrag mit dem|seinem|ihrem? sponsor|hauptsponsor|trikotsponsor|ausrüster .. bis|endet zum|am|ende? <date>"
     - "bis zum|ende? <date> gesperrt"
+    - "eine transfersperre bis zum|ende? <date>"
+    - "transfersperre gilt|läuft bis zum|ende? <date>"
   old_ends:
     - "bisheriger|bisherige|bisheriges|alter|alte vertrag|kontrakt|arbeitspapier"
     - "seinen|ihren|den|sein|noch .. <date> laufenden|gültigen|datierten|auslaufenden|befristeten|endenden"

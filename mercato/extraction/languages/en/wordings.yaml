@@ -442,6 +442,9 @@ terms:
     - "<money> new? stadium|training_ground|takeover|sponsorship"
     - "shirt|kit|sponsorship|tv|broadcast deal|money|rights|income is|are? worth|of [about]? <money>"
     - "<money> in|of|from prize|tv|broadcast money|income|revenue"
+    - "allowed|permitted to lose [about]? <money> over|across|in"
+    - "can|may lose a_maximum_of|up_to|no_more_than <money> over|across|in"
+    - "losses|debts stand|stood|stands at [about]? <money>"
   raised:
     - "raised|increased|upped|improved|lifted their|the|that|its first|opening|initial? [offer] to [about]? <money>"
     - "raised|increased|upped|improved|lifted their|the|its [offer] for him|her|<person> to [about]? <money>"
@@ -454,6 +457,8 @@ terms:
   other_ends:
     - "shirt|kit|sponsorship|tv|broadcast deal|contract|agreement .. runs|lasts|expires|ends until|to|in <date>"
     - "banned|suspended until the_end_of? <date>"
+    - "under a|an transfer? embargo until <date>"
+    - "embargo runs|lasts until <date>"
   old_ends:
     - "previous|old|original|former contract|deal|agreement|terms"
     - "old|previous one would|was|had|ran|expired"

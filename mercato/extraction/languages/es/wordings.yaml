@@ -466,6 +466,7 @@ terms:
     - "nuevo|nueva estadio|ciudad_deportiva .. cuesta|costará|costó|costado [unos]? <money>"
     - "derechos de_televisión|televisivos|audiovisuales dejan|suponen|reportan|aportan [unos]? <money>"
     - "<money> por|en|de derechos de_televisión|televisivos|audiovisuales"
+    - "masa salarial del|de club|<club> [es_de] [unos]? <money>"
   raised:
     - "ha|han subido|elevado|aumentado|mejorado|incrementado la|su [oferta] a|hasta [unos]? <money>"
     - "subió|elevó|aumentó|mejoró|incrementó|subieron|elevaron la|su [oferta] a|hasta [unos]? <money>"

@@ -427,6 +427,8 @@ terms:
     - "nouveau stade|centre_d'_entraînement|centre_de_formation .. coûte|coûtera|coûté [environ]? <money>"
     - "droits tv|télé|télévisés rapportent|représentent [environ]? <money>"
     - "<money> de droits tv|télé|télévisés"
+    - "masse salariale du|de|des? club|<club>? [monte] [environ]? <money>"
+    - "actionnaire|propriétaire .. injecté|injecter|réinjecté|réinjecter [environ]? <money> .|,|dans_le_club|dans_les_caisses"
   raised:
     - "[a_fait] depuis|désormais|finalement? porté|relevé|augmenté|rehaussé|monté [son_offre] à [environ]? <money>"
     - "[a_fait] depuis|désormais|finalement? revu [son_offre] à la hausse ,? à|avec [environ]? <money>"

@@ -417,6 +417,8 @@ terms:
     - "nuovo stadio|centro_sportivo .. costa|costerà|costato|costerebbe [circa]? <money>"
     - "diritti tv|televisivi valgono|portano|fruttano|garantiscono [circa]? <money>"
     - "<money> di|dai|in diritti tv|televisivi"
+    - "monte ingaggi|stipendi [di]? <club>? è_di|ammonta_a|supera [circa]? <money>"
+    - "un|una utile|perdita netto|netta? [di_soldi]"
   raised:
     - "ha|hanno già|poi|ora|quindi? alzato|portato|aumentato|migliorato|ritoccato l'|la propria|sua|loro? offerta|proposta fino? a [circa]? <money>"
     - "ha|hanno già|poi|ora|quindi? rilanciato fino? a|con|offrendo [circa]? <money>"
@@ -429,6 +431,7 @@ terms:
     - "con lo sponsor .. scade|scadrà|dura|valido|termina nel|a|il|fino_al|fino_a <date>"
     - "contratto|accordo di sponsorizzazione .. nel|fino_al|fino_a <date>"
     - "squalificato|squalificata fino a|al|ad <date>"
+    - "mercato bloccato fino a|al|ad <date>"
   old_ends:
     - "precedente|vecchio contratto|accordo|intesa|scadenza"
     - "contratto|accordo precedente"

@@ -313,6 +313,7 @@ terms:
     # A club's other business.
     - "nieuwe stadion|trainingscomplex .. kost|kostte [circa]? <money>"
     - "<money> aan? tv-geld|tv-gelden|prijzengeld"
+    - "[balans] van <club> [bedrag] [circa]? <money>"
   raised:
     - "[bod] [midden] verhoogd|opgetrokken naar|tot [circa]? <money>"
     - "verhoogt|verhoogde .. [bod] [midden] naar|tot [circa]? <money>"
@@ -321,6 +322,7 @@ terms:
   other_ends:
     - "contract met de? sponsor|hoofdsponsor|shirtsponsor .. tot|in <date>"
     - "tot <date> geschorst"
+    - "heeft|kreeg|krijgt een transferverbod tot <date>"
   old_ends:
     - "vorige|oude contract|verbintenis"
     - "<date> lopende|doorlopende|aflopende|lopend|doorlopend|aflopend"

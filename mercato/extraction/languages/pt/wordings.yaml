@@ -418,6 +418,8 @@ terms:
     - "direitos televisivos|de_transmissão|de_tv rendem|valem|garantem [uns]? <money>"
     - "<money> em|de direitos televisivos|de_transmissão|de_tv"
     - "premiação da|do|na <competition> é? de [uns]? <money>"
+    - "dívida|passivo|orçamento do|da? clube|sad|<club>? [soma] [uns]? <money>"
+    - "meta de vendas [soma] [uns]? <money>"
   raised:
     - "subiu|subiram|aumentou|aumentaram|elevou|elevaram|melhorou|melhoraram a sua? [oferta] para|até [uns]? <money>"
     - "a nova|segunda|última [oferta] é de [uns]? <money>"
@@ -427,6 +429,7 @@ terms:
     - "contrato com o patrocinador .. até|em <date>"
     - "contrato|acordo de patrocínio .. até|em <date>"
     - "suspenso|suspensa até <date>"
+    - "transfer ban até <date>"
   old_ends:
     - "anterior|antigo contrato|vínculo|acordo"
     - "contrato|vínculo|acordo anterior|antigo"
