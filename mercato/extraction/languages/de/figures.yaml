@@ -88,7 +88,7 @@ loose:
   years: {"anderthalb jahre": 1.5, "eineinhalb jahre": 1.5, "ein halbes jahr": 0.5, "halbjahresvertrag": 0.5, "18-monats-vertrag": 1.5, "1+1-vertrag": 1, "2+1-vertrag": 2, "3+1-vertrag": 3}
   per_cent: ["prozentige", "prozentigen", "prozentiger"]
   shares: {"ein zehntel": 10, "ein fünftel": 20, "ein viertel": 25, "die hälfte": 50}
-  no_pay: ["handgeld", "berater", "provision", "unterschriftsprämie", "budget", "schulden", "strafe"]
+  no_pay: ["handgeld", "berater", "provision", "unterschriftsprämie", "budget", "schulden"]
   periods:
     week: ["pro woche", "in der woche", "jede woche", "wöchentlich", "wochenlohn", "wochengehalt", "wochensalär"]
     month: ["pro monat", "im monat", "jeden monat", "monatlich", "monatslohn", "monatsgehalt", "monatssalär"]

@@ -123,7 +123,7 @@ loose:
   years: {"another year": 1, "another season": 1, "a further year": 1, "an extra year": 1, "an extra season": 1, "a further season": 1, "a year": 1, "a year-and-a-half": 1.5, "half-decade": 5, "half a decade": 5, "a 1+1": 1, "a 2+1": 2, "a 3+1": 3, "a 4+1": 4}
   per_cent: ["pc", "per-cent"]
   shares: {"a tenth": 10, "a fifth": 20, "a quarter": 25, "half of any": 50, "half of a": 50, "half of the profit": 50}
-  no_pay: ["agent", "agency", "intermediar", "commission", "signing-on", "sign-on", "signing bonus", "signing fee", "loyalty", "budget", "debt", "fined"]
+  no_pay: ["agent", "agency", "intermediar", "commission", "signing-on", "sign-on", "signing bonus", "signing fee", "loyalty", "budget", "debt"]
   periods:
     week: ["a week", "per week", "weekly", "every week", "each week", "p/w"]
     month: ["a month", "per month", "monthly", "every month", "each month"]
