@@ -127,7 +127,7 @@ def _is_among(club: ClubRef, told: Collection[str]) -> bool:
 
 def _as_first_team(club: ClubRef, register: Register, told: Collection[str]) -> ClubRef:
     """Chelsea for "Chelsea U21" where Chelsea is `told`, and neither reports nor the register have that side itself."""
-    if not told or club.id in register.clubs or fold(club.name) in {key.removeprefix(PLAIN) for key in told}:
+    if not told or club.id in register.clubs or _is_among(ClubRef(club.name), told):
         return club
     first = listed_club(ClubRef(first_team(club.name)), register, told)
     return first if first and first.id in told else club
