@@ -83,8 +83,8 @@ def amend(what: str | None, ledger_file: Path | str | None, as_json: bool, autho
             "or --not-seen DAY, with a text or without."
         )
     # Not the sources: clearing them also takes away who is quoted in person, which --source leaves.
-    for field in sorted(set(options["clear"]) & {name.rstrip("_") for name in values} - {"sources"}):
-        raise Misused(f"--{field} and --clear {field} go against each other. Leave one out.")
+    if both := sorted(set(options["clear"]) & {name.rstrip("_") for name in values} - {"sources"}):
+        raise Misused(f"--{both[0]} and --clear {both[0]} go against each other. Leave one out.")
     with open_ledger(ledger_file) as ledger:
         if list_:
             _list(ledger, as_json)

@@ -184,8 +184,10 @@ def all_fees(rumour: Rumour, standing: Standing, rates: Rates) -> str:
     """The fused fee, and the sums that it leaves out for want of a rate; empty where no fee stands."""
     current = current_fees(rumour.fees)
     apart = dict.fromkeys(_sum(fee) for fee in current if not rates.to_euros(1, fee.currency, fee.day))
-    words = (standing.fee and fee_words(standing.fee), apart and f"{', '.join(apart)} (no rate for euros)")
-    return "; ".join(one for one in words if isinstance(one, str))
+    words = [fee_words(standing.fee)] if standing.fee else []
+    if apart:
+        words.append(f"{', '.join(apart)} (no rate for euros)")
+    return "; ".join(words)
 
 
 def said_fee(fee: SaidFee) -> str:
