@@ -32,6 +32,11 @@ def rates_path() -> Path:
     return home() / "rates.csv"
 
 
+def outbox_path() -> Path:
+    """Where the outbox of alerts lies."""
+    return home() / "alerts.sqlite"
+
+
 @contextmanager
 def book_of(
     given: Path | str | None, as_of: datetime | None = None, register: Register | None = None, *, create: bool = False

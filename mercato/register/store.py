@@ -122,6 +122,13 @@ class RegisterStore:
         """Whether nothing was ever imported or judged."""
         return not self.sources() and not self.verdicts(standing=False)
 
+    def copy_to(self, target: Path) -> None:
+        """Write all of it, as it is at one moment, to a file that is empty or not there. Raises DataFileError."""
+        try:
+            self._db.execute("VACUUM INTO ?", (str(target),))
+        except apsw.Error as error:
+            raise DataFileError(f"{self.path} could not be copied to {target.parent} ({error}).") from None
+
     def sources(self) -> list[Source]:
         """The files that were imported, in the order of their first import."""
         return [Source(*row) for row in self._rows("SELECT * FROM sources ORDER BY number")]

@@ -17,9 +17,8 @@ from mercato.interfaces.alerts.outbox import Delivery, Outbox
 from mercato.interfaces.alerts.round import send_due, take_in
 from mercato.interfaces.alerts.rules import load_rules
 from mercato.interfaces.alerts.sending import send
-from mercato.interfaces.cli.alerts import outbox_path
 from mercato.interfaces.cli.main import main
-from mercato.interfaces.opening import book_of
+from mercato.interfaces.opening import book_of, outbox_path
 from mercato.rumours.book import RumourBook
 from mercato.rumours.store import RumourStore
 from mercato.settings import alerts_path

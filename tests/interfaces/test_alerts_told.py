@@ -2,7 +2,7 @@
 
 import pytest
 
-from mercato.interfaces.cli.alerts import outbox_path
+from mercato.interfaces.opening import outbox_path
 from mercato.settings import alerts_path
 from tests.rumours.made import move
 

@@ -18,11 +18,11 @@ from mercato.interfaces.cli.alone import alone_with
 from mercato.interfaces.cli.book_options import catch_up, open_book, since_moment
 from mercato.interfaces.cli.options import WholeNumber, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_table, say
-from mercato.interfaces.opening import book_of, ledger_place
+from mercato.interfaces.opening import book_of, ledger_place, outbox_path
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model import STEP_KINDS, Stage
 from mercato.model.counting import counted
-from mercato.settings import alerts_path, home
+from mercato.settings import alerts_path
 lazy from mercato.interfaces.alerts.outbox import Delivery, Outbox, State
 lazy from mercato.interfaces.alerts.round import find, send_due, take_in
 lazy from mercato.interfaces.alerts.sending import why_no_mail, without_secrets
@@ -279,8 +279,3 @@ def again(alert: str, as_json: bool) -> None:
     if as_json:
         print_json({"due": count})
     say(f"{count} due again; `mercato alerts send` sends them")
-
-
-def outbox_path() -> Path:
-    """Where the outbox lies."""
-    return home() / "alerts.sqlite"

@@ -8,10 +8,11 @@ from pathlib import Path
 import click
 
 from mercato import settings
-from mercato.errors import LedgerError, Misused
+from mercato.errors import LedgerError, MercatoError, Misused
 from mercato.interfaces.cli.options import InputPath, LedgerPlace, json_option, ledger_option
 from mercato.interfaces.cli.output import print_json, print_lines, progress, say
 from mercato.interfaces.opening import book_of, ledger_place
+from mercato.interfaces.saving import Restored, left_out, register_beside, restore_register, save_register
 from mercato.model.counting import counted
 lazy from mercato.forecasting.tables import store_place, store_places
 lazy from mercato.interfaces.cli.book_options import join
@@ -50,19 +51,22 @@ def copy(source: Path | str, target: Path | str, as_json: bool) -> None:
 def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
     """Make a backup of the ledger, which may be in use, and check it.
 
-    TO is a new file, or a folder in which the file is named after the moment.
+    TO is a new file, or a folder in which the file is named after the moment. Outcomes, forecasts and your
+    register go into files beside it. Your other files, such as the rules of alerts, are named and not saved.
     """
     place = _file(target)
     if target.endswith(("/", os.sep)) and not place.is_dir():
         raise Misused(f"{target}: there is no such folder. Make it, or give the name of a file.")
     source = ledger_place(ledger_file)
     _check_apart(source, place)
-    damage: list[LedgerError] = []
+    damage: list[str] = []
     with progress("copying rows") as step:
         made = transfer.backup(source, place, step, partial(_save_along, source, damage))
     _tell("backed up to", made, as_json)
+    if others := left_out():
+        say(f"Not in the backup, copy them yourself: {', '.join(map(str, others))}.")
     if damage:
-        raise LedgerError(f"This backup lacks outcomes and forecasts, so keep the earlier ones: {damage[0]}")
+        raise LedgerError(" ".join(damage))
 
 
 @ledger.command()
@@ -71,7 +75,10 @@ def backup(target: str, ledger_file: Path | str | None, as_json: bool) -> None:
 @click.option("--replace", is_flag=True, help="Put it in the place of a ledger's file with content, kept beside it.")
 @json_option
 def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json: bool) -> None:
-    """Make the ledger what the backup FROM holds. FROM is checked before anything is touched."""
+    """Make the ledger what the backup FROM holds. FROM is checked before anything is touched.
+
+    The backup's register is put back where you have none. One that you have is never replaced.
+    """
     saved, target = _file(source), ledger_place(ledger_file)
     check_outcomes(saved)
     check_outcomes(target)
@@ -84,6 +91,7 @@ def restore(source: str, ledger_file: Path | str | None, replace: bool, as_json:
         say(f"What was there before is kept in {made.kept}.")
         if (state := settings.watch_path()).exists():
             say(f"If the watch fills this ledger, move {state} away: else it won't fetch what came after the backup.")
+    _restore_register(saved)
 
 
 @ledger.command()
@@ -140,8 +148,18 @@ def _bring_along(source: Path | str, target: Path | str) -> None:
         say(f"{added:,} rows of outcomes and forecasts went along{beside}.")
 
 
-def _save_along(source: Path | str, damage: list[LedgerError], target: Path | str) -> None:
-    """The same for a backup. A damaged file is noted in `damage`: the ledger beside it needs saving all the more."""
+def _save_along(source: Path | str, damage: list[str], target: Path | str) -> None:
+    """What a backup has beside it. A damaged file is noted in `damage`: the ledger needs saving all the more."""
+    _save_outcomes(source, damage, target)
+    try:
+        save_register(Path(target))
+    except MercatoError as error:
+        damage.append(f"This backup lacks your register, so keep the earlier ones: {error}")
+    if (beside := register_beside(Path(target))).exists():
+        say(f"Your register went along, in {beside}.")
+
+
+def _save_outcomes(source: Path | str, damage: list[str], target: Path | str) -> None:
     beside = Path(store_place(target))
     is_new = not os.access(beside, os.F_OK)
     try:
@@ -150,11 +168,26 @@ def _save_along(source: Path | str, damage: list[LedgerError], target: Path | st
         try:
             check_outcomes(source)
         except LedgerError as error:
-            damage.append(error)
+            damage.append(f"This backup lacks outcomes and forecasts, so keep the earlier ones: {error}")
             return
         if is_new:  # the next backup into a folder has another name
             beside.unlink(missing_ok=True)
         raise
+
+
+def _restore_register(backup: Path) -> None:
+    saved, own = register_beside(backup), settings.register_path()
+    try:
+        done = restore_register(backup)
+    except MercatoError as error:
+        raise LedgerError(f"The ledger is restored, but not the register in {saved}: {error}") from error
+    match done:
+        case Restored.PUT_BACK:
+            say(f"Your register is put back, in {own}.")
+        case Restored.OTHER_STAYS:
+            say(f"Your register is not the backup's, and stays as it is. To go back to that, copy {saved} to {own}.")
+        case Restored.NONE_AT_ALL:
+            say("The backup has no register beside it. If you had imported people, clubs or windows, do so again.")
 
 
 def _tell(done: str, copied: Copied, as_json: bool) -> None:
