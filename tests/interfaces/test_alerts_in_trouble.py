@@ -24,7 +24,7 @@ from mercato.rumours.store import RumourStore
 from mercato.settings import alerts_path
 from mercato.sources.post import MaybeDelivered, NotDelivered
 from tests.interfaces.test_alerts import LONG_AGO, NOW, alert, boxed, delivery
-from tests.interfaces.test_alerts_over_time import BID, Fan
+from tests.interfaces.test_alerts_over_time import BID, REMOVED, Fan
 
 
 @pytest.fixture
@@ -187,3 +187,35 @@ def test_an_edit_that_goes_back_to_a_stage_is_told_once(fan: Fan) -> None:
         fan.reads(text)
         assert [one["stage"] for one in fan.told()] == told
         assert fan.told() == []
+
+
+@pytest.mark.parametrize(
+    "edited", ["Arsenal have signed Aston Villa striker Ollie Watkins for £40m.", BID.replace("40", "60"), REMOVED]
+)
+def test_each_turn_between_two_texts_is_told_once(fan: Fan, edited: str) -> None:
+    fan.wants("--on", "news", "--on", "retraction")
+    for text in (BID, edited, BID, edited, BID):
+        fan.reads(text)
+        expected = ("retraction", BID) if text == REMOVED else ("news", text)
+        assert [(one["event"], one["words"]) for one in fan.told()] == [expected]
+        assert fan.told() == []
+
+
+def test_a_text_that_is_back_is_told_to_whom_the_edit_was(fan: Fan) -> None:
+    fan.reads(BID)
+    fan.wants(name="came in between")
+    fan.reads("Arsenal have signed Aston Villa striker Ollie Watkins for £40m.")
+    assert len(fan.told()) == 1
+    fan.wants(name="came later")
+    fan.reads(BID)
+    assert [(one["rule"], one["stage"]) for one in fan.told()] == [("came in between", "bid")]
+
+
+def test_a_text_that_is_back_corrects_no_other_article_and_no_edit_untold(fan: Fan) -> None:
+    fan.wants()
+    fan.reads(BID)
+    fan.reads("Arsenal have signed Aston Villa striker Ollie Watkins for £40m.", page="other")
+    assert len(fan.told()) == 2
+    for text in (f"{BID} It rained.", BID, REMOVED, BID):
+        fan.reads(text)
+        assert [one for one in fan.told() if one["stage"] == "bid"] == []

@@ -11,6 +11,7 @@ import msgspec
 
 from mercato.forecasting.chances import Chance
 from mercato.forecasting.kept import STAY, filed
+from mercato.interfaces.alerts.edits import Edit, edit_of
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
 from mercato.interfaces.wording.news import called_off_line, ending_words, listed_line, news_line, report_words
@@ -27,6 +28,7 @@ from mercato.rumours.closing import words_of_signing
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter, has_words
 from mercato.rumours.meant import other_names
+from mercato.rumours.put_back import PutBack
 
 if TYPE_CHECKING:
     from mercato.forecasting.forecasts import Forecast
@@ -41,7 +43,7 @@ class Alert:
 
     `other_key` is one under which it may have been told already.
     `known_as` are the ids of rumour and text that its report has, and had before a merge, an import or an edit.
-    `said_since` is when an article came to tell this stage, which it may have told before.
+    `edit` is there where its article has had several texts, and so may have said the same before.
     """
 
     key: str
@@ -51,7 +53,7 @@ class Alert:
     body: dict[str, Any]
     other_key: str | None = None
     known_as: tuple[tuple[str, str], ...] = ()
-    said_since: datetime | None = None
+    edit: Edit | None = None
 
     def after(self, other: str) -> Alert:
         """The same once more, to put right the alert with another key."""
@@ -72,19 +74,34 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
     ]
     # Not as they were read: a feed lists the newest first.
     for rumour, report, event in sorted(found, key=lambda one: _out_by(book, one[1])):
-        stored = book.view.document(report.document_id)
         # What is dated ahead is known only then, though it may have been read before the rule was there.
-        if report.seen_at >= since and not _is_republished(book, rumour, report, stored.document.text):
-            about = (rule.name, stored.document.key, *_about(book, rumour, report))
-            key = _key(*about, str(report.stage), *report.facts)
-            alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
-            if stage := _overtaken_by(rumour, report, _out_by(book, report)):
-                alert = replace(alert, title=f"{alert.title}; since then: {stage}")
-            # With another stage or other facts an article is news again, but no further origin.
-            if _is_only_origin(rule, rumour, report):
-                yield replace(alert, key=_key(*about), other_key=key)
-            else:
-                yield replace(alert, said_since=report.seen_at)
+        if report.seen_at >= since and not _is_republished(book, rumour, report):
+            yield _on_report(book, rule, event, rumour, report, report.seen_at)
+
+
+def from_put_back(book: RumourBook, back: Sequence[PutBack], rule: Rule, since: datetime) -> Iterator[Alert]:
+    """The alerts of a rule on reports that are back since a moment: due only where it has told of the edit between."""
+    asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
+    for rumour, report, at in back:
+        event = _event_of(rule, rumour, report)
+        if event and at >= since and book.fits(rumour, asked) and _is_from(book, rule.outlet, report):
+            alert = _on_report(book, rule, event, rumour, report, at)
+            if alert.edit:
+                yield replace(alert, edit=replace(alert.edit, only_corrects=True))
+
+
+def _on_report(book: RumourBook, rule: Rule, event: Event, rumour: Rumour, report: Report, at: datetime) -> Alert:
+    """The alert on a report that its article has had since a moment."""
+    article = book.view.document(report.document_id).document.key
+    about = (rule.name, article, *_about(book, rumour, report))
+    key = _key(*about, str(report.stage), *report.facts)
+    alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
+    if stage := _overtaken_by(rumour, report, _out_by(book, report), at):
+        alert = replace(alert, title=f"{alert.title}; since then: {stage}")
+    # With another stage or other facts an article is news again, but no further origin.
+    if _is_only_origin(rule, rumour, report):
+        return replace(alert, key=_key(*about), other_key=key)
+    return replace(alert, edit=edit_of(book, article, rumour, at))
 
 
 def _out_by(book: RumourBook, report: Report) -> datetime:
@@ -94,12 +111,12 @@ def _out_by(book: RumourBook, report: Report) -> datetime:
     return report.known_at if is_edit else min(report.when.latest, report.known_at)
 
 
-def _overtaken_by(rumour: Rumour, report: Report, out_by: datetime) -> Stage | None:
+def _overtaken_by(rumour: Rumour, report: Report, out_by: datetime, read_at: datetime) -> Stage | None:
     """The other stage that later reports had told when this one was read: else it would pass for a step back."""
     later = [
         one.stage
         for one in rumour.reports
-        if one.seen_at < report.seen_at and one.when.earliest and one.when.earliest > out_by
+        if one.seen_at < read_at and one.when.earliest and one.when.earliest > out_by
         if Newness.NEW_STAGE in one.new
     ]
     return later[-1] if later and later[-1] is not report.stage else None
@@ -203,7 +220,8 @@ def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, 
             key = _key(rule.name, Event.RETRACTION, article, *_about(book, rumour, report))
             alert = _alert(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
             body = alert.body | {"retracted_at": change.at.isoformat()}
-            yield replace(alert, title=f"Edited away: {alert.title}", body=body)
+            edit = edit_of(book, article, rumour, change.at)
+            yield replace(alert, title=f"Edited away: {alert.title}", body=body, edit=edit)
 
 
 def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> list[Change]:
@@ -217,8 +235,9 @@ def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> li
     ]
 
 
-def _is_republished(book: RumourBook, rumour: Rumour, report: Report, text: str) -> bool:
+def _is_republished(book: RumourBook, rumour: Rumour, report: Report) -> bool:
     """Whether a report is no news and its outlet had the same text before: an article whose address has changed."""
+    text = book.view.document(report.document_id).document.text
     before = (one for one in rumour.reports[: rumour.reports.index(report)] if one.outlet == report.outlet)
     is_old = not report.is_news or Newness.REOPENED in report.new
     return is_old and any(book.view.document(one.document_id).document.text == text for one in before)

@@ -16,6 +16,7 @@ from typing import Any
 import apsw
 
 from mercato.errors import LedgerError
+from mercato.interfaces.alerts.edits import Edit
 from mercato.interfaces.alerts.finding import Alert
 from mercato.interfaces.alerts.rules import Event
 from mercato.interfaces.files import PRIVATE
@@ -142,7 +143,7 @@ class Outbox:
         with self._writing():
             self._readdress(rule, to, until)
             before = self._reports_found(rule, since)
-            for alert in map(self._as_correction, alerts):
+            for alert in filter(None, map(self._as_correction, alerts)):
                 row = (alert.key, alert.rule, alert.title, json.dumps(alert.body, ensure_ascii=False), _text(until))
                 self._db.execute("INSERT OR IGNORE INTO alert VALUES (?, ?, ?, ?, ?)", row)
                 if self._db.changes() and not self._was_told(alert, before):
@@ -156,20 +157,30 @@ class Outbox:
             )
         return new
 
-    def _as_correction(self, alert: Alert) -> Alert:
-        """One that was told is new again where its article has since been told with another stage, and gone back."""
-        if alert.said_since is None:
+    def _as_correction(self, alert: Alert) -> Alert | None:
+        """One that was told is new again where the last word on its article was another, and that has gone back."""
+        if (edit := alert.edit) is None:
             return alert
+        told = self._told_of(alert.rule, edit)
+        own = {alert.key, *(alert.after(key).key for key, _ in told)}
+        if told and (edit.only_corrects or not own.isdisjoint(key for key, _ in told)):
+            last, found_at = told[-1]
+            if last not in own and found_at < _text(edit.at):
+                return alert.after(last)
+            if last in own:
+                return None
+        return None if edit.only_corrects else alert
+
+    def _told_of(self, rule: str, edit: Edit) -> list[tuple[str, str]]:
+        """Key and moment of a rule's alerts on what one article has said in one story, the oldest first."""
         rows = self._db.execute(
-            "SELECT key, body ->> 'stage', found_at FROM alert WHERE rule = ?"
-            " AND found_at > (SELECT found_at FROM alert WHERE key = ?) AND body ->> 'rumour' = ?"
-            " AND body ->> 'outlet' = ? AND body ->> 'address' IS ? ORDER BY rowid DESC LIMIT 1",
-            (alert.rule, alert.key, *(alert.body[name] for name in ("rumour", "outlet", "address"))),
+            "SELECT key, found_at FROM alert WHERE rule = ? AND found_at >= ?"
+            " AND body ->> 'document' IN (SELECT value FROM json_each(?))"
+            " AND body ->> 'rumour' IN (SELECT value FROM json_each(?))"
+            " AND body ->> 'also_called_off' IS NULL ORDER BY rowid",
+            (rule, _text(edit.first_seen - _OVERLAP), json.dumps(edit.texts), json.dumps(edit.rumours)),
         )
-        for key, stage, found_at in rows.fetchall():
-            if stage != alert.body["stage"] and str(found_at) < _text(alert.said_since):
-                return alert.after(str(key))
-        return alert
+        return [(str(key), str(found_at)) for key, found_at in rows]
 
     def _readdress(self, rule: str, receivers: tuple[str, ...], now: datetime) -> None:
         """What did not reach a receiver that the rule has no more goes to the first of its own that lacks it."""

@@ -12,6 +12,7 @@ from mercato.interfaces.alerts.finding import (
     from_called_off,
     from_forecasts,
     from_lists,
+    from_put_back,
     from_retractions,
     from_rumours,
 )
@@ -21,6 +22,7 @@ from mercato.interfaces.alerts.sending import LoginRefused, Send, send
 from mercato.rumours.book import RumourBook
 from mercato.rumours.called_off import called_off
 from mercato.rumours.listed import ended_by_lists
+from mercato.rumours.put_back import put_back
 from mercato.rumours.retractions import retractions
 from mercato.sources.post import MaybeDelivered, NotDelivered
 
@@ -41,15 +43,17 @@ class Round:
 def find(
     book: RumourBook, begins: Mapping[Rule, datetime], forecasts: Sequence[tuple[datetime, Forecast]] = ()
 ) -> Iterator[tuple[Rule, list[Alert]]]:
-    """Each rule with what it finds since its moment. What is retracted or ended is sought once for all."""
+    """Each rule with what it finds since its moment. What is retracted, put back or ended is sought once for all."""
     asking = {rule: since for rule, since in begins.items() if Event.RETRACTION in rule.events}
     retracted = cache(lambda: list(retractions(book, min(asking.values()))))
     hearing = {rule: since for rule, since in begins.items() if {Event.NEWS, Event.DENIAL} & set(rule.events)}
     ended = cache(lambda: list(called_off(book, min(hearing.values()))))
     listed = cache(lambda: list(ended_by_lists(book, min(hearing.values()))))
+    back = cache(lambda: list(put_back(book, min(hearing.values()))))
     for rule, since in begins.items():
         found = list(from_rumours(book, rule, since))
         if rule in hearing:
+            found += from_put_back(book, back(), rule, since)
             found += from_called_off(book, ended(), rule, since)
             found += from_lists(book, listed(), rule, since)
         if rule in asking:

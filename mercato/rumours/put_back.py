@@ -1,0 +1,31 @@
+"""Articles that have gone back to an earlier text. Their reports are as old as that text, so no change lists them."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+from mercato.ledger.firsts import stands
+from mercato.ledger.moments import stamp, unstamp
+from mercato.model.reports import Report
+from mercato.model.rumours import Rumour
+from mercato.rumours.book import RumourBook
+from mercato.rumours.filters import RumourFilter
+
+PutBack = tuple[Rumour, Report, datetime]
+"""A report in its rumour, and the moment since which its article has had the text of now."""
+
+_WENT_BACK = (
+    "SELECT s.key, max(s.seen_at) FROM sighting s WHERE s.key IN (SELECT key FROM sighting WHERE seen_at >= ?) "
+    f"AND s.seen_at <= ? AND {stands()} GROUP BY s.key "
+    "HAVING count(DISTINCT s.document_id) BETWEEN 2 AND count(*) - 1 ORDER BY max(s.seen_at), s.key"
+)
+
+
+def put_back(book: RumourBook, since: datetime) -> Iterator[PutBack]:
+    """The reports of the articles that have had a text twice and were edited since a moment, the oldest edit first."""
+    for article, at in book.ledger.database.execute(_WENT_BACK, (stamp(since), stamp(book.now))):
+        for last in book.view.documents(str(article), versions="latest"):
+            text = last.document.id
+            people = {one.claim.person.name for one in book.view.claims_of(text)}
+            theirs = {one.id: one for name in sorted(people) for one in book.iterate(RumourFilter(person=name))}
+            for rumour in theirs.values():
+                yield from ((rumour, one, unstamp(str(at))) for one in rumour.reports if one.document_id == text)
