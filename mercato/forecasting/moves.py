@@ -9,21 +9,22 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from enum import StrEnum
-from functools import cache
 from pathlib import Path
 from typing import Any
 
 from mercato.errors import DataFileError, Misused
+from mercato.forecasting.women import womens_rows
 from mercato.model import ClubRef, PersonRef, years
 from mercato.model.counting import counted
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove
 from mercato.model.storable import why_unstorable
-from mercato.register import WindowKind
+from mercato.register import Register, WindowKind
 from mercato.register.delimited import WESTERN, Delimited, Fault, refuse_workbook
 from mercato.register.register import load_shipped
 from mercato.register.seasons import Calendar, season_windows, window_name
 from mercato.rumours.clubs import first_team
+from mercato.rumours.names import Names
 
 
 class MoveKind(StrEnum):
@@ -43,6 +44,7 @@ class Move:
 
     `buyer_covered` and `seller_covered` say that the list holds every move of that club in that window: only then
     does a row's absence mean that nothing happened. `said_by` is the list, or the document of a club's announcement.
+    With `covers_women` it is the women's teams that are covered, though the row calls them as the men's.
     """
 
     person: PersonRef
@@ -58,6 +60,7 @@ class Move:
     buyer_covered: bool = False
     seller_covered: bool = False
     said_by: str = ""
+    covers_women: bool = False
 
     @property
     def id(self) -> str:
@@ -79,6 +82,12 @@ class Move:
         """The move as rumours take it."""
         from_, to = (self.to or self.from_,) * 2 if self.kind is MoveKind.RENEWAL else (self.from_, self.to)
         return ListedMove(self.person, from_, to, self.day, self.said_by, self.age)
+
+    @property
+    def covered(self) -> list[ClubRef]:
+        """Those of its clubs whose every move the list holds."""
+        sides = ((self.to, self.buyer_covered), (self.from_, self.seller_covered))
+        return [club for club, is_covered in sides if club and is_covered]
 
     @property
     def is_no_news(self) -> bool:
@@ -131,17 +140,25 @@ _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
 
 def read_moves(
-    path: Path, covers: Iterable[str] = (), note: Callable[[str], None] | None = None, calendar: Calendar | None = None
+    path: Path,
+    covers: Iterable[str] = (),
+    note: Callable[[str], None] | None = None,
+    calendar: Calendar | None = None,
+    *,
+    register: Register | None = None,
+    women: bool = False,
 ) -> list[Move]:
     """The moves of a CSV file. `covers` names the leagues whose moves the list holds completely.
 
     Where the list has a column `seen` (in, out or both: whose side reported the move), it tells the coverage by itself.
     No list holds all moves of a window that is not over. `note` is told of that, of rows without a window or a day,
-    and where the encoding is a guess. Raises DataFileError, naming file, line and what is allowed.
+    and where the encoding is a guess. All rows are of `women`, or those that the register tells to be.
+    Raises DataFileError, naming file, line and what is allowed.
     """
     leagues, today = frozenset(covers), datetime.now(UTC).date()
-    calendar = calendar or _calendar()
-    moves = [_move(path, line, cells, leagues, calendar) for line, cells in _rows(path, note)]
+    register, lines = register or load_shipped(), dict(_rows(path, note))
+    calendar = calendar or register.calendar
+    moves = [_move(path, line, cells, leagues, calendar) for line, cells in lines.items()]
     covering = {move.last_window for move in moves if move.buyer_covered or move.seller_covered}
     running = sorted(name for name in covering if calendar.window(name).closes >= today)
     if note and running:
@@ -152,7 +169,13 @@ def read_moves(
     if note and early:
         rows = counted(early, "row")
         note(f"{path} has {rows} without a date in a window that is not over: forecasts wait until it is. Add `date`.")
-    return [replace(m, buyer_covered=False, seller_covered=False) if m.last_window in running else m for m in moves]
+    moves = [replace(m, buyer_covered=False, seller_covered=False) if m.last_window in running else m for m in moves]
+    of_women = [True] * len(moves) if women else womens_rows(register, [*lines.values()])
+    names = Names(register)
+    return [
+        replace(move, covers_women=is_hers and not all(names.is_womens(names.club_key(c)) for c in move.covered))
+        for move, is_hers in zip(moves, of_women, strict=True)
+    ]
 
 
 def check_covers(paths: Sequence[Path], covers: Iterable[str]) -> None:
@@ -165,21 +188,6 @@ def check_covers(paths: Sequence[Path], covers: Iterable[str]) -> None:
         near = difflib.get_close_matches(league, leagues) or sorted(leagues)[:_SHOWN]
         advice = f"Write it as the list does: {', '.join(near)}" if near else f"Add a column {' or '.join(_LEAGUES)}"
         raise Misused(f"--covers {league!r}: no row of {', '.join(map(str, paths))} has that league. {advice}.")
-
-
-def loses_coverage(dropped: Iterable[Move], moves: Sequence[Move]) -> bool:
-    """Whether a corrected list covers no club any more, or still names one that only its `dropped` rows covered."""
-    before, now = _sides(dropped, covered=True), _sides(moves, covered=True)
-    return bool((before - now) & _sides(moves, covered=False) if now else before)
-
-
-def _sides(moves: Iterable[Move], *, covered: bool) -> set[tuple[ClubRef, str]]:
-    return {
-        (club, move.last_window)
-        for move in moves
-        for club, is_covered in ((move.to, move.buyer_covered), (move.from_, move.seller_covered))
-        if club and is_covered == covered
-    }
 
 
 def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tuple[int, dict[str, str]]]:
@@ -206,7 +214,7 @@ def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tup
 def one_move(said_by: str, cells: Mapping[str, str], calendar: Calendar | None = None) -> Move:
     """A move as somebody tells it, under the names of `COLUMNS`. Raises DataFileError."""
     row = {name: cells.get(name, "") for name in COLUMNS}
-    move = _move(Path("outcome"), 1, row, frozenset(), calendar or _calendar())
+    move = _move(Path("outcome"), 1, row, frozenset(), calendar or load_shipped().calendar)
     if flaw := why_unstorable(said_by):
         raise DataFileError(f"outcome: {flaw}. Give a plain name.")
     return replace(move, said_by=said_by)
@@ -315,12 +323,6 @@ def _check_when(where: str, season: str, window: str | None, day: date | None, c
         raise DataFileError(f"{where}: no move can have been completed for {when} yet. Correct `season` and `window`.")
 
 
-@cache
-def _calendar() -> Calendar:
-    """The shipped windows, without the user's own."""
-    return load_shipped().calendar
-
-
 def _kind(where: str, cell: str) -> MoveKind:
     text = cell.casefold()
     if text in set(MoveKind):
@@ -343,8 +345,9 @@ def _fee(where: str, cell: str) -> float | None:
 
 
 def as_json(move: Move) -> dict[str, Any]:
-    """A move as plain values."""
-    return {**asdict(move), "day": move.day.isoformat() if move.day else None}
+    """A move as plain values. Ids are made of them, so `covers_women` is there only where it holds."""
+    values = {**asdict(move), "day": move.day.isoformat() if move.day else None}
+    return {name: value for name, value in values.items() if value or name != "covers_women"}
 
 
 def from_json(value: Mapping[str, Any]) -> Move:

@@ -9,13 +9,17 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
+from functools import cached_property
+from itertools import product
 
 from mercato.forecasting.moves import Move, MoveKind, changes_club
+from mercato.forecasting.women import womens_team
 from mercato.model import ClubRef
 from mercato.model.folding import fold
 from mercato.register import Register
 from mercato.register.seasons import Calendar, season_windows
 from mercato.rumours.clubs import are_alike
+from mercato.rumours.names import Names
 from mercato.rumours.outcomes import Seeker, folded_names, listed_clubs
 from mercato.rumours.people import other_forms
 
@@ -76,17 +80,15 @@ class OutcomeBook:
         """Take in moves. Coverage counts for every row, ends of loans among them."""
         moves = [self._with_ids(move) for move in moves]
         self._traffic.clear()
-        for move in moves:
+        for move in map(self._as_covering, moves):
             windows = (move.window,) if move.window else season_windows(move.season)
-            for club, covered in ((move.to, move.buyer_covered), (move.from_, move.seller_covered)):
-                if club is not None and covered:
-                    for window in windows:
-                        for key in (club_key(club), fold(club.name)):
-                            self._covered[window, key].add(move.last_window)
-                        self._nations[window].add(self.countries.get(club.id or "", ""))
+            for club, window in product(move.covered, windows):
+                for key in (club_key(club), fold(club.name)):
+                    self._covered[window, key].add(move.last_window)
+                self._nations[window].add(self.countries.get(club.id or "", ""))
         for move in [*changes_club(moves), *(m for m in moves if m.kind is MoveKind.RENEWAL)]:
             if move.window and move.kind in (MoveKind.PERMANENT, MoveKind.LOAN):
-                self._business[move.window].append(move)
+                self._business[move.window].append(self._as_covering(move))
             for name in {*folded_names(move.person.name), move.person.id or ""} - {""}:
                 self._by_name[name].append(move)
 
@@ -197,11 +199,37 @@ class OutcomeBook:
         found = {id(move): move for key in keys for move in self._by_name.get(key, ())}
         return [self._with_ids(move, seeker.clubs) for move in found.values()]
 
+    def _as_covering(self, move: Move) -> Move:
+        """With the teams that it covers. Whose move it is goes by the names in the list, as reports have those too."""
+        if not move.covers_women or self._names is None:
+            return move
+        from_, to = (club and womens_team(club, self._names) for club in (move.from_, move.to))
+        return replace(move, from_=from_, to=to)
+
+    @cached_property
+    def _names(self) -> Names | None:
+        return Names(self.register) if self.register else None
+
     def _with_ids(self, move: Move, told: Collection[str] = ()) -> Move:
         if self.register is None:
             return move
         from_, to = listed_clubs((move.from_, move.to), self.register, told)
         return move if from_ is move.from_ and to is move.to else replace(move, from_=from_, to=to)
+
+
+def loses_coverage(dropped: Iterable[Move], moves: Sequence[Move]) -> bool:
+    """Whether a corrected list covers no club any more, or still names one that only its `dropped` rows covered."""
+    before, now = _sides(dropped, covered=True), _sides(moves, covered=True)
+    return bool((before - now) & _sides(moves, covered=False) if now else before)
+
+
+def _sides(moves: Iterable[Move], *, covered: bool) -> set[tuple[ClubRef, str]]:
+    return {
+        (club, move.last_window)
+        for move in moves
+        for club, is_covered in ((move.to, move.buyer_covered), (move.from_, move.seller_covered))
+        if club and is_covered == covered
+    }
 
 
 def _leaves_open(move: Move, seeker: Seeker, destination: ClubRef) -> bool:

@@ -166,3 +166,47 @@ def test_the_age_in_most_texts_tells_a_namesakes_row(desk, ages, verdict):
     desk.list.write_text("player,age,to,date,seen\nGus Arden,22,Everton,2025-07-15,in", encoding="utf-8")
     desk.run("outcomes", "import", desk.list)
     assert desk.verdict() == verdict
+
+
+def covering(desk, rows, *options):
+    """Whether the import warns, and who is judged by it: Marca links a man with Chelsea, AS a woman."""
+    with Ledger.open(desk.ledger, create=True) as ledger:
+        say(ledger, "2025-07-10", "Marca", move("Gus Arden", "Chelsea", "Fulham"))
+        say(ledger, "2025-07-10", "AS", move("Maren Tollefsen", "Chelsea Women", "Lyn Oslo"))
+    lines = [f"{player},Lyon,Chelsea,2025-07-03,{league},in" for player, league in rows]
+    desk.list.write_text("\n".join(["player,from,to,date,league,seen", *lines]), encoding="utf-8")
+    desk.run("outcomes", "import", desk.list, *options)
+    is_warned = "--women" in desk.talk
+    return is_warned, {record["name"] for record in desk.run("records") if record["all"]["n"]}
+
+
+@pytest.mark.parametrize(
+    ("rows", "options", "judged"),
+    [
+        ([("Ida Novello", "WSL")], (), {"AS"}),
+        ([("Ida Novello", "First"), ("Lauren James", "First")], (), {"AS"}),
+        ([("Ida Novello", "Second"), ("Lauren James", "First")], (), {"AS"}),
+        ([("Ida Novello", "First")], ("--women",), {"AS"}),
+        ([("Ida Novello", "WSL"), ("Cole Palmer", "Premier League")], (), {"AS", "Marca"}),
+        ([("Lauren James", ""), ("Cole Palmer", ""), ("Declan Rice", "")], (), {"Marca"}),
+    ],
+)
+def test_a_womens_list_covers_the_womens_teams_whatever_it_calls_them(desk, rows, options, judged):
+    assert covering(desk, rows, *options) == (False, judged)
+
+
+def test_a_womens_list_that_was_taken_for_the_mens_is_put_right(desk):
+    assert covering(desk, [("Ida Novello", "First")]) == (True, {"Marca"})
+    assert covering(desk, [("Ida Novello", "First")], "--women", "--replace") == (False, {"AS"})
+
+
+def test_a_woman_whom_reports_have_at_chelsea_has_joined_it_by_a_womens_list(desk):
+    desk.link("Chelsea")
+    desk.take("Chelsea", options=["--women"])
+    assert desk.verdict() == ("done", 1)
+
+
+def test_a_player_who_was_imported_without_a_gender_does_not_silence_the_warning(desk, tmp_path, capsys):
+    (tmp_path / "people.csv").write_text("name,date_of_birth\nIda Novello,2001-03-04")
+    assert run(capsys, "register", "import", tmp_path / "people.csv")[0] == 0
+    assert covering(desk, [("Ida Novello", "First")]) == (True, {"Marca"})

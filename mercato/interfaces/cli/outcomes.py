@@ -11,10 +11,13 @@ from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.forecasting import open_store
 from mercato.interfaces.opening import ledger_place, open_ledger
 from mercato.model.counting import counted
-lazy from mercato.forecasting.moves import Move, check_covers, loses_coverage, read_moves
+lazy from mercato.forecasting.moves import Move, check_covers, read_moves
+lazy from mercato.forecasting.outcomes import loses_coverage
 lazy from mercato.forecasting.store import ForecastStore
 lazy from mercato.forecasting.tables import store_place
-lazy from mercato.register import load_register
+lazy from mercato.forecasting.women import people_listed
+lazy from mercato.register import Register, load_register
+lazy from mercato.rumours.names import Names
 
 
 @click.group(invoke_without_command=True)
@@ -51,34 +54,57 @@ def outcomes(context: click.Context, ledger_file: Path | str | None, as_json: bo
 @click.option(
     "--covers", multiple=True, metavar="LEAGUE", help="A league whose moves the list holds all of. May repeat."
 )
+@click.option("--women", is_flag=True, help="The lists are of women's football: they cover no men's team.")
 @click.option("--replace", is_flag=True, help="Withdraw the rows that a file of the same name had and this one lacks.")
 def import_(
-    ledger_file: Path | str | None, as_json: bool, files: tuple[Path, ...], covers: tuple[str, ...], replace: bool
+    ledger_file: Path | str | None,
+    as_json: bool,
+    files: tuple[Path, ...],
+    covers: tuple[str, ...],
+    women: bool,
+    replace: bool,
 ) -> None:
     """Take in CSV FILES of completed moves; docs/forecasting.md tells the columns. Rows known already add nothing.
 
-    Only with --covers (or a column `seen`) does a missing row mean that nobody moved.
+    Only with --covers (or a column `seen`) does a missing row mean that nobody moved. Give --women where neither
+    the league's name nor the players tell the register that "Chelsea" is Chelsea Women.
     """
     if replace and len({path.name for path in files}) < len(files):
         raise click.UsageError("With --replace, files of one name would withdraw each other's rows. Rename one.")
     check_covers(files, covers)
-    calendar = load_register().calendar
+    register = load_register()
     failed = False
     with open_store(ledger_place(ledger_file)) as store:
         for path in files:
             try:
-                moves = read_moves(path, covers, say, calendar)
+                moves = read_moves(path, covers, say, register=register, women=women)
             except DataFileError as error:
                 say(f"mercato: {error}")
                 failed = True
             else:
+                if not women and _may_be_womens(moves, register):
+                    say(
+                        f"{path} counts as holding all moves of men's teams, though none of its players is known to be "
+                        "a man. If it is of women's football, import it again with --women --replace."
+                    )
                 _take_in(store, path, moves, replace=replace, as_json=as_json)
     if failed:
         raise click.exceptions.Exit(1)
 
 
+def _may_be_womens(moves: Sequence[Move], register: Register) -> bool:
+    """Whether a list covers a club that has a women's team too, and has nobody who is surely a man."""
+    names = Names(register)
+    clubs = {club for move in moves if not move.covers_women for club in move.covered}
+    has_both = any(register.womens_side(names.club_name(names.club_key(club), club.name)) for club in clubs)
+    people = (one for move in moves for one in people_listed(move.person, register))
+    return has_both and not any(one.shipped and one.gender == "m" for one in people)  # imports may lack the gender
+
+
 def _take_in(store: ForecastStore, path: Path, moves: Sequence[Move], *, replace: bool, as_json: bool) -> None:
     given, new = store.add_moves(moves)
+    if hers := sum(move.covers_women for move in moves):
+        say(f"{path}: women's football in {counted(hers, 'row')}, so the women's teams are covered, not the men's.")
     dropped = store.dropped_from(moves)
     if dropped and replace:
         store.withdraw(dropped)
