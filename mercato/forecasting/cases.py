@@ -156,7 +156,9 @@ def seeker(world: World, person: PersonRef, reports: Sequence[Report]) -> Seeker
     names = {report.person.name for report in reports} | registered_names(person.id or "", world.register)
     clubs = {club_key(club) for report in reports for club in (report.to, report.from_, report.club) if club}
     born = (record.born if record else "") or born_about([report.entry for report in reports])
-    return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports))
+    own = {club_key(club) for report in reports for club in (report.from_, report.club) if club}
+    suitors = clubs - own if own and all("@" in report.entry.node for report in reports) else ()
+    return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports), frozenset(suitors))
 
 
 def _first_moves(reports: Sequence[Report]) -> list[Report]:

@@ -42,7 +42,8 @@ class Listed(Protocol):
 class Seeker:
     """Whom an outcome is sought for, with everything that reports and the register say of them.
 
-    `born` begins with the year of birth, where that is known; `clubs` are keys.
+    `born` begins with the year of birth, where that is known; `clubs` are keys. Of somebody who is told from namesakes
+    only by his club, `suitors` are the other ones: who leaves one of them is rather a namesake.
     """
 
     person: PersonRef
@@ -50,6 +51,7 @@ class Seeker:
     born: str = ""
     clubs: frozenset[str] = frozenset()
     current: ClubRef | None = None
+    suitors: frozenset[str] = frozenset()
 
     def why_theirs(self, move: ListedMove, year: int, key: Callable[[ClubRef], str]) -> str | None:
         """Why a move of that year under the same name is this person's; None where it may well be a namesake's."""
@@ -58,7 +60,8 @@ class Seeker:
         age = self._age_agrees(move.age, year)
         if age is False:
             return None
-        clubs = filter(None, (move.from_, move.to))
+        left = None if move.from_ and key(move.from_) in self.suitors else move.from_
+        clubs = filter(None, (left, move.to))
         if shared := sorted(club.name for club in clubs if self._is_told(key(club)) or fold(club.name) in self.clubs):
             return f"same name, and {shared[0]} in both" + (", ages agree" if age else "")
         return "same full name, ages agree" if age and self._is_called_in_full(move.person.name) else None
@@ -193,4 +196,6 @@ def _seeker(rumour: Rumour, names: Names) -> Seeker:
     clubs = frozenset((rumour.club, *rumour.from_keys, *rivals))
     born = (known.born if known else "") or rumour.born_about
     called = (*rumour.names, *registered_names(rumour.person, names.register))
-    return Seeker(PersonRef(rumour.person_name, rumour.person), called, born, clubs)
+    own = set(rumour.from_keys) if rumour.kind is ClaimKind.MOVE else {rumour.club}
+    suitors = clubs - own if own and "@" in rumour.person else frozenset()
+    return Seeker(PersonRef(rumour.person_name, rumour.person), called, born, clubs, suitors=suitors)

@@ -210,3 +210,15 @@ def test_a_player_who_was_imported_without_a_gender_does_not_silence_the_warning
     (tmp_path / "people.csv").write_text("name,date_of_birth\nIda Novello,2001-03-04")
     assert run(capsys, "register", "import", tmp_path / "people.csv")[0] == 0
     assert covering(desk, [("Ida Novello", "First")]) == (True, {"Marca"})
+
+
+def test_who_leaves_a_club_is_not_the_namesake_whom_it_wants(desk):
+    desk.link("Arsenal")
+    with Ledger.open(desk.ledger) as ledger:
+        say(ledger, "2025-07-11", "AS", move("Gus Arden", "Fulham", "Celtic"))
+    desk.run("split", "Gus Arden @ Fulham", "Gus Arden @ Celtic")
+    desk.take("Arsenal")
+    statuses = {one["club_name"]: one["standing"]["status"] for one in desk.run("rumours", "--window", "2025-summer")}
+    assert statuses == {"Arsenal": "done", "Fulham": "window closed"}
+    forecasts = desk.run("forecast", "Gus Arden", "--as-of", "2025-07-20", "--by-date")
+    assert sorted(bool(one["joined"]) for one in forecasts) == [False, True]
