@@ -44,6 +44,16 @@ def person_meant(book: RumourBook, person: str) -> Meant:
     return Meant(book.person_key(f"{found[0].person_name} @ {club}") if club else found[0].person)
 
 
+def are_still_one(book: RumourBook, *keys: str) -> bool:
+    """Whether some keys for NAME @ CLUB all lead to the same person's rumours, as with a club that only wants him."""
+    found = []
+    for key in keys:
+        name, _, club = key.removeprefix(PLAIN).partition("@")
+        his = book.rumours(RumourFilter(person=name, club=club.removeprefix(PLAIN))) if club else []
+        found.append({rumour.person for rumour in his})
+    return all(found) and len(set().union(*found)) == 1
+
+
 def other_names(book: RumourBook, name: str) -> tuple[list[str], Callable[[StoredClaim], bool]]:
     """The ids and names under which further claims on a person may stand, and whether a claim is on that person.
 

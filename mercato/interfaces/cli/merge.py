@@ -14,7 +14,7 @@ from mercato.interfaces.opening import open_ledger
 lazy from mercato.interfaces.cli.book_options import join, open_book
 lazy from mercato.register import Register, load_register
 lazy from mercato.rumours.book import RumourBook
-lazy from mercato.rumours.meant import person_meant
+lazy from mercato.rumours.meant import are_still_one, person_meant
 lazy from mercato.rumours.names import PLAIN, Names
 lazy from mercato.rumours.verdicts import VerdictKind, give, last_words, verdicts, with_ids_now, withdraw
 
@@ -67,10 +67,13 @@ def _judge(
         kind = VerdictKind.SAME if same else VerdictKind.APART
         number = give(book.ledger, book.names, kind, one, other, author or getpass.getuser())
         join(book)
+        is_void = not same and are_still_one(book, one, other)
     if as_json:
         print_json({"number": number, "kind": kind.value, "one": one, "other": other})
     both = " and ".join(_called(book.register, key) for key in (one, other))
     say(f"Verdict {number}: {both} are {'one' if same else 'not one'} person. Undo: mercato merge --undo {number}")
+    if is_void:
+        say("The rumours still have them as one. Take it back, and give each the club that texts have him at or leave.")
     if same and {one, other} <= book.register.people.keys():
         say("The register has them as two people.")
 
