@@ -41,7 +41,7 @@ def decode(data: bytes, name: str, *declared: str | None) -> str:
     striped = _utf16_without_bom(sample)
     if striped:
         return data.decode(striped, "replace")
-    if _is_binary(sample):
+    if is_binary(sample):
         raise skipped(name, Reason.BINARY)
     # Accents are never valid UTF-8 by chance, while old templates go on calling their pages Latin-1.
     for named in (*declared, "utf-8") if data.isascii() else ("utf-8", *declared):
@@ -93,7 +93,8 @@ def _beyond_ascii(text: str) -> int:
     return len(text) - len(text.encode("ascii", "ignore"))
 
 
-def _is_binary(sample: bytes) -> bool:
+def is_binary(sample: bytes) -> bool:
+    """Whether the beginning of an input is that of something other than text."""
     if sample.startswith(_MAGIC):
         return True
     controls = len(sample) - len(sample.translate(None, _CONTROLS))

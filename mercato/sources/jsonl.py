@@ -4,8 +4,10 @@ import codecs
 import datetime
 import json
 import math
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import asdict, replace
+from itertools import chain
 from typing import IO, Any
 from urllib.parse import urlsplit
 
@@ -17,6 +19,7 @@ from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address, host_of, original_of
 from mercato.sources.cues import cues
 from mercato.sources.dates import is_date
+from mercato.sources.decoding import is_binary
 from mercato.sources.language import is_belied
 from mercato.sources.markup import as_page, is_html, unescaped
 from mercato.sources.normalise import normalise
@@ -44,6 +47,9 @@ BODIES = ("text", *_PAGES, "maintext", "plain_text", "content", "body")
 _LONGEST_FIELD = 10_000
 _DRAIN = 1 << 20
 """Bytes at a time in which the rest of an over-long line is passed over."""
+_RECORD = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"[^\x00-\x1f]*?"\s*:')  # more than noise comes to by chance
+_DOUBTED = 100
+"""Lines in which a record is waited for: a block of the disk that is overwritten with noise has some 16."""
 
 
 class CutLine(bytes):
@@ -73,8 +79,21 @@ def looks_like_records(line: bytes) -> bool:
 def bounded_lines(stream: IO[bytes], name: str, limit: int, first: bytes | None = None) -> Iterator[bytes]:
     """The lines of a stream, none held beyond `limit` bytes: a longer one comes as a CutLine, its rest is dropped.
 
-    `first` is a line that was taken from the stream already. Raises SourceUnusable, under `name`, for UTF-16.
+    `first` is a line that was taken from the stream already. Raises SourceUnusable, under `name`, for UTF-16,
+    and DocumentSkipped for what is no text. Nothing behind a record is read ahead: its writer may wait for the answer.
     """
+    lines, head, size = _lines(stream, name, limit, first), [], 0
+    for line in lines:
+        head.append(line)
+        size += len(line)
+        if _RECORD.match(line) or len(head) == _DOUBTED or size > limit:
+            break
+    if not any(map(_RECORD.match, head)) and is_binary(b"".join(head)):
+        raise skipped(name, Reason.BINARY)
+    return chain(head, lines)
+
+
+def _lines(stream: IO[bytes], name: str, limit: int, first: bytes | None) -> Iterator[bytes]:
     line = first or stream.readline(limit + 1)
     if line.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
         advice = "Save it as UTF-8; in PowerShell, write it with Out-File -Encoding utf8 and not with >."
@@ -97,7 +116,12 @@ def read_lines(
     `limit` is the greatest length of one line in bytes; `first` is a line that was taken from the stream already. Only
     one line is held at a time.
     """
-    for number, line in enumerate(bounded_lines(stream, name, limit, first), 1):
+    try:
+        lines = bounded_lines(stream, name, limit, first)
+    except DocumentSkipped as skip:
+        yield skip
+        return
+    for number, line in enumerate(lines, 1):
         where = f"{name}:{number}"
         if isinstance(line, CutLine):
             yield skipped(where, Reason.TOO_LARGE, f"The line is longer than {limit:,} bytes")

@@ -332,3 +332,12 @@ def test_an_empty_file_of_lines_is_named(tmp_path: Path) -> None:
     result = run(lines_file(tmp_path))
     assert (result.exit_code, "texts.jsonl: holds no text" in result.stderr) == (1, True)
     assert run("-", "--jsonl", stdin="").exit_code == 0
+
+
+def test_a_binary_file_named_as_lines_is_told_once_and_the_next_is_read(tmp_path: Path) -> None:
+    packed = tmp_path / "packed.jsonl"
+    packed.write_bytes(b"\x1f\x8b\x08\x00\n" * 20)
+    result = run(str(packed), lines_file(tmp_path, text("a", "Perin to Milan.")))
+    (said,) = result.stderr.splitlines()
+    assert said.startswith(f"mercato extract: {packed}: is not text. Give ")
+    assert ([row["id"] for row in rows(result)], result.exit_code) == (["a"], 1)

@@ -1,9 +1,11 @@
 """JSON Lines: each line a document or a skip that names its line, in order."""
 
 import dataclasses
+import gzip
 import html
 import io
 import json
+import random
 from pathlib import Path
 from typing import Any
 
@@ -342,3 +344,24 @@ def test_line_ends_that_were_converted_twice_are_single() -> None:
 def test_the_line_under_a_post_dates_it() -> None:
     document = only(text="Tom Harkin to Hull, here we go!\n9:12 AM · Jul 14, 2025 · 2M Views")
     assert str(document.published).startswith("2025-07-14")
+
+
+NOISE = random.Random(1).randbytes(60_000)
+RECORD = lines({"id": "a", "text": "Milan want Mattia Perin."})
+
+
+@pytest.mark.parametrize("data", [NOISE, gzip.compress(NOISE[:500].hex().encode()), bytes(500)], ids=lambda data: str(len(data)))
+def test_a_binary_file_named_as_lines_is_one_skip(data: bytes, tmp_path: Path) -> None:
+    path = tmp_path / "texts.jsonl"
+    path.write_bytes(data)
+    assert list(map(str, open_source(str(path)))) == [str(skipped(str(path), Reason.BINARY))]
+
+
+@pytest.mark.parametrize("damage", [NOISE[:4096], bytes(200_000), b"\xff\x00\x01"], ids=lambda data: str(len(data)))
+@pytest.mark.parametrize("before", [0, 1])
+def test_records_around_bad_bytes_are_read(damage: bytes, before: int, tmp_path: Path) -> None:
+    path = tmp_path / "texts.jsonl"
+    path.write_bytes(RECORD * before + damage + b"\n" + RECORD)
+    read = list(open_source(str(path)))
+    assert sum(isinstance(one, Document) for one in read) == before + 1
+    assert {one.reason for one in read if isinstance(one, DocumentSkipped)} == {Reason.BROKEN_LINE}

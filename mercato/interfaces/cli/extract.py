@@ -139,7 +139,11 @@ def _extract_lines(name: str, reader: Reader, options: Options) -> bool:
     output = sys.stdout.buffer
     sys.stdout.flush()  # what went there as text comes first
     with _open(name) as stream, progress(name, prints_meanwhile=True) as step:
-        lines = bounded_lines(stream, name, max_bytes())
+        try:
+            lines = bounded_lines(stream, name, max_bytes())
+        except DocumentSkipped as skip:
+            say(f"mercato extract: {skip}")
+            return True
         for reading in read_lines(lines, reader, options.lines, pace_for(name, reader, options.workers)):
             if reading.row is not None:
                 output.write(reading.row + b"\n")
