@@ -19,14 +19,13 @@ from mercato.sources.skips import Reason, skipped
 from mercato.sources.worker import Parse, here
 lazy from mercato.sources.csv_rows import read_csv, sniff_csv
 lazy from mercato.sources.html import document_from_html, looks_like_page
-lazy from mercato.sources.jsonl import looks_like_records, read_lines
+lazy from mercato.sources.jsonl import JSON_START, looks_like_records, read_lines
 lazy from mercato.sources.mhtml import document_from_mhtml
 
 _LINES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 _PAGES = frozenset((".html", ".htm", ".xhtml"))
 _MHTML = re.compile(rb"(?:(?:[\w-]+:|[ \t]).*\n){0,40}content-type:\s*multipart/related", re.IGNORECASE)
 _FEED = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?[^>]{0,300}>\s*){0,3}<(?:rss|feed|rdf:RDF|urlset|sitemapindex)[\s>]")
-_JSON = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
 
 
 def max_bytes() -> int:
@@ -96,7 +95,7 @@ def read_bytes(
         raise skipped(name, Reason.EMPTY)
     if _FEED.match(data):
         raise skipped(name, Reason.FEED)
-    if not page and _JSON.match(data):
+    if not page and JSON_START.match(data):
         raise skipped(name, Reason.NO_LINES)
     if data.startswith(b"{\\rtf"):
         raise skipped(name, Reason.RICH_TEXT)

@@ -47,6 +47,8 @@ BODIES = ("text", *_PAGES, "maintext", "plain_text", "content", "body")
 _LONGEST_FIELD = 10_000
 _DRAIN = 1 << 20
 """Bytes at a time in which the rest of an over-long line is passed over."""
+JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
+"""How an object or a list of objects begins, on one line or on several."""
 _RECORD = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"[^\x00-\x1f]*?"\s*:')  # more than noise comes to by chance
 _DOUBTED = 100
 """Lines in which a record is waited for: a block of the disk that is overwritten with noise has some 16."""
@@ -80,7 +82,7 @@ def bounded_lines(stream: IO[bytes], name: str, limit: int, first: bytes | None 
     """The lines of a stream, none held beyond `limit` bytes: a longer one comes as a CutLine, its rest is dropped.
 
     `first` is a line that was taken from the stream already. Raises SourceUnusable, under `name`, for UTF-16,
-    and DocumentSkipped for what is no text. Nothing behind a record is read ahead: its writer may wait for the answer.
+    and DocumentSkipped for a binary file or other JSON. Nothing behind a record is read ahead: its writer may wait.
     """
     lines, head, size = _lines(stream, name, limit, first), [], 0
     for line in lines:
@@ -88,8 +90,12 @@ def bounded_lines(stream: IO[bytes], name: str, limit: int, first: bytes | None 
         size += len(line)
         if _RECORD.match(line) or len(head) == _DOUBTED or size > limit:
             break
-    if not any(map(_RECORD.match, head)) and is_binary(b"".join(head)):
-        raise skipped(name, Reason.BINARY)
+    if not any(_RECORD.match(line) for line in head):
+        beginning = b"".join(head)
+        if is_binary(beginning):
+            raise skipped(name, Reason.BINARY)
+        if JSON_START.match(beginning):
+            raise skipped(name, Reason.NO_LINES)
     return chain(head, lines)
 
 

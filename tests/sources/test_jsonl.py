@@ -350,7 +350,9 @@ NOISE = random.Random(1).randbytes(60_000)
 RECORD = lines({"id": "a", "text": "Milan want Mattia Perin."})
 
 
-@pytest.mark.parametrize("data", [NOISE, gzip.compress(NOISE[:500].hex().encode()), bytes(500)], ids=lambda data: str(len(data)))
+@pytest.mark.parametrize(
+    "data", [NOISE, gzip.compress(NOISE[:500].hex().encode()), bytes(500)], ids=lambda data: str(len(data))
+)
 def test_a_binary_file_named_as_lines_is_one_skip(data: bytes, tmp_path: Path) -> None:
     path = tmp_path / "texts.jsonl"
     path.write_bytes(data)
@@ -365,3 +367,10 @@ def test_records_around_bad_bytes_are_read(damage: bytes, before: int, tmp_path:
     read = list(open_source(str(path)))
     assert sum(isinstance(one, Document) for one in read) == before + 1
     assert {one.reason for one in read if isinstance(one, DocumentSkipped)} == {Reason.BROKEN_LINE}
+
+
+@pytest.mark.parametrize("indent", [None, 2])
+def test_a_list_named_as_lines_is_one_skip(indent: int | None, tmp_path: Path) -> None:
+    path = tmp_path / "texts.jsonl"
+    path.write_text(json.dumps([json.loads(RECORD)] * 3, indent=indent))
+    assert list(map(str, open_source(str(path)))) == [str(skipped(str(path), Reason.NO_LINES))]
