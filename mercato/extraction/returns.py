@@ -20,7 +20,20 @@ from mercato.extraction.learned.inputs.trace import Reading
 from mercato.extraction.mentions.masking import CLUB, FROM, HIM, PERSON, TO, Word, masked
 from mercato.extraction.mentions.names import ClubName, club_ref
 from mercato.extraction.phrases.nodes import Node
-from mercato.model import AT_HAND, ENDS, Claim, ClaimKind, Deal, Document, Evidence, EvidenceRole, Role, Span, Stage
+from mercato.model import (
+    AT_HAND,
+    ENDS,
+    Claim,
+    ClaimKind,
+    Deal,
+    Document,
+    Evidence,
+    EvidenceRole,
+    PersonRef,
+    Role,
+    Span,
+    Stage,
+)
 
 _THEIRS = "<theirs>"
 _BEHIND = 2  # words behind a phrase that may name whose loan it was: "after his loan at Hull"
@@ -76,12 +89,21 @@ def with_returns(claims: list[Claim], document: Document, language: Language, re
         return _marked(claim, document, language, naming.get(claim.person.name, [])[:_MOST])
 
     claims = list(map(marked, claims))
+    moves = _moves_by_person(claims)
     for claim in [one for one in claims if _may_be_return(one) and not one.loan_return]:
-        his = (one for one in claims if one is not claim and one.person == claim.person)
-        others = [one for one in his if one.to and one.stage not in ENDS]
+        others = [one for one in moves[claim.person] if one is not claim]
         if ending := _against(claim, others, document.text, language, naming.get(claim.person.name, [])[:_LEAD]):
             claims = list(_without_arrival(claims, claim, others, ending, marked))
+            moves = _moves_by_person(claims)
     return claims
+
+
+def _moves_by_person(claims: Iterable[Claim]) -> dict[PersonRef, list[Claim]]:
+    moves: dict[PersonRef, list[Claim]] = defaultdict(list)
+    for claim in claims:
+        if claim.to and claim.stage not in ENDS:
+            moves[claim.person].append(claim)
+    return moves
 
 
 def as_return(claim: Claim, words: Span, day: date | None, read: Iterable[Reading]) -> Claim:

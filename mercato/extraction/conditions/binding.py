@@ -1,7 +1,7 @@
 """Conditions: "if Maignan leaves" makes a claim hang on another event, and that event is no claim of its own."""
 
 import re
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
 from dataclasses import replace
 
@@ -110,15 +110,27 @@ class ConditionReader:
     def drop_expiries(self, sentence: int, noticed: list[Mark]) -> None:
         """ "once his deal at Juventus runs out": the end of a contract comes by itself and is no condition."""
         ends = [m for m in noticed if m.entry.category == "deal" and m.entry.name == "free"]
-        self.clauses = [
-            c for c in self.clauses
+        first = self._first_clause(sentence)
+        self.clauses[first:] = [
+            c for c in self.clauses[first:]
             if c.sentence != sentence or c.events
             or not any(c.span[0] <= m.start + 1 and m.end <= c.span[1] for m in ends)
         ]  # fmt: skip
 
-    def bind(self, drafts: list[Draft]) -> None:
+    def _first_clause(self, sentence: int) -> int:
+        return bisect_left(self.clauses, sentence, key=lambda clause: clause.sentence)
+
+    def _sentence_at(self, offset: int) -> int:
+        return bisect_right(self._sentences, offset, key=lambda read: read[0].start) - 1
+
+    def bind(self, found: list[Draft]) -> None:
         """Gives the drafts of the document their conditions."""
+        by_sentence: dict[int, list[Draft]] = {}
+        for draft in found:
+            by_sentence.setdefault(draft.sentence, []).append(draft)
         for clause in self.clauses:
+            near = range(clause.sentence - HEIRS_REACH, clause.sentence + HEIRS_REACH + 1)  # no rule looks further
+            drafts = [draft for sentence in near for draft in by_sentence.get(sentence, ())]
             if clause.being is not None:
                 self._bind_need(drafts, clause)
                 continue
@@ -207,7 +219,7 @@ class ConditionReader:
         own = {e.role: e.span.start for e in claim.evidence if span and span.start < e.span.start < span.end}
         if span is None or EvidenceRole.TRIGGER not in own or EvidenceRole.PERSON not in own:
             return claim
-        number = bisect_right(self._sentences, span.start, key=lambda read: read[0].start) - 1
+        number = self._sentence_at(span.start)
         row, nodes, events = self._sentences[number]
         for begins in sorted(own[role] for role in _OWN if role in own) if span.end <= row.end else ():
             kept = [n.end for n in nodes if span.start <= n.start and n.end <= begins and not _is_small(n)]
@@ -226,7 +238,8 @@ class ConditionReader:
         """The condition in the clause of these characters."""
         if span is None:
             return None
-        return self.happenings.told(next((c for c in self.clauses if c.span == span), Clause(span, [])))
+        clauses = self.clauses[self._first_clause(self._sentence_at(span[0])) :]
+        return self.happenings.told(next((c for c in clauses if c.span == span), Clause(span, [])))
 
 
 def with_condition(claim: Claim, condition: Condition | None) -> Claim:

@@ -53,11 +53,12 @@ class Resolver(Fitting):
         # Whether the language leaves out who acts.
         self.elliptic = elliptic
         self.prepositions = prepositions
-        self.beings: list[Being] = []
+        # Each with its place in the order of the text.
+        self.beings: dict[Being, int] = {}
         # The beings whose name has a word, and those who may be a person of the register.
         self._by_word: dict[bytes, set[Being]] = {}
         self._by_id: dict[str, set[Being]] = {}
-        self.recent: list[Being] = []
+        self.recent: dict[Being, None] = {}  # in the order in which they were last spoken of
         self.recent_clubs: list[ClubName] = []
         self.last_plural_from: ClubName | None = None
         self.here: list[Being] = []
@@ -231,9 +232,8 @@ class Resolver(Fitting):
         self.of_block.append(being)
         if being not in self.headlined or self.block:
             self.of_body.add(id(being))
-        if being in self.recent:
-            self.recent.remove(being)
-        self.recent.append(being)
+        self.recent.pop(being, None)
+        self.recent[being] = None
 
     def _being(self, mention: PersonMention) -> Being | None:
         if mention.name is not None:
@@ -243,7 +243,7 @@ class Resolver(Fitting):
         if mention.pronoun:
             if self.in_clause is not None or self.here:
                 return self.in_clause or self.here[0]
-            return self.spoken_of or (self.recent[-1] if self.recent else None)
+            return self.spoken_of or next(reversed(self.recent), None)
         fitting = [being for being in reversed(self.recent) if self._fits(mention, being)]
         if not fitting:
             return None
@@ -264,7 +264,7 @@ class Resolver(Fitting):
         being = self.known(name)
         if being is None or _is_another(being, mention, name):
             being = Being(name.name, name.people, first=(mention.start, mention.end))
-            self.beings.append(being)
+            self.beings[being] = len(self.beings)
         elif len(name.name) > len(being.name):
             being.name, being.people = name.name, name.people or _called(being.people, name.name)
         people = name.people if len(name.name) >= len(being.name) else _called(name.people, being.name)
@@ -310,7 +310,7 @@ class Resolver(Fitting):
         """The latest first; for a lone surname a player before a relative of his."""
         if len(candidates) < 2:
             return candidates
-        latest_first = (being for being in reversed(self.beings) if being in candidates)
+        latest_first = sorted(candidates, key=self.beings.__getitem__, reverse=True)
         return sorted(latest_first, key=lambda being: lone and being.role == "official")
 
     def _learn(self, being: Being, mention: PersonMention) -> None:

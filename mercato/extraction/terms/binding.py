@@ -136,7 +136,7 @@ class TermReader(TermDates):
         after = [n for n in nodes if n.kind is NodeKind.PERSON and n.start >= start]
         for node in (*reversed(before), *(() if self.elliptic and topic is not None else after)):
             if all(m.plural and m.pronoun for m in node.people):
-                return [b for b in self.resolver.recent[-2:] if b.role == "player"]
+                return [b for b in list(self.resolver.recent)[-2:] if b.role == "player"]
             beings = [b for m in node.people if (b := m.being) is not None and b.role != "official"]
             if beings:
                 return beings
