@@ -5,6 +5,7 @@ import os
 import pty
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 import pytest
@@ -149,3 +150,14 @@ def test_a_terminal_breaks_no_id_and_no_figure(dates: int) -> None:
     row = ("5781b2b6", *["2025-06-09T14:05:00Z"] * dates, "GBP 50,000,000", *["Real Madrid and others too"] * 3)
     seen = on_a_terminal(f"from mercato.interfaces.cli.output import *\nprint_table(['a'] * {len(row)}, [{row}])")
     assert all(word in seen for cell in row for word in cell.split())
+
+
+def test_thousands_of_marks_do_not_cost_their_square(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(output, "styled", lambda: True)
+
+    def seconds(count: int) -> float:
+        begun = time.process_time()
+        output.print_marked("Milan want Perin. " * count, [Mark(18 * at, 18 * at + 5, "to") for at in range(count)])
+        return time.process_time() - begun
+
+    assert seconds(10_000) < 30 * seconds(1_000) + 1  # the second added is for a machine's hiccups

@@ -1,13 +1,16 @@
 """`mercato read`: into the ledger, shown with its words, and whatever can't be read is passed over and counted."""
 
 import json
+import time
 from pathlib import Path
 
 import pytest
 
 from mercato.errors import LedgerError
 from mercato.interfaces.cli import main as main_module
+from mercato.interfaces.wording.claims import Mark
 from mercato.ledger import Ledger
+from mercato.model import Document
 from tests.cli.support import ARTICLE, WordReader
 from tests.extraction.reading import reader
 from tests.ledger.made import RULES_2
@@ -291,3 +294,34 @@ def test_a_paywall_takes_back_nothing_of_an_earlier_line_of_the_same_file(
     )
     main(["read", str(path)])
     assert "skipped 1: has gone behind a paywall" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("command", ["read", "extract"])
+def test_a_very_long_text_is_announced_before_it_is_read(
+    command: str, article: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    said: list[str] = []
+    monkeypatch.setattr(WordReader, "read", lambda *_: said.append(capsys.readouterr().err) or [])
+    long = tmp_path / "long.txt"
+    long.write_text("Milan would take him. " * 25_000)
+    assert main([command, article, str(long), "--language", "en"]) == 0
+    assert said[0] == ""
+    assert f"{long}: has a very long text; reading it may take minutes" in said[1]
+
+
+def test_showing_thousands_of_paragraphs_does_not_cost_their_square(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    def marks(_: object, document: Document) -> list[Mark]:
+        return [Mark(block.start, block.start + 5) for block in document.blocks for _ in range(5)]
+
+    def seconds(count: int) -> float:
+        path = tmp_path / f"{count}.txt"
+        path.write_text("Milan would take him.\n\n" * count)
+        begun = time.process_time()
+        assert main(["read", str(path), "--language", "en"]) == 0
+        return time.process_time() - begun
+
+    monkeypatch.setattr("mercato.interfaces.cli.read.marks", marks)
+    seconds(1)  # what is loaded once
+    assert seconds(10_000) < 30 * seconds(1_000) + 1  # the second added is for a machine's hiccups

@@ -15,7 +15,7 @@ import click
 
 from mercato.errors import DocumentSkipped, ReaderUnusable, SourceUnusable
 from mercato.interfaces.cli.options import Share, any_language, json_option, parse_apart, reader_option, workers_option
-from mercato.interfaces.cli.output import cost_told, progress, say
+from mercato.interfaces.cli.output import cost_told, progress, say, warn_if_long
 from mercato.interfaces.wording.harmless import one_line
 lazy from mercato.engines.batches import Pace, Reader, claims_of, in_runs, pace_for, read_ahead
 lazy from mercato.engines.lines import LineOptions, Reading, confident, encode, read_lines
@@ -228,7 +228,10 @@ def _opened(name: str, options: Options) -> Iterator[Document | DocumentSkipped 
         for opened in open_source(name, declared, parse=parse_apart):
             if isinstance(opened, DateUnreadable):  # nothing is kept here, so it is read all the same
                 say(f"mercato extract: {opened}")
-            yield opened.document if isinstance(opened, DateUnreadable) else opened
+            text = opened.document if isinstance(opened, DateUnreadable) else opened
+            if isinstance(text, Document):
+                warn_if_long(f"mercato extract: {name}", text.text)
+            yield text
     except SourceUnusable as unusable:
         yield unusable
 

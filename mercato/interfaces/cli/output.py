@@ -6,6 +6,7 @@ plain, whole and never cut to a width.
 
 import json
 import sys
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from itertools import pairwise
@@ -36,6 +37,8 @@ STYLES = {
 _OTHER_STYLE = "underline"
 _GAP = 3  # characters between two columns on a terminal
 _LONGEST_WORD = 20  # a moment with its seconds; what is longer is an address or a path, and may be broken
+LONG_TEXT = 500_000
+"""Characters from which the reading of one text is a wait: seconds, and minutes for megabytes."""
 
 
 class Step(Protocol):
@@ -54,6 +57,15 @@ def say(message: str) -> None:
     """Talk: one line on standard error, which a pipe does not see. Indented, it belongs to the line before."""
     indent = "  " if message.startswith("  ") else ""
     print(indent + one_line(message), file=sys.stderr)
+
+
+def warn_if_long(name: str, text: str) -> None:
+    """Say what the silence is about before a very long text is read: its claims come only when all of it is."""
+    if len(text) >= LONG_TEXT:
+        say(
+            f"{name}: has a very long text; reading it may take minutes. "
+            "Where it is many articles, give them as JSON Lines, one a line."
+        )
 
 
 @contextmanager
@@ -151,9 +163,12 @@ def print_marked(text: str, marks: Iterable[Mark], indent: str = "") -> None:
 def _rich_text(text: str, marks: list[Mark]) -> Any:
     rich_text = Text()
     edges = sorted({0, len(text), *(min(m.start, len(text)) for m in marks), *(min(m.end, len(text)) for m in marks)})
+    styles: dict[int, str] = {}
+    for mark in marks:  # where marks overlap, the first one counts
+        for start in edges[bisect_left(edges, mark.start) : bisect_left(edges, mark.end)]:
+            styles.setdefault(start, STYLES.get(mark.label, _OTHER_STYLE))
     for start, end in pairwise(edges):
-        inside = [STYLES.get(m.label, _OTHER_STYLE) for m in marks if m.start <= start and end <= m.end]
-        rich_text.append(safe(text[start:end]), style=" ".join(inside[:1]))
+        rich_text.append(safe(text[start:end]), style=styles.get(start, ""))
     return rich_text
 
 

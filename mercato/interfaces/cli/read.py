@@ -1,12 +1,13 @@
 """`mercato read`: articles into the ledger, and what was found in them."""
 
+from bisect import bisect_right
 from collections.abc import Iterator
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 import click
 
+from mercato.errors import DocumentSkipped
 from mercato.interfaces.cli.options import (
     any_language,
     json_option,
@@ -15,13 +16,13 @@ from mercato.interfaces.cli.options import (
     reader_option,
     workers_option,
 )
-from mercato.interfaces.cli.output import cost_told, print_json, print_lines, print_marked, progress, say
+from mercato.interfaces.cli.output import cost_told, print_json, print_lines, print_marked, progress, say, warn_if_long
 from mercato.interfaces.opening import open_ledger
 from mercato.interfaces.wording.harmless import one_line
 from mercato.model.counting import counted
 lazy from mercato.interfaces.ingest import Event, Ingested, Report, ingest
 lazy from mercato.interfaces.wording.claims import Mark, document_head, headline, marks
-lazy from mercato.model import claims_to_row
+lazy from mercato.model import Document, claims_to_row
 lazy from mercato.sources import Declared, open_source
 lazy from mercato.sources.dates import check_date
 
@@ -79,14 +80,20 @@ def read(
                 say(f"mercato: {event}")
             step()
 
-        opener = partial(open_source, parse=parse_apart)
         report = ingest(
-            inputs, reader, ledger, declared, watch=watch, open_with=opener, as_published=as_published, workers=workers
+            inputs, reader, ledger, declared, watch=watch, open_with=_open, as_published=as_published, workers=workers
         )
         for line in summary(report, ledger.place):
             say(line)
     if report.failed:
         ctx.exit(1)
+
+
+def _open(what: str, declared: Declared | None) -> Iterator[Document | DocumentSkipped]:
+    for opened in open_source(what, declared, parse=parse_apart):
+        if isinstance(opened, Document):
+            warn_if_long(f"mercato: {what}", opened.text)
+        yield opened
 
 
 def as_record(event: Ingested) -> dict[str, Any]:
@@ -171,9 +178,11 @@ def _show(event: Ingested) -> None:
         print_lines(["  the article has amendments: mercato amend --list"])
     if not event.claims:
         print_lines(["  its language is not read" if event.is_left else "  no claim found"])
-    found = marks(event.claims, document)
-    for block in document.blocks:
-        inside = [_shifted(mark, block.start) for mark in found if block.start <= mark.start and mark.end <= block.end]
+    found: dict[int, list[Mark]] = {}
+    for mark in marks(event.claims, document):
+        found.setdefault(bisect_right(document.blocks, mark.start, key=lambda block: block.start) - 1, []).append(mark)
+    for at, block in enumerate(document.blocks):
+        inside = [_shifted(mark, block.start) for mark in found.get(at, ()) if mark.end <= block.end]
         if inside:
             print()
             print_marked(document.text[block.start : block.end], inside, indent="    ")
