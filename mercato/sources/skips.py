@@ -41,7 +41,10 @@ _ADVICE = {
     Reason.EMPTY: "Give a text with words in it.",
     Reason.BINARY: "Give plain text, HTML or JSON Lines; `mercato archive` reads Parquet, WARC and .jsonl.gz.",
     Reason.TOO_LARGE: "Split it, or set MERCATO_MAX_BYTES to a higher number of bytes.",
-    Reason.SCRIPTS_ONLY: "Where scripts put the text there, save the page from a browser and read that file.",
+    Reason.SCRIPTS_ONLY: (
+        'Where scripts put the text there, open it in a browser and save it as "complete", not as "HTML only"; '
+        "or copy the article into a text file."
+    ),
     Reason.BROKEN_PAGE: "Save the page as plain text and read that.",
     Reason.BROKEN_LINE: "Correct the line; the other lines were read.",
     Reason.NO_LINES: "Make JSON Lines of it: `jq -c '.[]'` does so for a list, `jq -c .` for one object.",
