@@ -50,7 +50,7 @@ class Delimited:
         header = b"".join(self._lines[self._first - 1 : self._first]).decode(self.encoding, "replace")
         self._delimiter = named[1].decode() if named else max(_DELIMITERS, key=header.count)
         try:
-            self.header: list[str] = next(csv.reader([header], delimiter=self._delimiter), [])
+            self.header: list[str] = next(csv.reader([header], delimiter=self._delimiter, skipinitialspace=True), [])
         except csv.Error:
             self.header = []
 
@@ -96,7 +96,7 @@ class Delimited:
             text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
             cells = [
                 filled(" ".join(cell.split()))
-                for cell in next(csv.reader([text], delimiter=self._delimiter, strict=True))
+                for cell in next(csv.reader([text], delimiter=self._delimiter, skipinitialspace=True, strict=True))
             ]
         except UnicodeDecodeError as error:
             return Fault(at + 1, f"not {self.encoding} at byte {error.start + 1} of the line")

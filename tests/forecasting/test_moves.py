@@ -184,3 +184,8 @@ def test_a_fee_may_be_grouped_by_thousands(tmp_path: Path, fee: str, euros: floa
 def test_a_dash_is_no_club(tmp_path: Path) -> None:
     (move,) = read_moves(written(tmp_path, "player,from,to,season\nAnn,Bexley,-,2021\n"))
     assert move.to is None
+
+
+def test_quotes_behind_a_comma_and_a_space_are_no_part_of_a_name(tmp_path: Path) -> None:
+    (move,) = read_moves(written(tmp_path, '"season", "player", "to"\n2021, "Ann", "Bexley, Kent"\n'))
+    assert (move.person.name, move.to and move.to.name) == ("Ann", "Bexley, Kent")
