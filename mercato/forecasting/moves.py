@@ -134,7 +134,8 @@ _KINDS = {
     "transfer": MoveKind.PERMANENT, "": MoveKind.UNKNOWN, "extension": MoveKind.RENEWAL,
 }  # fmt: skip
 _AGE = re.compile(r"([0-9]{1,2})(?:\.[0-9]*)?")
-_GROUPED = re.compile(r"[1-9][0-9]{0,2}([.,' \u00a0])[0-9]{3}(?:\1[0-9]{3})*")  # by thousands, as spreadsheets write
+# As spreadsheets write sums: by thousands, the cents behind the other mark. "4,5" is refused: it may be millions.
+_SUM = re.compile(r"([1-9][0-9]{0,2}([.,' \u00a0]|)[0-9]{3}(?:\2[0-9]{3})*)(?:(?!\2[0-9])[.,]([0-9]{1,2}))?")
 _CENT = 0.01
 _SEASON = re.compile(r"^(\d{4})(?:[/-](\d{2}|\d{4}))?$")
 
@@ -335,8 +336,11 @@ def _kind(where: str, cell: str) -> MoveKind:
 
 
 def _fee(where: str, cell: str) -> float | None:
+    number = cell.strip("€ ")
+    if found := _SUM.fullmatch(number):
+        number = f"{re.sub(r'\D', '', found[1])}.{found[3] or 0}"
     try:
-        fee = float(re.sub(r"\D", "", cell) if _GROUPED.fullmatch(cell) else cell or "nan")
+        fee = float(number or "nan")
     except ValueError:
         fee = -1.0
     if fee < 0 or 0 < fee < _CENT or math.isinf(fee):

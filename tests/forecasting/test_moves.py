@@ -186,6 +186,18 @@ def test_a_dash_is_no_club(tmp_path: Path) -> None:
     assert move.to is None
 
 
+@pytest.mark.parametrize("fee", ["4,500,000.50", "4.500.000,50 €", "€4500000.5", "4500000,5", "4 500 000,50"])
+def test_a_fee_may_have_cents_and_the_sign_of_the_euro(tmp_path: Path, fee: str) -> None:
+    (move,) = read_moves(written(tmp_path, f"player;to;season;fee\nAnn;Bexley;2021;{fee}\n"))
+    assert move.fee_eur == 4_500_000.5
+
+
+@pytest.mark.parametrize("fee", ["4,5", "4,500,00", "4.500,000", "£4,500,000", "€4.5m"])
+def test_a_fee_in_doubt_is_refused(tmp_path: Path, fee: str) -> None:
+    with pytest.raises(DataFileError, match="no number of euros"):
+        read_moves(written(tmp_path, f"player;to;season;fee\nAnn;Bexley;2021;{fee}\n"))
+
+
 def test_quotes_behind_a_comma_and_a_space_are_no_part_of_a_name(tmp_path: Path) -> None:
     (move,) = read_moves(written(tmp_path, '"season", "player", "to"\n2021, "Ann", "Bexley, Kent"\n'))
     assert (move.person.name, move.to and move.to.name) == ("Ann", "Bexley, Kent")
