@@ -117,7 +117,7 @@ def gold_folder_sets(gold: Path, texts: Path | None) -> Iterator[GoldSet]:
 
 
 def corpus_sets(folder: Path, texts: Path | None = None) -> Iterator[GoldSet]:
-    """The texts of a folder that were annotated by hand (see `mercato.evaluation.corpus`), one set for each sort.
+    """The texts of a folder that are annotated in short form (see `mercato.evaluation.corpus`), one set for each sort.
 
     What lies in a folder `held_out` counts only where that is the folder asked for. Annotations of texts that lie
     elsewhere are left out where `texts` is not given.

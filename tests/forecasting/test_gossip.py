@@ -1,7 +1,7 @@
-"""The gossip column of 2021, read by our own reader: floors of the split, and our outcomes against hand-checked ones.
+"""The gossip column of 2021, read by our own reader: floors of the split, and our outcomes against model-checked ones.
 
-`hand_checked.csv` holds ids and labels alone. Each of its items was looked at by one reader, from what they know of
-that summer and from the lists; one of 300, whose truth they could not tell, was left out.
+`model_checked.csv` holds ids and labels alone. Each of its items was looked at by a language model, from what it
+knows of that summer and from the lists; one of 300, whose truth it could not tell, was left out.
 """
 
 import csv
@@ -56,9 +56,9 @@ def test_the_split_of_the_summer_stays_above_its_floors(gossip):
     assert calibration_error(said, found.happened) <= CEILING
 
 
-def test_outlets_rates_follow_those_of_hand_checked_outcomes(gossip):
+def test_outlets_rates_follow_those_of_model_checked_outcomes(gossip):
     world, keys = gossip
-    with (Path(__file__).parent / "hand_checked.csv").open(encoding="utf-8") as stream:
+    with (Path(__file__).parent / "model_checked.csv").open(encoding="utf-8") as stream:
         checked = {(row["document"], row["person"], row["club"]): int(row["joined"]) for row in csv.DictReader(stream)}
     maker = CaseMaker(world)
     pairs = defaultdict(list)
