@@ -54,6 +54,7 @@ SETS = {
     "held_out/sidelines": "corpus, sidelines",
     "held_out/general": "corpus, general feeds",
     "held_out/arrivals": "corpus, arrivals",
+    "held_out/sums": "corpus, sums",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",

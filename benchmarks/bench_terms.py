@@ -54,7 +54,7 @@ def main() -> None:
     counts: dict[str, dict[str, Counter[str]]] = defaultdict(lambda: defaultdict(Counter))
     for folder in parser.parse_args().folders:
         for text in (text for text in labelled_texts(folder) if text.terms):
-            own = counts["/".join(folder.parts[-2:]) + (f"/{ON_PAY}" if text.is_on_pay else "")]
+            own = counts["/".join(folder.parts[-2:]) + (f"/{ON_PAY}" if text.sort == ON_PAY else "")]
             for term, count in counted(text, reader).items():
                 own[term].update(count)
     whole = {part: own | {"all": sum(own.values(), Counter())} for part, own in counts.items()}

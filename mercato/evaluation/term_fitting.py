@@ -11,15 +11,15 @@ from mercato.evaluation.term_labels import LabelledText, Values, is_right
 from mercato.extraction import RuleReader
 from mercato.extraction.learned import Judge, Proposal
 from mercato.extraction.learned.further.figures import Figures
-from mercato.extraction.learned.further.model import TermModel, figure_keys, owner_keys, pay_keys
+from mercato.extraction.learned.further.model import TermModel, figure_keys, no_price_keys, owner_keys
 from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
 from mercato.extraction.learned.inputs.layout import Ints
 from mercato.extraction.learned.inputs.wordings import wordings_of
 from mercato.extraction.learned.linear import LinearModel
 
-PAY = "no price"
-"""Among the figures of a fit, beside the terms: the sums that are taken for pay and the like."""
+NO_PRICE = "no price"
+"""Among the figures of a fit, beside the terms: the sums that are rather taken for no price than for one."""
 _ASIDE = 5  # one story in so many is kept aside for the figures
 
 Shown = Callable[[str, Sequence[LabelledText]], Iterable[LabelledText]]
@@ -37,7 +37,7 @@ class FittedTerms:
 class _Sum(NamedTuple):
     story: str
     traits: Ints
-    is_pay: bool
+    is_no_price: bool
 
 
 class _Example(NamedTuple):
@@ -53,7 +53,7 @@ class _Example(NamedTuple):
 
 
 def fit_terms(texts: Sequence[LabelledText], reader: RuleReader, shown: Shown) -> FittedTerms:
-    """Fits which sums are pay, and then, on the claims that follow from that, whose term each figure is.
+    """Fits which sums are no price, and then, on the claims that follow from that, whose term each figure is.
 
     The same texts give the same model. Raises Misused where the reader has no networks, or the labels teach nothing.
     """
@@ -61,15 +61,15 @@ def fit_terms(texts: Sequence[LabelledText], reader: RuleReader, shown: Shown) -
         raise Misused("Terms are learned beside the networks, and those are switched off. Unset MERCATO_NETWORK.")
     kept = set(sorted({text.story for text in texts})[1::_ASIDE])
     sums = list(_sums(shown("sums", texts), reader))
-    pay = TermModel(_fitted(_of_sums(one for one in sums if one.story not in kept)))
-    judge = Judge(reader.judge.ensemble, reader.judge.record, pay)
+    prices = TermModel(_fitted(_of_sums(one for one in sums if one.story not in kept)))
+    judge = Judge(reader.judge.ensemble, reader.judge.record, prices)
     examples = list(_examples(shown("terms", [text for text in texts if text.terms]), reader, judge))
     owners = TermModel(_fitted(_of_examples(one for one in examples if one.story not in kept)))
     aside = {
         term.value: _match(_verdicts(owners, term, [e for e in examples if e.story in kept])) for term in FurtherTerm
     }
-    told = ((one.is_pay, pay.is_pay(one.traits)) for one in sums if one.story in kept)
-    aside[PAY] = _match((is_pay and is_told, is_told, is_pay) for is_pay, is_told in told)
+    told = ((one.is_no_price, prices.odds_of_no_price(one.traits) > 0) for one in sums if one.story in kept)
+    aside[NO_PRICE] = _match((is_no_price and is_told, is_told, is_no_price) for is_no_price, is_told in told)
     return FittedTerms(_fitted(_of_sums(sums)) | _fitted(_of_examples(examples)), aside)
 
 
@@ -79,8 +79,8 @@ def _sums(texts: Iterable[LabelledText], reader: RuleReader) -> Iterator[_Sum]:
         if (trace := reader.proposed(text.document)[1]) is not None:
             figures = Figures(trace, wordings_of(trace))
             for at in figures.possible_fees():
-                if (money := figures.all[at].money) and (is_pay := text.is_pay(money)) is not None:
-                    yield _Sum(text.story, figures.traits(at), is_pay)
+                if (money := figures.all[at].money) and (is_no_price := text.is_no_price(money)) is not None:
+                    yield _Sum(text.story, figures.traits(at), is_no_price)
 
 
 def _examples(texts: Iterable[LabelledText], reader: RuleReader, judge: Judge) -> Iterator[_Example]:
@@ -92,7 +92,7 @@ def _examples(texts: Iterable[LabelledText], reader: RuleReader, judge: Judge) -
 
 
 def _of_sums(sums: Iterable[_Sum]) -> list[Choice]:
-    return [Choice(pay_keys(one.traits), [pay_keys(())], [one.is_pay]) for one in sums]
+    return [Choice(no_price_keys(one.traits), [no_price_keys(())], [one.is_no_price]) for one in sums]
 
 
 def _of_examples(examples: Iterable[_Example]) -> list[Choice]:

@@ -15,7 +15,8 @@ from mercato.model.schema import claim_to_schema
 LABELS = "terms.csv"
 COLUMNS = ("length", "ends", "wage", "add_ons", "purchase", "sell_on")
 ON_PAY = "terms"
-"""The sort of the texts that are written about pay: in them every sum that no claim has is known to be no price."""
+ON_SUMS = "sums"
+"""Sorts of texts that are written about pay and other sums: in them every sum that no claim has is no price."""
 
 Values = Mapping[str, float]
 """The value of each term that a claim has."""
@@ -27,7 +28,7 @@ class LabelledText(NamedTuple):
     document: Document
     claims: Sequence[ClaimRow]
     terms: Sequence[Values] | None
-    is_on_pay: bool
+    sort: str
 
     @property
     def story(self) -> str:
@@ -40,8 +41,8 @@ class LabelledText(NamedTuple):
         twins = [[at for at, row in enumerate(rows) if same_claim(gold, row)] for gold in self.claims]
         return {some[0]: values for some, values in zip(twins, self.terms or (), strict=False) if some}
 
-    def is_pay(self, sum_: Money) -> bool | None:
-        """Whether a sum of the text is pay or the like, and no price or part of one; None where no label tells."""
+    def is_no_price(self, sum_: Money) -> bool | None:
+        """Whether a sum of the text is neither the price of a claim nor part of one; None where no label tells."""
         fees = [claim["fee"] for claim in self.claims if claim["fee"]]
         prices = [amount for fee in fees for amount in (fee["low"], fee["high"], fee["high"] - fee["low"])]
         prices += [values.get(term) for values in self.terms or () for term in ("add_ons", "purchase")]
@@ -49,25 +50,27 @@ class LabelledText(NamedTuple):
         is_wage = any(is_right(sum_.low, values.get("wage")) for values in self.terms or ())
         if is_price:
             return None if is_wage else False
-        return is_wage or self.is_on_pay or None
+        return is_wage or self.sort in (ON_PAY, ON_SUMS) or None
 
 
 def labelled_texts(folder: Path) -> Iterator[LabelledText]:
-    """The texts of a folder that its table names, or that have a fee.
+    """The texts of a folder that its table names, that have a fee, or that are written about sums.
 
     Raises DataFileError where the table is missing, is not of the form, or names what the folder doesn't have.
     """
     path = folder / LABELS
     labels = _labels(path)
     for annotated in corpus_sets(folder):
+        sort = annotated.name.rpartition("/")[2]
         for text_id, claims in annotated.gold.items():
             own = labels.pop(text_id, None)
             keys = ((claim["kind"], claim["person"], claim["to"] or "") for claim in claims)
             terms = None if own is None else [own.pop(key, {}) for key in keys]
             if own:
                 raise DataFileError(f"{path}: {text_id} has no claim {list(own)}. Write each as the text's file does.")
-            if (terms or any(claim["fee"] for claim in claims)) and (document := annotated.document(text_id)):
-                yield LabelledText(document, claims, terms, annotated.name.endswith(f"/{ON_PAY}"))
+            teaches = terms or any(claim["fee"] or sort == ON_SUMS for claim in claims)
+            if teaches and (document := annotated.document(text_id)):
+                yield LabelledText(document, claims, terms, sort)
     if labels:
         raise DataFileError(f"{path}: {next(iter(labels))} is no text of {folder}. Take out its rows.")
 

@@ -374,7 +374,7 @@ def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
     )  # fmt: skip
 
 
-READER_VERSION = ReaderVersion("rules", "0.68.0")
+READER_VERSION = ReaderVersion("rules", "0.69.0")
 
 
 def _is_player(being: Being) -> bool:

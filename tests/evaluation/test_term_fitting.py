@@ -77,11 +77,11 @@ def test_a_row_that_fits_no_text_is_named(tmp_path: Path, rows: str, fault: str)
         list(labelled_texts(folder_of(tmp_path, rows)))
 
 
-@pytest.mark.parametrize(("sort", "other"), [("en", None), ("terms", True)])
-def test_a_sum_is_known_as_pay_by_its_label_or_in_a_text_on_pay(tmp_path: Path, sort: str, other: bool | None) -> None:
+@pytest.mark.parametrize(("sort", "other"), [("en", None), ("terms", True), ("sums", True)])
+def test_a_sum_is_no_price_by_its_label_or_in_a_text_on_sums(tmp_path: Path, sort: str, other: bool | None) -> None:
     text = next(labelled_texts(folder_of(tmp_path, "t0,move,Tom Harkin,Fulham,,,2000000,1000000,,\n", sort)))
     sums = (Money(amount, amount, "GBP") for amount in (9e6, 1e6, 2e6, 5e6))
-    assert list(map(text.is_pay, sums)) == [False, False, True, other]
+    assert list(map(text.is_no_price, sums)) == [False, False, True, other]
 
 
 @pytest.mark.parametrize("folder", ["retold/held_out", "corpus/held_out"])

@@ -80,6 +80,24 @@ ACCOUNTS = [
     ("pt", "O clube tem uma meta de vendas de R$ 180 milhões."),
     ("nl", "De begroting van Twente is 40 miljoen euro."),
 ]
+PAST_BUSINESS = [
+    ("en", "They spent £100m on new players last summer."),
+    ("it", "I granata hanno speso 100 milioni la scorsa estate."),
+    ("es", "El club gastó 40 millones el verano pasado."),
+    ("de", "Im vergangenen Sommer gab der Klub 100 Millionen Euro aus."),
+    ("fr", "Le club a dépensé 80 millions d'euros l'été dernier."),
+    ("pt", "O clube gastou 80 milhões de euros no verão passado."),
+    ("nl", "De club gaf vorige zomer 40 miljoen euro uit."),
+]
+SIGNED = {
+    "en": "Leeds have signed Tom Harkin from Hull.",
+    "it": "Il Torino ha preso Marco Bellandi dal Lecce.",
+    "es": "El Betis ha fichado a Pablo Quiroga, del Getafe.",
+    "de": "Mainz hat Jonas Hollbeck aus Bochum verpflichtet.",
+    "fr": "Nantes a recruté Paul Marchal, de Lorient.",
+    "pt": "O Braga contratou Rui Baltazar, do Arouca.",
+    "nl": "Ajax heeft Sem Verhoeven overgenomen van Twente.",
+}
 EMBARGOES = [
     ("en", "Hull are under a transfer embargo until 2028."),
     ("en", "Hull's transfer embargo runs until 2028."),
@@ -103,10 +121,61 @@ ENDS = [
 ]
 
 
-@pytest.mark.parametrize(("language", "sentence"), [*MEASURES, *FINES, *BUSINESS, *ACCOUNTS, *EMBARGOES, *ENDS])
+@pytest.mark.parametrize(
+    ("language", "sentence"), [*MEASURES, *FINES, *BUSINESS, *ACCOUNTS, *PAST_BUSINESS, *EMBARGOES, *ENDS]
+)
 def test_it_gives_no_fee_pay_or_contract(language: str, sentence: str) -> None:
     claims = steps(f"{WANTED[language]} {sentence}", "2027-01-09", language)
     assert [(one.kind, one.fee, one.deal, one.until, one.terms.wage) for one in claims] == [("move", *[None] * 4)]
+
+
+@pytest.mark.parametrize(
+    ("language", "sentence"),
+    [
+        ("en", "The winger, valued at €20m by Transfermarkt, has agreed a four-year deal."),
+        ("en", "Transfermarkt lists him at £20m."),
+        ("en", "According to Transfermarkt, he is worth €20m."),
+        ("it", "Il difensore è valutato 15 milioni da Transfermarkt."),
+        ("es", "Su valor de mercado es de 12 millones, según Transfermarkt."),
+        ("de", "Transfermarkt.de taxiert ihn auf 20 Millionen Euro."),
+        ("fr", "Le joueur est estimé à 8 millions d'euros par Transfermarkt."),
+        ("pt", "O médio está avaliado em 12 milhões de euros pelo Transfermarkt."),
+        ("nl", "Volgens Transfermarkt is hij 8 miljoen euro waard."),
+    ],
+)
+def test_a_market_value_gives_a_signing_no_fee_and_no_source(language: str, sentence: str) -> None:
+    moves = [one for one in steps(f"{SIGNED[language]} {sentence}", language=language) if one.kind == "move"]
+    assert [(one.fee, one.deal, one.attribution.chain) for one in moves] == [(None, None, ())]
+
+
+@pytest.mark.parametrize(
+    ("language", "sentence"),
+    [
+        ("en", "He has been offered a monthly €300,000."),
+        ("en", "They have proposed personal terms of €8m."),
+        ("de", "Das Bruttojahresgehalt beträgt 4,2 Mio. Euro."),
+        ("de", "Monatsgage: 14.000 Euro."),
+        ("nl", "Hem is een nettosalaris van 2,5 miljoen voorgelegd."),
+    ],
+)
+def test_pay_by_a_rarer_name_is_no_fee(language: str, sentence: str) -> None:
+    assert [(one.fee, one.deal) for one in steps(f"{SIGNED[language]} {sentence}", language=language)] == [(None, None)]
+
+
+@pytest.mark.parametrize(
+    ("language", "sentence"),
+    [
+        ("en", "The deal is worth £12m, according to Transfermarkt."),
+        ("en", "The deal is valued at £12m by Sky Sports."),
+        ("en", "They paid £12m for a player valued at £20m by Transfermarkt."),
+        ("it", "Secondo Transfermarkt è costato 12 milioni."),
+        ("es", "Según Transfermarkt, es una operación por valor de 12 millones."),
+        ("de", "Laut Transfermarkt beträgt die Ablöse 12 Millionen Euro."),
+    ],
+)
+def test_a_database_may_tell_a_fee(language: str, sentence: str) -> None:
+    moves = [one for one in steps(f"{SIGNED[language]} {sentence}", language=language) if one.kind == "move"]
+    assert [one.fee and one.fee.low for one in moves] == [12e6]
 
 
 @pytest.mark.parametrize(

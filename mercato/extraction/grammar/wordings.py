@@ -286,6 +286,7 @@ MEANINGS = {
     "same_club": Meaning("ellipses"),
     "free_loans": Meaning("terms"),
     "later_purchases": Meaning("terms"),
+    "market_values": Meaning("terms"),
     "no_deals": Meaning("terms"),
     "no_fees": Meaning("terms"),
     "no_purchases": Meaning("terms"),

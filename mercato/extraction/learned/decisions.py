@@ -27,6 +27,7 @@ from mercato.extraction.learned.fields.qualifiers import Qualifiers
 from mercato.extraction.learned.fields.stage_words import StageWords
 from mercato.extraction.learned.fields.strangers import each_name_once
 from mercato.extraction.learned.fields.vetoes import Vetoes
+from mercato.extraction.learned.further.model import GRAVE_DOUBT, Doubts
 from mercato.extraction.learned.further.questions import Told
 from mercato.extraction.learned.hanging import Hanging
 from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
@@ -82,9 +83,9 @@ class Decisions:
     """What the network says of the candidates of one document, and the claims that follow."""
 
     def __init__(
-        self, document: Document, found: Candidates, given: Inputs, scores: Scores, record: Record, no_prices: Set[int]
+        self, document: Document, found: Candidates, given: Inputs, scores: Scores, record: Record, doubts: Doubts
     ) -> None:
-        """`no_prices` are the characters of what is no sum for a player, whatever the network says."""
+        """The `doubts` of sums are taken off what the network says of them."""
         self.document = document
         self.candidates = found
         self.scores = scores
@@ -102,10 +103,13 @@ class Decisions:
         self._qualifiers = Qualifiers(found, wordings, likely)
         self._stage_words = StageWords(found.trace, given, scores)
         self._terms = {m.place: m for m in found.trace.mentions if isinstance(m.value, _TERMS) and not self._is_void(m)}
-        self._pay = {m for m in self._terms.values() if isinstance(m.value, Money) and m.start in no_prices}
-        self._no_fees = self._pay | self._vetoes.no_fees | self._odds.shares
-        self._belongs: list[float] = (scores.belongs + VOICE * (given["tie.voice"] == 1)).tolist()
         self._tokens: list[int] = given["cue.token"][given["tie.cue"]].tolist()
+        lowered = np.zeros(len(found.trace.tokens))
+        lowered[[sum_.place for sum_ in doubts]] = list(doubts.values())
+        voiced = scores.belongs + VOICE * (given["tie.voice"] == 1)
+        self._belongs: list[float] = (voiced - lowered[self._tokens]).tolist()
+        self._doubted = {sum_ for sum_, doubt in doubts.items() if doubt > GRAVE_DOUBT}
+        self._no_fees = self._vetoes.no_fees | self._odds.shares
         self._sorts: list[int] = given["cue.sort"][given["tie.cue"]].tolist()
         self._first_tie: list[int] = given["tie.candidate"].searchsorted(np.arange(len(found.all) + 1)).tolist()
         deals = {one: self._deal(found.all.index(one)) for one in likely if one.kind in _LEAVING}
@@ -223,8 +227,9 @@ class Decisions:
             home = home_by_rules(candidate, self._odds)
         ties = self._ties(at)
         other_expiries = self._other_expiries.get(kind, set())
-        not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else self._pay)
+        not_his = other_expiries.union(self._vetoes.dealt_to_others(being), self._no_fees if leaves else ())
         terms = {tie: term for tie in ties if (term := self._terms.get(self._tokens[tie])) and term not in not_his}
+        terms = {tie: one for tie, one in terms.items() if one not in self._doubted or self._belongs[tie] >= _BELONGS}
         stage = None if kind in _FACTS else self._stage(self._odds.staged_as.get(at, at))
         purchase = self._purchases.get(candidate)
         deal = DEAL_OF[purchase.name] if purchase else self._deal(at) if leaves else None
@@ -355,7 +360,7 @@ class Decisions:
     def _is_sale_by_no_fee(self, at: int) -> bool:
         """Whether no word tells of a sale, and the network may have taken one from a sum that is no fee."""
         sums = (self._terms.get(self._tokens[tie]) for tie in self._ties(at))
-        return not self._vetoes.tells_of_sale and not self._no_fees.isdisjoint(sums)
+        return not self._vetoes.tells_of_sale and not (self._no_fees | self._doubted).isdisjoint(sums)
 
     def _term(self, terms: dict[int, Mention], sort: type, least: float) -> Mention | None:
         """The sum or the date that belongs to a claim most likely, with these log-odds at `least`."""

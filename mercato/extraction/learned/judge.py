@@ -86,7 +86,7 @@ class Judge:
         """The likely claims, each with the clauses that it may hang on: what the model of conditions is trained on."""
         if (scored := self._scored(proposal)) is None:
             return []
-        drafted, hanging = Decisions(proposal.document, *scored, self.record, set()).drafts(1.0)
+        drafted, hanging = Decisions(proposal.document, *scored, self.record, {}).drafts(1.0)
         return [(one.claim, hanging.options(one)) for one in drafted]
 
     def _scored(self, proposal: Proposal) -> tuple[Candidates, Inputs, Scores] | None:
@@ -103,8 +103,8 @@ class Judge:
         """The claims that are told by default, the others, and the questions on the terms of the first."""
         scores = corrected(self.briefs, candidates, scores) if self.briefs else scores
         figures = Figures(candidates.trace, candidates.wordings)
-        no_prices = self.terms.no_prices(figures) if self.terms else set()
-        decisions = Decisions(document, candidates, given, scores, self.record, no_prices)
+        doubts = self.terms.doubts(figures) if self.terms else {}
+        decisions = Decisions(document, candidates, given, scores, self.record, doubts)
         told, others = decisions.claims(least, self.conditions)
         return [one.claim for one in told], others, Questions(figures, candidates, scores, told)
 

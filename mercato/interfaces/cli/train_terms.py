@@ -24,7 +24,7 @@ lazy from mercato.register import load_register
 def train_terms(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> None:
     """Fit which figures of a text are the length, the end and the wage of a new contract, or a sell-on, and whose.
 
-    Also which sums are pay and no price. Prints how a fifth of the stories is read by what the others teach. What is
+    Also which sums are no price at all. Prints how a fifth of the stories is read by what the others teach. What is
     written has learned from all, and reads beside the networks of its folder (MERCATO_NETWORK).
     """
     with needing("Fitting", extra="forecast"):

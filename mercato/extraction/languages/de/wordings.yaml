@@ -29,7 +29,11 @@ lists:
   etwa: ["rund", "etwa", "knapp", "gut", "fast", "circa", "über", "mehr als", "bis zu", "nur", "satte", "stolze", "angeblich"]
   noch_so: ["noch", "immer noch", "noch immer", "weiterhin", "damit", "nun", "bereits", "schon", "derzeit", "aktuell", "insgesamt"]
   betrag: ["von", "über", "in höhe von", ":", "beträgt", "betrug", "betrage", "liegt bei", "lag bei", "liege bei"]
-  lohn: ["gehalt", "gehalts", "jahresgehalt", "grundgehalt", "nettogehalt", "salär", "jahressalär", "gage", "jahresgage", "lohn"]
+  lohn: [
+    "gehalt", "gehalts", "jahresgehalt", "monatsgehalt", "wochengehalt", "grundgehalt", "nettogehalt", "bruttogehalt",
+    "nettojahresgehalt", "bruttojahresgehalt", "salär", "jahressalär", "nettosalär", "nettojahressalär", "gage", "jahresgage",
+    "monatsgage", "wochengage", "lohn", "jahreslohn", "monatslohn", "wochenlohn",
+  ]
   extra: ["handgeld", "abfindung", "provision", "beraterhonorar", "beraterhonorare", "beraterhonoraren", "gehaltswünsche"]
   bilanz: ["transferplus", "transferminus", "transferüberschuss", "buchgewinn", "transferausgaben", "umsatz", "schulden", "etat",
     "verbindlichkeiten", "eigenkapital", "fehlbetrag", "jahresfehlbetrag", "jahresüberschuss", "lizenzspieleretat"]
@@ -419,6 +423,11 @@ terms:
     - "[angebot] .. auf [etwa]? <money> erhöht|aufgestockt|nachgebessert|verbessert|angehoben .|,|und"
     - "erhöhte|erhöhten .. [angebot] .. auf [etwa]? <money>"
     - "neue|zweite|verbesserte|nachgebesserte [angebot] liegt|beläuft bei|sich auf? [etwa]? <money>"
+  market_values:
+    - "marktwert|marktwerts .. <money>"
+    - "marktwert .. <outlet> .. <money>"
+    - "taxiert|schätzt|beziffert|führt ihn|<person> auf|mit [etwa]? <money>"
+    - "<money> wert"
   prizes:
     - "<competition> bringt|garantiert [etwa]? <money>"
   other_ends:

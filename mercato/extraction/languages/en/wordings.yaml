@@ -391,6 +391,8 @@ terms:
     # Pay.
     - "[wages] [set_at] [about]? <money>"
     - "<money> in? [wages]|[pay_off]"
+    - "a weekly|monthly [about]? <money>"
+    - "personal terms of [about]? <money>"
     - "offered|offer|offering|promised|handed [him] a contract worth [about]? <money>"
     - "offered|offering <person>|him|her [about]? <money> over <length>"
     - "pay|paying him|her [about]? <money>"
@@ -452,6 +454,11 @@ terms:
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] [offer] of|worth [about]? <money>"
     - "they|<club> have|has now|since? made|submitted|lodged|tabled [another] <money> [offer]"
     - "the|their improved|new|second|latest [offer] is worth|of|for? [about]? <money>"
+  market_values:
+    - "valued|rated at [about]? <money>"
+    - "he|she|who|<person>|[position] is currently|now? worth [about]? <money>"
+    - "values|lists|rates|puts him|her|<person> at [about]? <money>"
+    - "market_value|his_value|her_value|valuation .. <money>"
   prizes:
     - "promotion|survival|qualification is|would_be worth [about]? <money>"
   other_ends:

@@ -471,6 +471,10 @@ terms:
     - "ha|han subido|elevado|aumentado|mejorado|incrementado la|su [oferta] a|hasta [unos]? <money>"
     - "subió|elevó|aumentó|mejoró|incrementó|subieron|elevaron la|su [oferta] a|hasta [unos]? <money>"
     - "la nueva|segunda|última [oferta] es|asciende de|a [unos]? <money>"
+  market_values:
+    - "su valor .. <money>"
+    - "valor de mercado .. <money>"
+    - "tasa|valora|tasado|valorado <person>? en [unos]? <money>"
   prizes:
     - "la? <competition>|champions reporta|deja|supone|garantiza [unos]? <money>"
   other_ends:

@@ -433,6 +433,10 @@ terms:
     - "[a_fait] depuis|désormais|finalement? porté|relevé|augmenté|rehaussé|monté [son_offre] à [environ]? <money>"
     - "[a_fait] depuis|désormais|finalement? revu [son_offre] à la hausse ,? à|avec [environ]? <money>"
     - "la nouvelle|deuxième|seconde|dernière [offre] est de [environ]? <money>"
+  market_values:
+    - "sa valeur .. <money>"
+    - "valeur marchande .. <money>"
+    - "estimé|évalué|valorisé|coté à [environ]? <money>"
   prizes:
     - "<competition> rapporte|garantit [environ]? <money>"
   other_ends:

@@ -424,6 +424,10 @@ terms:
     - "ha|hanno già|poi|ora|quindi? rilanciato fino? a|con|offrendo [circa]? <money>"
     - "arrivato|ore|ieri|ecco il rilancio a|da [circa]? <money>"
     - "la nuova|seconda|ultima offerta|proposta è di|da [circa]? <money>"
+  market_values:
+    - "suo valore .. <money>"
+    - "valore di mercato .. <money>"
+    - "valutato|valuta|vale [circa]? <money>"
   prizes:
     - "la? <competition>|champions vale|frutta|porta|garantisce [circa]? <money>"
     - "la|l' qualificazione|accesso|ingresso in|alla <competition>|champions vale|frutta|porta|garantisce [circa]? <money>"

@@ -25,7 +25,10 @@ lists:
   # What may stand before a sum. A gap would also pass over another sum, the real fee.
   circa: ["ongeveer", "zo'n", "ruim", "bijna", "circa", "meer dan", "slechts", "amper", "liefst", "maar liefst", "rond de"]
   bedrag: ["van", ":", "bedraagt", "bedroeg", "ligt op", "is"]
-  loon: ["salaris", "jaarsalaris", "loon", "jaarloon", "tekengeld", "commissie", "ontslagvergoeding"]
+  loon: [
+    "salaris", "jaarsalaris", "maandsalaris", "weeksalaris", "nettosalaris", "brutosalaris", "loon", "jaarloon", "tekengeld",
+    "commissie", "ontslagvergoeding",
+  ]
   balans: ["omzet", "winst", "verlies", "schuld", "schulden", "begroting", "budget", "transferbudget", "transferinkomsten"]
   ooit: ["destijds", "ooit", "indertijd", "<length> geleden", "vorig jaar", "vorige zomer"]
   gekomen: ["overkwam", "overgenomen", "gehaald", "gekocht", "opgepikt", "weggehaald", "overgekomen", "aangetrokken"]
@@ -317,6 +320,9 @@ terms:
   raised:
     - "[bod] [midden] verhoogd|opgetrokken naar|tot [circa]? <money>"
     - "verhoogt|verhoogde .. [bod] [midden] naar|tot [circa]? <money>"
+  market_values:
+    - "marktwaarde|transferwaarde .. <money>"
+    - "<money> waard"
   prizes:
     - "<competition> levert [circa]? <money> op"
   other_ends:

@@ -423,6 +423,9 @@ terms:
   raised:
     - "subiu|subiram|aumentou|aumentaram|elevou|elevaram|melhorou|melhoraram a sua? [oferta] para|até [uns]? <money>"
     - "a nova|segunda|última [oferta] é de [uns]? <money>"
+  market_values:
+    - "valor de mercado .. <money>"
+    - "avaliado|avalia|cotado <person>? em [uns]? <money>"
   prizes:
     - "a? <competition>|champions rende|vale|garante [uns]? <money>"
   other_ends:

@@ -41,7 +41,8 @@ class Vetoes:
         self._denies_deals = any(denied_deals([sentence.marks]) for sentence in trace.sentences)
         idioms = [(one.start, one.end) for one in wordings if one.name == "no_deals"]
         self._in_idioms = deals_in_idioms([one.marks for one in trace.sentences], [*idioms, *_old_deals(trace)])
-        self.no_fees = {m for one in wordings if tells_no_fee(one) for m in one.named if isinstance(m.value, Money)}
+        others = (one for one in wordings if tells_no_fee(one) or _is_market_value(one, trace))
+        self.no_fees = {m for one in others for m in one.named if isinstance(m.value, Money)}
         self.tells_of_sale = any(mark.entry.name == Deal.PERMANENT for one in trace.sentences for mark in one.marks)
         for sentence in trace.sentences:
             for draft in sentence.drafts:
@@ -317,6 +318,12 @@ class Vetoes:
 
     def _of(self, candidate: Candidate) -> list[Draft]:
         return self._drafts[draft_key(candidate.kind, candidate.being, candidate.club)]
+
+
+def _is_market_value(wording: Wording, trace: Trace) -> bool:
+    """Whether it tells what a database holds a player to be worth. Without one, "valued at" may be said of a deal."""
+    cited = (link.name.lower() for link in trace.sentences[wording.sentence].cited)
+    return wording.name == "market_values" and not name_words()["databases"].isdisjoint(cited)
 
 
 def _is_part_of(mention: Mention, source: Mention) -> bool:

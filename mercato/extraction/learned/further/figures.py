@@ -25,7 +25,6 @@ _ZONE_BITS = 4
 _YEARS_AHEAD = (1, 2, 3, 4, 5, 6)
 _LIMIT_REACH = 24  # characters from "until the summer of" to its year
 _TIME_REACH = 40
-(_PAY,) = named("means wage")
 
 
 class Figures:
@@ -56,16 +55,8 @@ class Figures:
         return next(((bool(one.past), one.present) for one in own), (False, False))
 
     def possible_fees(self) -> list[int]:
-        """The places of the sums that the network may take for a fee or a price, and that may be pay."""
-        return [at for at, one in enumerate(self.all) if one.money and not one.pay and not self._is_between_clubs(one)]
-
-    def _is_between_clubs(self, figure: Quantity) -> bool:
-        """Whether its sentence names a seller and has no word of pay: "signed from Hull on a two-year deal for £1m"."""
-        trace, reading = self.trace, self.trace.sentences[figure.sentence]
-        first, last = self._bounds(figure.sentence)
-        if not any(event.sellers for event in reading.events) or any(_PAY in one for one in trace.tokens[first:last]):
-            return False
-        return trace.language.figures.loose.period(trace.text, (figure.start, figure.end)) is None
+        """The places of the sums that the network may take for a fee or a price."""
+        return [at for at, one in enumerate(self.all) if one.money and not one.pay]
 
     def _bounds(self, sentence: int) -> tuple[int, int]:
         """The place of its first token, and of the one behind its last."""

@@ -1,9 +1,11 @@
 """Whose term a figure is, if anybody's: a conditional logit (McFadden, 1974) over the claims near it and "nobody".
 
-Before any claim is made, a logistic regression over the same traits tells which sums are pay and no price.
+Before any claim is made, a logistic regression over the same traits tells which sums are no price: pay,
+an earlier fee, what a club has spent or owes.
 """
 
-from collections.abc import Iterable
+import math
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 import numpy as np
@@ -13,15 +15,20 @@ from mercato.extraction.learned.further.quantities import FurtherTerm
 from mercato.extraction.learned.further.questions import Question
 from mercato.extraction.learned.inputs.features import Features
 from mercato.extraction.learned.inputs.layout import Ints
+from mercato.extraction.learned.inputs.trace import Mention
 from mercato.extraction.learned.linear import LinearModel
+from mercato.model import Money
 
 TERMS_FILE = "terms.npz"
 _LIKELY = 0.35  # chance from which a term is told; chosen on reports kept aside in training, for four right in five
-_SURELY_PAY = 0.85  # log-odds, seven in ten: the networks are overruled, and a lost fee is worse than a stray one
+_WEIGHT = 2.5  # against the networks; chosen on folds of the texts that they have not learned from
+GRAVE_DOUBT = -_WEIGHT * math.log(0.3)
+"""The doubt of a sum that is a price three times in ten. With less it may still be a fee's add-ons or its total."""
 _SLOTS = {term: slot for slot, term in enumerate(FurtherTerm, 1)}
-_ANY_TERM, _PAY, _SLOT_BITS = 0, len(FurtherTerm) + 1, 3
+_ANY_TERM, _NO_PRICE, _SLOT_BITS = 0, len(FurtherTerm) + 1, 3
 _SURE = 30.0  # log-odds
 
+Doubts = Mapping[Mention, float]
 Answers = dict[tuple[int, FurtherTerm], Question]
 """For a claim's place and a term the question whose figure that is."""
 
@@ -37,9 +44,9 @@ def owner_keys(question: Question, owner: int) -> Ints:
     return np.concatenate([_keys(traits, _SLOTS[question.quantity.may_be]), _keys(traits, _ANY_TERM)])
 
 
-def pay_keys(traits: Ints | Features) -> Ints:
-    """The weights that count for a sum being pay, or anything else that no club gets for a player."""
-    return _keys(traits, _PAY)
+def no_price_keys(traits: Ints | Features) -> Ints:
+    """The weights that count for a sum being no price."""
+    return _keys(traits, _NO_PRICE)
 
 
 def _keys(traits: Ints | Features, slot: int) -> Ints:
@@ -52,15 +59,21 @@ class TermModel:
 
     linear: LinearModel
 
-    def no_prices(self, figures: Figures) -> set[int]:
-        """The characters of what only looks like a price: sums that are taken for pay, and years such as "2+1"."""
-        pay = (figures.all[at] for at in figures.possible_fees() if self.is_pay(figures.traits(at)))
-        others = (figure for figure in figures.all if figure.may_be is not FurtherTerm.WAGE)
-        return {place for figure in (*pay, *others) for place in range(figure.start, figure.end)}
+    def doubts(self, figures: Figures) -> Doubts:
+        """For each sum of a text, by how much its log-odds of being some claim's price are lowered.
 
-    def is_pay(self, traits: Ints) -> bool:
-        """Whether a sum with these traits is taken for pay."""
-        return self.linear.score(pay_keys(traits)) > _SURELY_PAY
+        That is the log of this model's chance that it is a price at all, weighed: a product of experts (Hinton, 2002).
+        Years such as "2+1", which only look like a sum, are beyond any doubt.
+        """
+        odds = {figures.all[at]: self.odds_of_no_price(figures.traits(at)) for at in figures.possible_fees()}
+        odds |= {figure: math.inf for figure in figures.all if figure.may_be is not FurtherTerm.WAGE}
+        at = {place: one for figure, one in odds.items() for place in range(figure.start, figure.end)}
+        sums = (one for one in figures.trace.mentions if isinstance(one.value, Money) and one.start in at)
+        return {one: _WEIGHT * float(np.logaddexp(0, at[one.start])) for one in sums}
+
+    def odds_of_no_price(self, traits: Ints) -> float:
+        """The log-odds that a sum with these traits is no price of any deal that its text tells."""
+        return self.linear.score(no_price_keys(traits))
 
     def answers(self, questions: Iterable[Question]) -> Answers:
         """Each figure that is likely enough a term goes to its likeliest claim, which keeps the surest of each term."""
