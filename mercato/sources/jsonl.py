@@ -87,15 +87,16 @@ def bounded_lines(stream: IO[bytes], name: str, limit: int, first: bytes | None 
     lines, head, size = _lines(stream, name, limit, first), [], 0
     for line in lines:
         head.append(line)
+        if _RECORD.match(line):
+            return chain(head, lines)
         size += len(line)
-        if _RECORD.match(line) or len(head) == _DOUBTED or size > limit:
+        if len(head) == _DOUBTED or size > limit:
             break
-    if not any(_RECORD.match(line) for line in head):
-        beginning = b"".join(head)
-        if is_binary(beginning):
-            raise skipped(name, Reason.BINARY)
-        if JSON_START.match(beginning):
-            raise skipped(name, Reason.NO_LINES)
+    beginning = b"".join(head)
+    if is_binary(beginning):
+        raise skipped(name, Reason.BINARY)
+    if JSON_START.match(beginning):
+        raise skipped(name, Reason.NO_LINES)
     return chain(head, lines)
 
 

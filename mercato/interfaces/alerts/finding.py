@@ -237,10 +237,11 @@ def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> li
 
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report) -> bool:
     """Whether a report is no news and its outlet had the same text before: an article whose address has changed."""
+    if report.is_news and Newness.REOPENED not in report.new:
+        return False
     text = book.view.document(report.document_id).document.text
     before = (one for one in rumour.reports[: rumour.reports.index(report)] if one.outlet == report.outlet)
-    is_old = not report.is_news or Newness.REOPENED in report.new
-    return is_old and any(book.view.document(one.document_id).document.text == text for one in before)
+    return any(book.view.document(one.document_id).document.text == text for one in before)
 
 
 def _is_only_origin(rule: Rule, rumour: Rumour, report: Report) -> bool:

@@ -65,11 +65,11 @@ class TermModel:
         That is the log of this model's chance that it is a price at all, weighed: a product of experts (Hinton, 2002).
         Years such as "2+1", which only look like a sum, are beyond any doubt.
         """
-        odds = {figures.all[at]: self.odds_of_no_price(figures.traits(at)) for at in figures.possible_fees()}
-        odds |= {figure: math.inf for figure in figures.all if figure.may_be is not FurtherTerm.WAGE}
-        at = {place: one for figure, one in odds.items() for place in range(figure.start, figure.end)}
-        sums = (one for one in figures.trace.mentions if isinstance(one.value, Money) and one.start in at)
-        return {one: _WEIGHT * float(np.logaddexp(0, at[one.start])) for one in sums}
+        judged = [(figures.all[at], self.odds_of_no_price(figures.traits(at))) for at in figures.possible_fees()]
+        judged += ((figure, math.inf) for figure in figures.all if figure.may_be is not FurtherTerm.WAGE)
+        odds_at = {character: odds for figure, odds in judged for character in range(figure.start, figure.end)}
+        sums = (one for one in figures.trace.mentions if isinstance(one.value, Money) and one.start in odds_at)
+        return {one: _WEIGHT * float(np.logaddexp(0, odds_at[one.start])) for one in sums}
 
     def odds_of_no_price(self, traits: Ints) -> float:
         """The log-odds that a sum with these traits is no price of any deal that its text tells."""
