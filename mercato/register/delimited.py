@@ -46,17 +46,17 @@ class Delimited:
         self.encoding = WESTERN if western else "UTF-8"
         self._lines = content.removeprefix(codecs.BOM_UTF8).splitlines() or [b""]
         named = _NAMED_DELIMITER.fullmatch(self._lines[0])
-        self._first = 2 if named else 1
-        header = b"".join(self._lines[self._first - 1 : self._first]).decode(self.encoding, "replace")
-        self._delimiter = named[1].decode() if named else max(_DELIMITERS, key=header.count)
+        self.header_line = 2 if named else 1
+        header = b"".join(self._lines[self.header_line - 1 : self.header_line]).decode(self.encoding, "replace")
+        self.delimiter = named[1].decode() if named else max(_DELIMITERS, key=header.count)
         try:
-            self.header: list[str] = next(csv.reader([header], delimiter=self._delimiter, skipinitialspace=True), [])
+            self.header: list[str] = next(csv.reader([header], delimiter=self.delimiter, skipinitialspace=True), [])
         except csv.Error:
             self.header = []
 
     def __iter__(self) -> Iterator[tuple[int, list[str] | Fault]]:
         """Each row that is not empty, with the number of its first line."""
-        at = self._first
+        at = self.header_line
         while at < len(self._lines):
             cells, lines = self._cells(at, 1), 1
             if isinstance(cells, Fault) and self._lines[at].count(b'"') % 2:
@@ -96,7 +96,7 @@ class Delimited:
             text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
             cells = [
                 filled(" ".join(cell.split()))
-                for cell in next(csv.reader([text], delimiter=self._delimiter, skipinitialspace=True, strict=True))
+                for cell in next(csv.reader([text], delimiter=self.delimiter, skipinitialspace=True, strict=True))
             ]
         except UnicodeDecodeError as error:
             return Fault(at + 1, f"not {self.encoding} at byte {error.start + 1} of the line")

@@ -1,7 +1,9 @@
 """Exchange rates against the euro: daily ones that the user loads, else the shipped averages of each year."""
 
+import codecs
 import csv
 import io
+import re
 import zipfile
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
@@ -15,6 +17,7 @@ from typing import NamedTuple
 from mercato.errors import DataFileError
 from mercato.model import Money
 from mercato.model.rumours import FusedFee, SaidFee
+from mercato.register.delimited import Delimited
 
 YEARLY = Path(__file__).parent / "data" / "yearly_rates.csv"
 _CONVERTED = 0.04  # what rounding and the rates within a year make of a sum
@@ -23,6 +26,10 @@ LONGEST_GAP = timedelta(days=7)
 _CURRENT_DAYS = 30
 _MOST_BYTES = 64_000_000
 _WILDEST = 1e8  # no money is worth so many times another; beyond it a converted fee may be no number
+_MAYBE_THOUSANDS = re.compile(r"[1-9][0-9]{0,2}([.,])[0-9]{3}")
+_FARTHEST = 5  # times a year's average: a misread decimal mark makes ten times of a rate, or more
+
+type _Row = tuple[str, str, dict[str, str]]  # where it stands, its first cell, and the others by their column
 
 
 class Euros(NamedTuple):
@@ -64,7 +71,7 @@ class Rates:
 def yearly_rates() -> Rates:
     """The shipped averages alone."""
     rows = _rows(YEARLY.read_text("utf-8"), YEARLY.name)
-    return Rates({int(row.pop("year")): _rates(row, YEARLY.name) for row in rows})
+    return Rates({int(year): _rates(row, where) for where, year, row in rows})
 
 
 def load_rates(daily: Path | None = None) -> Rates:
@@ -83,24 +90,27 @@ def parse_daily(data: bytes, name: str, yearly: Mapping[int, Mapping[str, float]
     """Daily rates in the form of the European Central Bank's history: a Date column, one more for each currency.
 
     `data` may be the CSV or a ZIP archive with it. "N/A" and empty cells are no rate. The bank's file of one
-    day has "05 June 2025" for 2025-06-05. Raises DataFileError.
+    day has "05 June 2025" for 2025-06-05. A spreadsheet may have saved it again. Raises DataFileError.
     """
-    text = _text(data, name)
-    daily: dict[date, dict[str, float]] = {}
-    for number, row in enumerate(_rows(text, name), 2):
-        said = row.pop("Date", None) or row.pop("date", None)
-        if not said:
-            raise DataFileError(
-                f"{name}, line {number}: no date. The first column must be Date, as the bank's file has it."
-            )
-        try:
-            day = datetime.strptime(said, "%d %B %Y").date() if " " in said else date.fromisoformat(said)
-        except ValueError:
-            raise DataFileError(f"{name}, line {number}: {said!r} is no date; 2025-06-09 would be.") from None
-        daily[day] = _rates(row, f"{name}, line {number}")
+    daily = {_day(said, where): _rates(row, where) for where, said, row in _rows(_text(data, name), name)}
     if not daily:
         raise DataFileError(f"{name}: no rates in it. The bank's file is eurofxref-hist.csv, or the .zip with it.")
     return Rates(yearly or {}, sorted(daily), daily)
+
+
+def refuse_misread(rates: Rates, name: str) -> None:
+    """Raise DataFileError for a rate far from its year's average.
+
+    A spreadsheet that takes the point for a mark of thousands makes 11.411 of 1.1411, and saves that.
+    """
+    for day, of_day in rates.daily.items():
+        averages = yearly_rates().yearly.get(day.year) or yearly_rates().yearly.get(day.year - 1, {})
+        for currency, rate in of_day.items():
+            if not 1 / _FARTHEST < rate / averages.get(currency, rate) < _FARTHEST:
+                raise DataFileError(
+                    f"{name}: {rate:g} {currency} for one euro on {day} can't be; about {averages[currency]:g} would. "
+                    "A spreadsheet may have misread the decimal point. Give the bank's file as it came."
+                )
 
 
 def current_fees(fees: Sequence[SaidFee]) -> list[SaidFee]:
@@ -148,29 +158,59 @@ def _text(data: bytes, name: str) -> str:
         except (zipfile.BadZipFile, NotImplementedError, RuntimeError) as error:
             raise DataFileError(f"{name}: the archive is broken ({error}). Fetch it again.") from None
     try:
-        return data.decode("utf-8-sig")
+        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
     except UnicodeDecodeError:
         raise DataFileError(f"{name}: is no text in UTF-8. Give the bank's eurofxref-hist.csv.") from None
 
 
-def _rows(text: str, name: str) -> Iterable[dict[str, str]]:
-    reader = csv.DictReader(io.StringIO(text))
+def _rows(text: str, name: str) -> Iterable[_Row]:
+    file = Delimited(text.encode())
+    first, *currencies = [column.strip() for column in file.header] or [""]
+    if first.lower() not in ("date", "year"):
+        raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
+    # Not the rows of `file`, which take twice as long: most commands load all the bank's days as they start.
+    reader = csv.reader(io.StringIO(text, newline=""), delimiter=file.delimiter, skipinitialspace=True)
+    rows = []
     try:
-        rows = list(reader)
+        for said in reader:
+            where, cells = f"{name}, line {reader.line_num}", list(map(str.strip, said))
+            if reader.line_num <= file.header_line or not any(cells):
+                continue
+            if any(cells[len(file.header) :]):
+                raise DataFileError(f"{where}: more cells than columns. Write a rate with a point: 1.25.")
+            rows.append((where, file.day(cells[0]), dict(zip(currencies, cells[1:], strict=False))))
     except csv.Error as error:
         raise DataFileError(f"{name}: no CSV ({error}). Give the bank's eurofxref-hist.csv.") from None
-    if not reader.fieldnames or reader.fieldnames[0].strip().lower() not in ("date", "year"):
-        raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
-    for number, row in enumerate(rows, 2):
-        if "".join(row.pop(None, ())).strip():
-            raise DataFileError(f"{name}, line {number}: more cells than columns. Write a rate with a point: 1.25.")
-        yield {key.strip(): (value or "").strip() for key, value in row.items()}
+    return rows if file.delimiter == "," and '"' not in text else _with_points(rows, file.delimiter)
+
+
+def _with_points(rows: Sequence[_Row], delimiter: str) -> Iterable[_Row]:
+    """The rows with decimal points. 1,14 shows which mark a file has, 1,141 does not; the bank's form has a point."""
+    plain = "".join(cell for *_, row in rows for cell in row.values() if not _MAYBE_THOUSANDS.fullmatch(cell))
+    marks = {mark for mark in ".," if mark in plain} or ({"."} if delimiter == "," else set())
+    for where, day, row in rows:
+        for currency, cell in row.items():
+            if (unsure := _MAYBE_THOUSANDS.fullmatch(cell)) and marks != {unsure[1]}:
+                raise DataFileError(
+                    f"{where}: {cell!r} for {currency} may have decimals or thousands. "
+                    "Write all rates with four decimals, and with no mark of thousands."
+                )
+        yield where, day, {code: cell if "." in cell else cell.replace(",", ".") for code, cell in row.items()}
+
+
+def _day(said: str, where: str) -> date:
+    if not said:
+        raise DataFileError(f"{where}: no date. The first column must be Date, as the bank's file has it.")
+    try:
+        return datetime.strptime(said, "%d %B %Y").date() if " " in said else date.fromisoformat(said)
+    except ValueError:
+        raise DataFileError(f"{where}: {said!r} is no date, or may be several. Write it as YYYY-MM-DD.") from None
 
 
 def _rates(row: Mapping[str, str], where: str) -> dict[str, float]:
     found = {}
     for currency, text in row.items():
-        if not currency or text in ("", "N/A"):
+        if not currency or text in ("", "N/A", "#N/A"):
             continue
         try:
             found[currency] = float(text)

@@ -14,7 +14,7 @@ from mercato.interfaces.cli.output import print_json, print_lines, say
 from mercato.interfaces.files import written_whole
 from mercato.interfaces.opening import rates_path
 from mercato.model.counting import counted
-lazy from mercato.rumours.rates import load_rates, parse_daily
+lazy from mercato.rumours.rates import load_rates, parse_daily, refuse_misread
 lazy from mercato.sources.fetch import ask
 
 BANK = "https://www.ecb.europa.eu/stats/eurofxref/eurofxref-hist.zip"
@@ -46,6 +46,7 @@ def update(source: str, as_json: bool) -> None:
     found = parse_daily(data, source)
     if not any(len(code) == 3 and code.isupper() for of_day in found.daily.values() for code in of_day):
         raise DataFileError(f"{source}: has rates for no currency. Name the columns by their codes: Date,USD,GBP.")
+    refuse_misread(found, source)
     _keep(found.daily)
     if as_json:
         print_json({"days": len(found.days), "first": str(found.days[0]), "last": str(found.days[-1])})
