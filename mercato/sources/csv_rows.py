@@ -2,8 +2,8 @@
 
 import csv
 import io
-import re
 from collections.abc import Iterator
+from itertools import chain, islice
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
@@ -15,6 +15,7 @@ from mercato.sources.worker import Parse
 
 _COLUMNS = {name.lower(): name for names in (BODIES, *FIELDS.values()) for name in names}
 _LONGEST_HEADER = 10_000
+_MOST_ABOVE = 5  # lines above the header: Excel's `sep=;`, a title, empty rows
 _SURELY = frozenset((".csv", "text/csv"))
 _MAYBE = _SURELY | {".tsv", "text/tab-separated-values", ".txt", "text/plain", ""}
 
@@ -25,29 +26,37 @@ def sniff_csv(data: bytes, name: str, kind: str, charset: str | None = None) -> 
     `kind` is a file's suffix or a server's content type, empty where there is none.
     """
     text = decode(data, name, charset) if kind in _MAYBE else ""
-    return kind in _SURELY or _delimiter_of(text) is not None, text
+    if kind in _SURELY or (header := _header_of(text)) is None:
+        return kind in _SURELY, text
+    # Any line of a page's script may look like a header. A spreadsheet fills a title's row up with empty cells.
+    above, delimiter = header
+    return all(line.rstrip('"').endswith(delimiter) for line in above), text
 
 
-def _delimiter_of(text: str) -> str | None:
-    """What parts the columns, where the first line names an id or an address among them, and a body."""
-    header = re.split(r"[\r\n]", text[:_LONGEST_HEADER], maxsplit=1)[0]
-    for mark in ",;\t":
-        columns = set(map(_column, header.split(mark)))
-        if columns & {*FIELDS["id"], *FIELDS["url"]} and columns & set(BODIES):
-            return mark
+def _header_of(text: str) -> tuple[list[str], str] | None:
+    """The lines above the first that names an id or an address and a body, and what parts its columns."""
+    lines = [line.rstrip("\r\n") for line in islice(io.StringIO(text[:_LONGEST_HEADER], newline=""), _MOST_ABOVE + 1)]
+    for at, line in enumerate(lines):
+        for mark in "|" if lines[0].strip('"').lower() == "sep=|" else ",;\t":
+            columns = set(map(_column, line.split(mark)))
+            if columns & {*FIELDS["id"], *FIELDS["url"]} and columns & set(BODIES):
+                return lines[:at], mark
     return None
 
 
 def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator[Document | DocumentSkipped]:
     """The documents of a table; a row that can't be read is a skip named by the line on which it begins."""
-    if (delimiter := _delimiter_of(text)) is None:
+    if (header := _header_of(text)) is None:
         yield skipped(name, Reason.NO_COLUMNS)
         return
+    above, delimiter = header
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # a page in a cell is longer than the default
-    rows = csv.reader(io.StringIO(text, newline=""), delimiter=delimiter, skipinitialspace=True, strict=True)
-    line = 1
+    # Emptied, so that they count as lines and no quote in a title is left open.
+    lines = chain([""] * len(above), islice(io.StringIO(text, newline=""), len(above), None))
+    rows = csv.reader(lines, delimiter=delimiter, skipinitialspace=True, strict=True)
+    line = len(above) + 1
     try:
-        columns = list(map(_column, next(rows)))
+        columns = list(map(_column, next(filter(None, rows))))
         line = rows.line_num + 1
         for cells in rows:
             row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", rows.line_num + 1

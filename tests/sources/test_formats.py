@@ -41,6 +41,25 @@ def test_a_broken_row_is_named_by_its_line() -> None:
     assert told == ["1", "standard input:4", "standard input:5", "4", "standard input:7"]
 
 
+@pytest.mark.parametrize("name", ["rows.csv", "rows.txt"])
+@pytest.mark.parametrize("above", ["sep=;\r\n", '\ufeff"sep=;"\n', "sep=|\n", 'sep=;\n"Done" deals, June;\n;\n'])
+def test_what_a_spreadsheet_puts_above_the_header_is_passed_over(tmp_path: Path, name: str, above: str) -> None:
+    rows = "id;text\n7;Milan want Perin.\n;no id\n".replace(";", "|" if "|" in above else ";")
+    (path := tmp_path / name).write_bytes((above + rows).encode())
+    document, broken = open_source(str(path))
+    assert isinstance(document, Document)
+    assert (document.key, document.text) == ("7", "Milan want Perin.")
+    assert str(broken).startswith(f"{path}:{above.count('\n') + 3}: ")
+
+
+@pytest.mark.parametrize(("name", "is_table"), [("rows.csv", True), ("note.txt", False)])
+def test_a_header_below_prose_makes_a_table_of_a_csv_file_alone(tmp_path: Path, name: str, is_table: bool) -> None:
+    (path := tmp_path / name).write_text("Milan want Perin\n\nid,text\n7,He may go.\n")
+    (document,) = open_source(str(path))
+    assert isinstance(document, Document)
+    assert (document.key == "7") is is_table
+
+
 def test_a_table_of_transfers_with_tabs_is_still_one_text(tmp_path: Path) -> None:
     (path := tmp_path / "moves.tsv").write_text("Player\tFrom\tTo\nPerin\tJuventus\tMilan\n")
     assert [type(one) for one in open_source(str(path))] == [Document]
