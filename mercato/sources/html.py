@@ -25,7 +25,7 @@ from mercato.sources.live_blogs import join_posts
 from mercato.sources.masthead import drop_masthead
 from mercato.sources.mending import ungarbled, without_caption_codes
 from mercato.sources.menus import drop_menus
-from mercato.sources.normalise import normalise
+from mercato.sources.normalise import normalise, without_terminal_codes
 from mercato.sources.other_stories import comments, drop_links, drop_next_articles, drop_teasers, teasers
 from mercato.sources.page_head import PageHead, letters, read_head
 from mercato.sources.pieces import Piece, cut
@@ -90,7 +90,8 @@ def published_in(data: bytes, name: str, declared: Declared, charset: str | None
 
 
 def _decoded(data: bytes, name: str, charset: str | None) -> str:
-    return without_caption_codes(ungarbled(decode(data, name, charset, page_charset(data)))).replace(CAPTION_MARK, "")
+    text = without_terminal_codes(decode(data, name, charset, page_charset(data)))  # the parser would leave half
+    return without_caption_codes(ungarbled(text)).replace(CAPTION_MARK, "")
 
 
 def _parse(text: str, name: str, address: str | None) -> tuple[PageHead, list[Part], str | None]:

@@ -17,6 +17,8 @@ _UNSEEN = re.compile(
     "[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\u00ad\u061c\u180e\u200b-\u200f\u202a-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb"
     "\U000e0000-\U000e007f]"
 )
+# What a terminal takes for colours and moves, for a link or its window's title, and for the end of a colour (tput's).
+_TERMINAL_CODE = re.compile(r"\x1b(?:\[[0-?]{0,100}[@-~]|\][^\x07\x1b\n]{0,2000}(?:\x07|\x1b\\)|\(B)")
 # Halves of surrogate pairs: no text can be written to a file with them.
 _LONE_SURROGATES = re.compile("[\ud800-\udfff]")
 # Bold and italic as posts make them, of mathematical letters and digits, and the ligatures of print.
@@ -34,7 +36,7 @@ def normalise(text: str) -> str:
     """
     # None of the characters looked for counts as printable, and this test is thirty times faster than looking.
     if not text.replace("\n", "").isprintable():
-        text = _UNSEEN.sub("", text)
+        text = _UNSEEN.sub("", without_terminal_codes(text))
         text = _LINE_ENDS.sub("\n", text)
         text = _SPACES.sub(" ", text)
         text = _LONE_SURROGATES.sub("\ufffd", text)
@@ -44,3 +46,8 @@ def normalise(text: str) -> str:
             text = text.replace(hyphen, "-")
         text = unicodedata.normalize("NFC", text)
     return _APOSTROPHE.sub("'", text) if "`" in text or "´" in text else text
+
+
+def without_terminal_codes(text: str) -> str:
+    """The text without ANSI's escape sequences: of each only the first character is unseen."""
+    return _TERMINAL_CODE.sub("", text)
