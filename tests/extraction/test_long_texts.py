@@ -11,7 +11,7 @@ import pytest
 
 from mercato.extraction import returns
 from mercato.extraction.conditions import binding
-from mercato.extraction.coreference import resolver
+from mercato.extraction.coreference import resolver, roll
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.reader import RuleReader
 from tests.extraction.reading import document, reader
@@ -53,6 +53,41 @@ def test_a_sentence_costs_no_more_for_those_before_it(module: ModuleType, senten
         return lines_run(module, lambda: rules.read(document(text)))
 
     assert work(400) < 4.5 * work(100)
+
+
+@pytest.mark.parametrize("module", [resolver, roll], ids=["resolver", "roll"])
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Arsenal want Marco {0}ski. Marco is keen.",
+        "Arsenal want {0} Silva.",
+        "Arsenal want {0} {0}ski. The midfielder is keen.",
+        "Arsenal want {0} {0}ski. The coach is keen, and so are the Spanish club.",
+    ],
+    ids=["one given name", "one surname", "descriptions", "descriptions of nobody"],
+)
+def test_a_mention_costs_no_more_for_the_people_before_it(
+    module: ModuleType, sentence: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(resolver, "REACH", 10)  # so that short texts outgrow it
+    rules = RuleReader(reader().register, judge=False)
+
+    def work(people: int) -> int:
+        text = " ".join(map(sentence.format, NAMES[:people]))
+        return lines_run(module, lambda: rules.read(document(text)))
+
+    assert work(400) < 4.5 * work(100)
+
+
+def test_a_name_and_the_headlines_player_are_known_behind_any_number_of_others() -> None:
+    others = " ".join(f"Arsenal want Marco {name}ski." for name in NAMES[: resolver.REACH + 50])
+    text = (
+        "Leeds want Tom Harkin\n\nLeeds want Tom Harkin and Ben Oddie.\n\n"
+        f"{others}\n\nEverton have bid for the player.\n\nFulham have bid for Oddie."
+    )
+    claims = RuleReader(reader().register, judge=False).read(document(text))
+    wanted = {claim.to.name: claim.person.name for claim in claims if claim.to}
+    assert (wanted["Everton"], wanted["Fulham"]) == ("Tom Harkin", "Ben Oddie")
 
 
 def test_one_more_person_is_remembered_at_once_among_thousands() -> None:

@@ -1,9 +1,10 @@
 """Who is meant: mentions of one document become people and clubs, settled with the register's facts and the date."""
 
-from collections.abc import Iterable
 from datetime import date
+from itertools import chain, islice
 
 from mercato.extraction.coreference.fitting import Fitting
+from mercato.extraction.coreference.roll import Roll
 from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.phrases.nodes import CLAUSE_MARKS, CLAUSE_WORDS, ClubMention, Node, NodeKind, PersonMention, Row
@@ -16,6 +17,7 @@ _ASIDE_ROLES = frozenset(
 )
 _OFFICIALS = frozenset({"agent", "official", "owner"})
 SHORT_FORM = 3  # letters that a given name shares with its short form: Dani and Daniel, Toni and Antonio
+REACH = 200  # the people last spoken of, among whom a description is looked for: more than an article has
 
 
 def _is_another(being: Being, mention: PersonMention, name: PersonName) -> bool:
@@ -23,6 +25,15 @@ def _is_another(being: Being, mention: PersonMention, name: PersonName) -> bool:
     short, long = sorted((fold_name(being.name).split(), fold_name(name.name).split()), key=len)
     clubs = {club.key for club, relation in mention.clubs if relation == "current"}
     return len(long) > 1 and short == long[:1] and bool(clubs and being.current) and clubs.isdisjoint(being.current)
+
+
+def _is_named(being: Being, words: list[bytes], only: str | None) -> bool:
+    """Whether one name is a part of the other, or both are of the `only` person of the register."""
+    theirs = fold_name(being.name).split()
+    short, long = (words, theirs) if len(words) < len(theirs) else (theirs, words)
+    if short and set(short) <= set(long) and (len(short) > 1 or short[0] in (long[0], *long[-2:])):
+        return True
+    return not len(words) == 1 == len(theirs) and {person.id for person in being.people} == {only}
 
 
 def _called(people: tuple[Person, ...], name: str) -> tuple[Person, ...]:
@@ -53,18 +64,16 @@ class Resolver(Fitting):
         # Whether the language leaves out who acts.
         self.elliptic = elliptic
         self.prepositions = prepositions
-        # Each with its place in the order of the text.
-        self.beings: dict[Being, int] = {}
-        # The beings whose name has a word, and those who may be a person of the register.
-        self._by_word: dict[bytes, set[Being]] = {}
-        self._by_id: dict[str, set[Being]] = {}
+        self._roll = Roll()
+        self.beings = self._roll.beings  # in the order of the text
         self.recent: dict[Being, None] = {}  # in the order in which they were last spoken of
         self.recent_clubs: list[ClubName] = []
+        self._last_clubs: dict[str, ClubName] = {}  # the same, each club once
         self.last_plural_from: ClubName | None = None
         self.here: list[Being] = []
         # The players whom the headline names, and whom the paragraph has spoken of so far.
         self.headlined: list[Being] = []
-        self.of_block: list[Being] = []
+        self.of_block: set[Being] = set()
         self.of_body: set[int] = set()
         # Where the sentence first speaks of each of those.
         self.starts: dict[int, int] = {}
@@ -142,7 +151,7 @@ class Resolver(Fitting):
                     self._take_up(being, mention, node, opens, aside)
                 for club, start, end in mention.club_spans:
                     self.first_spans.setdefault(club.key, (start, end))
-                    self.recent_clubs.append(club)
+                    self._recall_club(club)
             if node.clubs:
                 alone = alone if node.role else None
                 self._see_clubs(node, governed, acted)
@@ -178,7 +187,7 @@ class Resolver(Fitting):
             self.club_of_block = self.club_subject
         self.opened = block != self.block  # what a paragraph begins with is what it is about
         if self.opened:
-            self.of_block = []
+            self.of_block = set()
             self.block, self.club_of_block, self.first_of_block = block, None, None
         self.club_here = self.club_first = self.club_subject = None
         self.in_clause = None
@@ -198,7 +207,7 @@ class Resolver(Fitting):
                     if not acted:
                         self.club_subject = self.club_subject or name
                 if node.kind is NodeKind.CLUB and not club_mention.pronoun:
-                    self.recent_clubs.append(name)
+                    self._recall_club(name)
 
     def _relatives(self, nodes: list[Node]) -> None:
         """ "Badri Kvaratskhelia, the father,": what an apposition says somebody is."""
@@ -225,11 +234,11 @@ class Resolver(Fitting):
 
     def _other_than(self, actor: Being) -> Being | None:
         """Whom a pronoun means that cannot mean the one who acts: a player spoken of before."""
-        before = (self.spoken_of, *reversed(self.here), *reversed(self.recent))
+        before = chain([self.spoken_of], reversed(self.here), reversed(self.recent))
         return next((b for b in before if b is not None and b is not actor and self.is_player(b)), None)
 
     def _recall(self, being: Being) -> None:
-        self.of_block.append(being)
+        self.of_block.add(being)
         if being not in self.headlined or self.block:
             self.of_body.add(id(being))
         self.recent.pop(being, None)
@@ -244,7 +253,7 @@ class Resolver(Fitting):
             if self.in_clause is not None or self.here:
                 return self.in_clause or self.here[0]
             return self.spoken_of or next(reversed(self.recent), None)
-        fitting = [being for being in reversed(self.recent) if self._fits(mention, being)]
+        fitting = [being for being in self._within_reach() if self._fits(mention, being)]
         if not fitting:
             return None
         if mention.countries and mention.role == "player" and mention.age is None:
@@ -260,58 +269,45 @@ class Resolver(Fitting):
         self._learn(being, mention)
         return being
 
+    def _within_reach(self) -> list[Being]:
+        """Whom a description may mean, the latest first; the headline's player however long ago he was named."""
+        near = list(islice(reversed(self.recent), REACH))
+        only = self.headline_player()
+        return near if only is None or only in near else [*near, only]
+
     def _named(self, mention: PersonMention, name: PersonName) -> Being:
         being = self.known(name)
         if being is None or _is_another(being, mention, name):
             being = Being(name.name, name.people, first=(mention.start, mention.end))
-            self.beings[being] = len(self.beings)
         elif len(name.name) > len(being.name):
             being.name, being.people = name.name, name.people or _called(being.people, name.name)
         people = name.people if len(name.name) >= len(being.name) else _called(name.people, being.name)
         if people and len(being.people) != 1:
             being.people = people
-        self._note(being)
+        self._roll.note(being)
         self._learn(being, mention)
-        being.people = self._narrow(being) or self.namesake_at_club(being)
+        being.people = self._narrow(being)
+        if not being.people and (there := self.namesake_at_club(being)):
+            being.people = there
+            self._roll.note_by_each_word(being)  # any other form of that person's name may follow
         roles = {person.role for person in being.people}
         if being.role == "player" and not being.positions and roles and roles <= _OFFICIALS:
             being.role = "official"
         return being
 
-    def _note(self, being: Being) -> None:
-        """Makes a being findable by every word of the name and as every person of the register."""
-        for word in fold_name(being.name).split():
-            self._by_word.setdefault(word, set()).add(being)
-        for person in being.people:
-            self._by_id.setdefault(person.id, set()).add(being)
-
     def known(self, name: PersonName) -> Being | None:
-        """The last being of whom the name may speak: who shares a word of it, or is the same in the register."""
-        folded = fold_name(name.name)
-        words = folded.split()
+        """The last being of whom the name may speak; for a lone surname a player before a relative of his."""
+        words = fold_name(name.name).split()
         if not words:
             return None  # signs only: nobody can be told by them
         only = name.people[0].id if len(name.people) == 1 else None
-        candidates = set(self._by_id.get(only, ())) if only is not None else set()
-        for word in words:
-            candidates.update(self._by_word.get(word, ()))
-        for being in self._in_order(candidates, lone=len(words) == 1):
-            theirs = fold_name(being.name).split()
-            short, long = (words, theirs) if len(words) < len(theirs) else (theirs, words)
-            if short and set(short) <= set(long) and (len(short) > 1 or short[0] in (long[0], *long[-2:])):
-                return being
-            if len(words) == 1 == len(theirs):
-                continue
-            if only is not None and {person.id for person in being.people} == {only}:
-                return being
-        return None
-
-    def _in_order(self, candidates: set[Being], lone: bool) -> Iterable[Being]:
-        """The latest first; for a lone surname a player before a relative of his."""
-        if len(candidates) < 2:
-            return candidates
-        latest_first = sorted(candidates, key=self.beings.__getitem__, reverse=True)
-        return sorted(latest_first, key=lambda being: lone and being.role == "official")
+        official = None
+        for being in self._roll.candidates(words, only):
+            if _is_named(being, words, only):
+                if len(words) > 1 or being.role != "official":
+                    return being
+                official = official or being
+        return official
 
     def _learn(self, being: Being, mention: PersonMention) -> None:
         if mention.age is not None:
@@ -332,6 +328,11 @@ class Resolver(Fitting):
 
     # Clubs
 
+    def _recall_club(self, club: ClubName) -> None:
+        self.recent_clubs.append(club)
+        self._last_clubs.pop(club.key, None)
+        self._last_clubs[club.key] = club
+
     def _club(self, mention: ClubMention) -> ClubName | None:
         if mention.name is not None:
             return mention.name
@@ -342,6 +343,6 @@ class Resolver(Fitting):
             return known or (self.recent_clubs[-1] if self.recent_clubs else None)
         if not (mention.competition or mention.country or mention.city) and (self.club_here or self.club_spoken_of):
             return self.club_here or self.club_spoken_of
-        fitting = [club for club in reversed(self.recent_clubs) if self._club_fits(mention, club)]
+        fitting = [club for club in reversed(self._last_clubs.values()) if self._club_fits(mention, club)]
         owned = (club for club in fitting if any(being.current.get(club.key) for being in self.here))
         return next(owned, fitting[0] if fitting else None)
