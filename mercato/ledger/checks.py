@@ -28,8 +28,11 @@ def check_reading(document: Document, claims: Sequence[Claim]) -> None:
     except msgspec.ValidationError as fault:
         raise DocumentSkipped(document.key, "a claim of it could not be read back", f"{fault}. {_REPORT}") from None
     except UnicodeEncodeError:
+        shown = document.key.encode("utf-8", "backslashreplace").decode()
+        if shown != document.key:  # a file's name, as old archives and shares leave it
+            raise DocumentSkipped(shown, "its path is not UTF-8", "Rename the file or its folder.") from None
         raise DocumentSkipped(
-            document.key.encode("utf-8", "backslashreplace").decode(),
+            shown,
             "it holds characters that can't be stored (halves of surrogate pairs)",
             "Save it as UTF-8 and read it again.",
         ) from None

@@ -325,3 +325,9 @@ def test_showing_thousands_of_paragraphs_does_not_cost_their_square(
     monkeypatch.setattr("mercato.interfaces.cli.read.marks", marks)
     seconds(1)  # what is loaded once
     assert seconds(10_000) < 30 * seconds(1_000) + 1  # the second added is for a machine's hiccups
+
+
+def test_a_name_that_is_not_utf8_is_told_as_the_fault(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (path := tmp_path / "M\udcfcller.txt").write_text("Milan would take Mattia Perin.")
+    assert main(["read", str(path)]) == 1
+    assert "its path is not UTF-8. Rename the file" in capsys.readouterr().err
