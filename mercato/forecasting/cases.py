@@ -21,7 +21,7 @@ from mercato.register.seasons import Calendar, SeasonWindow, order
 from mercato.rumours.entries import born_about
 from mercato.rumours.names import Names
 from mercato.rumours.news import OLD_NEWS
-from mercato.rumours.outcomes import Seeker, registered_names
+from mercato.rumours.outcomes import Seeker, registered_names, suitors_among
 
 ELSEWHERE = "elsewhere"
 STAY = "stay"
@@ -157,8 +157,8 @@ def seeker(world: World, person: PersonRef, reports: Sequence[Report]) -> Seeker
     clubs = {club_key(club) for report in reports for club in (report.to, report.from_, report.club) if club}
     born = (record.born if record else "") or born_about([report.entry for report in reports])
     own = {club_key(club) for report in reports for club in (report.from_, report.club) if club}
-    suitors = clubs - own if own and all("@" in report.entry.node for report in reports) else ()
-    return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports), frozenset(suitors))
+    suitors = suitors_among(clubs, own, (report.entry.node for report in reports))
+    return Seeker(person, tuple(sorted(names)), born, frozenset(clubs), current_club(reports), suitors)
 
 
 def _first_moves(reports: Sequence[Report]) -> list[Report]:

@@ -3,7 +3,7 @@
 Whose move a row of a list is, is decided here, for the status of rumours and for the scores of forecasts alike.
 """
 
-from collections.abc import Callable, Collection, Container, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Sequence, Set
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -78,6 +78,11 @@ class Seeker:
         if age is None or not self.born[:4].isdigit():
             return None
         return -_AGE_SLACK <= year - int(self.born[:4]) - age <= _AGE_SLACK + 1
+
+
+def suitors_among(clubs: Set[str], own: Set[str], keys: Iterable[str]) -> frozenset[str]:
+    """The `suitors` of a Seeker: none unless a club of his own is known, and each of his keys is a name at a club."""
+    return frozenset(clubs - own if own and all("@" in key for key in keys) else ())
 
 
 def folded_names(listed: str) -> set[str]:
@@ -197,5 +202,5 @@ def _seeker(rumour: Rumour, names: Names) -> Seeker:
     born = (known.born if known else "") or rumour.born_about
     called = (*rumour.names, *registered_names(rumour.person, names.register))
     own = set(rumour.from_keys) if rumour.kind is ClaimKind.MOVE else {rumour.club}
-    suitors = clubs - own if own and "@" in rumour.person else frozenset()
+    suitors = suitors_among(clubs, own, [rumour.person])
     return Seeker(PersonRef(rumour.person_name, rumour.person), called, born, clubs, suitors=suitors)
