@@ -74,11 +74,9 @@ class Names:
     def womens_side(self, club: ClubRef) -> ClubRef:
         """The women's team of a club, be it only by name; a club that may have no men's stays as it is."""
         known = self.register.clubs.get(self.club_key(club))
-        name = known.name if known else club.name
-        if side := self.register.womens_side(name):
-            return ClubRef(side.name, side.id)
+        side = womens_club(known.name if known else club.name, self.register)
         is_mens = known is not None and known.shipped and known.gender == "m" and not known.national
-        return ClubRef(WOMENS_SIDE.format(name)) if is_mens else club
+        return side if side.id or is_mens else club
 
     def club_meant(self, name: str) -> str:
         """The key of the club that somebody asks for; of several that are called so, the one that is usually meant."""
@@ -269,6 +267,12 @@ class Names:
 def is_plain(key: str, register: Register) -> bool:
     """Whether the key of a person or a club is a mere name, and no id."""
     return key.startswith(PLAIN) and key not in register.people and key not in register.clubs
+
+
+def womens_club(name: str, register: Register) -> ClubRef:
+    """The women's team of the club that is usually called so: the register's, else one by name alone."""
+    side = register.womens_side(name)
+    return ClubRef(side.name, side.id) if side else ClubRef(WOMENS_SIDE.format(name))
 
 
 def clubs_called(name: str, register: Register) -> Sequence[str]:

@@ -11,11 +11,11 @@ from typing import Protocol
 from mercato.model import ClaimKind, ClubRef, PersonRef
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove, Rumour, RumourOutcome
-from mercato.register import WOMENS_SIDE, Register
+from mercato.register import Register
 from mercato.register.seasons import around
 from mercato.rumours.closing import UNBROKEN
 from mercato.rumours.clubs import are_alike, first_team
-from mercato.rumours.names import PLAIN, Names, clubs_called
+from mercato.rumours.names import PLAIN, Names, clubs_called, womens_club
 from mercato.rumours.people import other_forms
 
 _AGE_SLACK = 1
@@ -123,9 +123,7 @@ def listed_clubs(sides: Sequence[ClubRef | None], register: Register, told: Coll
 def _as_womens_team(club: ClubRef, register: Register, told: Collection[str]) -> ClubRef:
     """Chelsea Women for "Chelsea" where only they are `told`: lists call them as the men's team, as texts do."""
     known = register.clubs.get(club.id or "")
-    name = known.name if known else club.name
-    side = register.womens_side(name)
-    womens = ClubRef(side.name, side.id) if side else ClubRef(WOMENS_SIDE.format(name))
+    womens = womens_club(known.name if known else club.name, register)
     return womens if _is_among(womens, told) and not _is_among(club, told) else club
 
 
