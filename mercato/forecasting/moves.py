@@ -144,7 +144,6 @@ def read_moves(
     path: Path,
     covers: Iterable[str] = (),
     note: Callable[[str], None] | None = None,
-    calendar: Calendar | None = None,
     *,
     register: Register | None = None,
     women: bool = False,
@@ -158,7 +157,7 @@ def read_moves(
     """
     leagues, today = frozenset(covers), datetime.now(UTC).date()
     register, lines = register or load_shipped(), dict(_rows(path, note))
-    calendar = calendar or register.calendar
+    calendar = register.calendar
     moves = [_move(path, line, cells, leagues, calendar) for line, cells in lines.items()]
     covering = {move.last_window for move in moves if move.buyer_covered or move.seller_covered}
     running = sorted(name for name in covering if calendar.window(name).closes >= today)

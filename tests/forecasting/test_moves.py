@@ -1,5 +1,6 @@
 """Lists of completed moves: columns by header, errors that say what to do, what counts as changing club."""
 
+from copy import copy
 from datetime import UTC, date, datetime
 from pathlib import Path
 from types import SimpleNamespace
@@ -159,9 +160,15 @@ def test_a_file_whose_name_is_no_unicode_is_still_named(tmp_path):
     assert [move.said_by for move in read_moves(path)] == ["a?.csv"]
 
 
+def with_calendar(**answers):
+    register = copy(load_shipped())
+    vars(register)["calendar"] = SimpleNamespace(**answers)
+    return register
+
+
 def test_a_window_is_over_by_the_calendar_that_is_given(tmp_path):
-    running = SimpleNamespace(window=lambda _: SimpleNamespace(closes=date.max), reach=lambda _: (date.min, date.max))
-    (move,) = read_moves(written(tmp_path, "player,to,season,window,seen\nBo,Corby,2021,summer,in\n"), calendar=running)
+    running = with_calendar(window=lambda _: SimpleNamespace(closes=date.max), reach=lambda _: (date.min, date.max))
+    (move,) = read_moves(written(tmp_path, "player,to,season,window,seen\nBo,Corby,2021,summer,in\n"), register=running)
     assert not move.buyer_covered
 
 
@@ -169,8 +176,8 @@ def test_a_day_fits_its_window_by_the_calendar_that_is_given(tmp_path):
     path = written(tmp_path, "player,to,season,window,date\nBo,Corby,2021,summer,2022-01-20\n")
     with pytest.raises(DataFileError, match="does not fit"):
         read_moves(path)
-    wide = SimpleNamespace(reach=lambda _: (date(2021, 3, 1), date(2022, 1, 31)))
-    assert [move.window for move in read_moves(path, calendar=wide)] == ["2021-summer"]
+    wide = with_calendar(reach=lambda _: (date(2021, 3, 1), date(2022, 1, 31)))
+    assert [move.window for move in read_moves(path, register=wide)] == ["2021-summer"]
 
 
 @pytest.mark.parametrize(
