@@ -161,14 +161,15 @@ class Outbox:
         """One that was told is new again where the last word on its article was another, and that has gone back."""
         if (edit := alert.edit) is None:
             return alert
-        told = self._told_of(alert.rule, edit)
-        own = {alert.key, *(alert.after(key).key for key, _ in told)}
-        if told and (edit.only_corrects or not own.isdisjoint(key for key, _ in told)):
+        if told := self._told_of(alert.rule, edit):
             last, found_at = told[-1]
-            if last not in own and found_at < _text(edit.at):
-                return alert.after(last)
-            if last in own:
+            keys = {key for key, _ in told}
+            tellings = keys & {alert.key, *(alert.after(key).key for key in keys)}  # the first, and as corrections
+            if last in tellings:
                 return None
+            is_outdated = found_at < _text(edit.at)
+            if is_outdated and (tellings or edit.only_corrects):
+                return alert.after(last)
         return None if edit.only_corrects else alert
 
     def _told_of(self, rule: str, edit: Edit) -> list[tuple[str, str]]:
