@@ -1,5 +1,6 @@
 """What the commands on outcomes and forecasts share: opening the world of a ledger, and tables for showing."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, date, datetime
@@ -21,9 +22,10 @@ lazy from mercato.forecasting.reports import KnownBy, Report
 lazy from mercato.forecasting.store import ForecastStore
 lazy from mercato.forecasting.tables import store_place
 lazy from mercato.forecasting.worlds import build_world
+lazy from mercato.interfaces.wording.people import person_called
 lazy from mercato.ledger import Ledger, LedgerView
 lazy from mercato.model.folding import fold
-lazy from mercato.register import load_register
+lazy from mercato.register import Register, load_register
 lazy from mercato.register.seasons import check_name, order
 lazy from mercato.rumours.filters import also_called, has_words
 lazy from mercato.rumours.names import Names
@@ -176,14 +178,25 @@ def _nearest(world: World, name: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(by_part[part] for part in get_close_matches(fold(name), by_part, cutoff=0.75)))
 
 
-def forecast_rows(said: Forecast) -> list[tuple[str, ...]]:
+def people_shown(forecasts: Sequence[Forecast], register: Register) -> dict[str, str]:
+    """By their keys, what the people of some forecasts are called: namesakes with their club or their id."""
+    names = {said.person_key: said.person for said in forecasts}
+    bearers = Counter(map(fold, names.values()))
+    for key, name in names.items():
+        if bearers[fold(name)] > 1:
+            known = registered(key, register)
+            names[key] = person_called(register, known.id if known else key, name)
+    return names
+
+
+def forecast_rows(said: Forecast, person: str) -> list[tuple[str, ...]]:
     """A forecast as lines of a table, the likeliest outcome first."""
     if said.why_not:
         outcome = (said.joined, "settled") if said.joined else ("no figure", "")
-        return [(said.person, said.window, *outcome, "", said.why_not)]
+        return [(person, said.window, *outcome, "", said.why_not)]
     return [
         (
-            said.person if number == 0 else "",
+            person if number == 0 else "",
             said.window if number == 0 else "",
             chance.name,
             f"{chance.probability:.0%}",

@@ -23,6 +23,7 @@ from mercato.interfaces.forecasting import (
     needs_numbers,
     open_store,
     open_world,
+    people_shown,
     why_none,
 )
 from mercato.interfaces.opening import ledger_place, open_ledger
@@ -104,7 +105,8 @@ def forecast(
         for one in said:
             print_json({"id": one.id, **as_plain(one)})
     elif said:
-        print_table(FORECAST_COLUMNS, [row for one in said for row in forecast_rows(one)])
+        called = people_shown(found, world.register)
+        print_table(FORECAST_COLUMNS, [row for one in said for row in forecast_rows(one, called[one.person_key])])
     if not said:
         say(why_none(world, asked))
     else:

@@ -12,10 +12,11 @@ from mercato.interfaces.cli.options import json_option, ledger_option, not_empty
 from mercato.interfaces.cli.output import print_json, print_table, say
 from mercato.interfaces.opening import open_ledger
 lazy from mercato.interfaces.cli.book_options import join, open_book
-lazy from mercato.register import Register, load_register
+lazy from mercato.interfaces.wording.people import person_called
+lazy from mercato.register import load_register
 lazy from mercato.rumours.book import RumourBook
 lazy from mercato.rumours.meant import are_still_one, person_meant
-lazy from mercato.rumours.names import PLAIN, Names
+lazy from mercato.rumours.names import Names
 lazy from mercato.rumours.verdicts import VerdictKind, give, last_words, verdicts, with_ids_now, withdraw
 
 _WHO = "A person is a name, a register id, or NAME @ CLUB for one of several people of that name."
@@ -70,7 +71,7 @@ def _judge(
         is_void = not same and are_still_one(book, one, other)
     if as_json:
         print_json({"number": number, "kind": kind.value, "one": one, "other": other})
-    both = " and ".join(_called(book.register, key) for key in (one, other))
+    both = " and ".join(person_called(book.register, key) for key in (one, other))
     say(f"Verdict {number}: {both} are {'one' if same else 'not one'} person. Undo: mercato merge --undo {number}")
     if is_void:
         say("The rumours still have them as one. Take it back, and give each the club that texts have him at or leave.")
@@ -84,15 +85,6 @@ def _key(book: RumourBook, person: str) -> str:
     if not is_known:
         say(f"Neither the register nor any rumour has {person!r} so far. Is it spelt as the texts do?")
     return key
-
-
-def _called(register: Register, key: str) -> str:
-    """A key as a user would write it; one of the register's with its name."""
-    if key in register.people:
-        return f"{register.people[key].name} ({key})"
-    name, _, club = key.removeprefix(PLAIN).partition("@")
-    at = register.clubs[club].name if club in register.clubs else club.removeprefix(PLAIN).title()
-    return f"{name.title()} @ {at}" if club else name.title()
 
 
 def _undo(ledger_file: Path | str | None, number: int, author: str | None, as_json: bool) -> None:
@@ -114,7 +106,7 @@ def _list(ledger_file: Path | str | None, as_json: bool) -> None:
             print_json(msgspec.to_builtins(verdict))
     elif found:
         columns = ("number", "verdict", "one", "other", "author", "when")
-        called = partial(_called, names.register)
+        called = partial(person_called, names.register)
         rows = ((v.number, v.kind.value, called(v.one), called(v.other), v.author, v.decided_at.date()) for v in found)
         print_table(columns, rows)
     else:
