@@ -324,6 +324,17 @@ def test_a_verdict_joins_two_names(own_client: TestClient, called: str) -> None:
     assert (given.json()["data"]["unknown"], slip["unknown"]) == ([], [slip["other"]])
 
 
+def test_a_split_that_parts_nobody_says_so(own_client: TestClient) -> None:
+    def still_one(club: str, same: bool = False) -> bool:
+        verdict = VERDICT | {"one": "Gus Arden @ Celtic", "other": f"Gus Arden @ {club}", "same": same}
+        return bool(own_client.post(f"{API}/verdicts", json=verdict, headers=BEARER).json()["data"]["still_one"])
+
+    for buyer, seller in (("Arsenal", "Fulham"), ("Fulham", "Celtic")):
+        text = f"{buyer} are in talks to sign {seller} goalkeeper Gus Arden."
+        own_client.post(f"{API}/documents", json=DOCUMENT | {"text": text}, headers=BEARER)
+    assert [still_one("Arsenal"), still_one("Fulham"), still_one("Fulham", same=True)] == [True, False, False]
+
+
 # -- its description, and what nobody thought of --------------------------------------------------------------------
 
 

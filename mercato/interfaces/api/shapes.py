@@ -121,6 +121,7 @@ class VerdictGiven(BaseModel):
     other: str
     same: bool
     unknown: list[str] = Field(description="Those of the two that neither the register nor a rumour has: misspelt?")
+    still_one: bool = Field(description="A split has parted nobody: give each the club that texts have him at or leave")
 
 
 class NewDocument(BaseModel):

@@ -21,7 +21,7 @@ from mercato.interfaces.api.shapes import (
 from mercato.model.folding import fold
 lazy from mercato.forecasting.moves import one_move
 lazy from mercato.interfaces.ingest import Shelf
-lazy from mercato.rumours.meant import person_meant
+lazy from mercato.rumours.meant import are_still_one, person_meant
 lazy from mercato.rumours.verdicts import VerdictKind, give
 lazy from mercato.sources import document_from_text
 lazy from mercato.sources.canonical import canonical_address
@@ -132,5 +132,7 @@ def add_verdict(sent: NewVerdict, desk: AtDesk) -> Response:
         number = give(
             book.ledger, book.names, VerdictKind.SAME if sent.same else VerdictKind.APART, one, other, sent.author
         )
+        still_one = not sent.same and are_still_one(book, one, other)
     unknown = [person.key for person in meant if not person.is_known]
-    return answer({"number": number, "one": one, "other": other, "same": sent.same, "unknown": unknown}, status=201)
+    given = {"number": number, "one": one, "other": other, "same": sent.same}
+    return answer(given | {"unknown": unknown, "still_one": still_one}, status=201)
