@@ -181,7 +181,10 @@ class Questions:
             return _lean({"clubs_meant": meant, "note": note}) | _cut(_FEW, **rows)
 
     def changes(self, since: str, limit: int = 20, as_of: str | None = None) -> dict[str, Any]:
-        """News since a day or moment, latest first; edited away (`retracted_at`), over (`called_off_by`, `outcome`)."""
+        """News since a day or moment, latest first.
+
+        Also what was edited away (`retracted_at`), is back (`back_at`) or is over (`called_off_by`, `outcome`).
+        """
         with self._desk.book(_moment(as_of)) as book:
             found = all_changes(book, as_beginning(since, book.moment), _least(limit) + 1)
             return _cut(limit, changes=[change_record(change) for change in found])

@@ -13,6 +13,7 @@ class Change:
 
     With a `cause` the report is one of that other rumour, and has ended this one.
     With `listed_at` a list of completed moves has ended it (the rumour's `outcome`), and the report is its last news.
+    With `back_at` the report had been edited away, and its article has told it again since then.
     """
 
     rumour: Rumour
@@ -20,11 +21,12 @@ class Change:
     retracted_at: datetime | None = None
     cause: Rumour | None = None
     listed_at: datetime | None = None
+    back_at: datetime | None = None
 
     @property
     def at(self) -> datetime:
         """When it became known."""
-        return self.retracted_at or self.listed_at or self.report.known_at
+        return self.retracted_at or self.back_at or self.listed_at or self.report.known_at
 
     @property
     def arrival(self) -> tuple[datetime, datetime]:

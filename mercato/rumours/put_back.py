@@ -1,4 +1,4 @@
-"""Articles that have gone back to an earlier text. Their reports are as old as that text, so no change lists them."""
+"""Articles that have gone back to an earlier text. Their reports are as old as that text, so they are no news."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -24,8 +24,11 @@ def put_back(book: RumourBook, since: datetime) -> Iterator[PutBack]:
     """The reports of the articles that have had a text twice and were edited since a moment, the oldest edit first."""
     for article, at in book.ledger.database.execute(_WENT_BACK, (stamp(since), stamp(book.now))):
         for last in book.view.documents(str(article), versions="latest"):
-            text = last.document.id
-            people = {one.claim.person.name for one in book.view.claims_of(text)}
-            theirs = {one.id: one for name in sorted(people) for one in book.iterate(RumourFilter(person=name))}
-            for rumour in theirs.values():
-                yield from ((rumour, one, unstamp(str(at))) for one in rumour.reports if one.document_id == text)
+            yield from ((rumour, report, unstamp(str(at))) for rumour, report in reports_of(book, last.document.id))
+
+
+def reports_of(book: RumourBook, text: str) -> list[tuple[Rumour, Report]]:
+    """The reports of the text with an id, each in its rumour."""
+    people = {one.claim.person.name for one in book.view.claims_of(text)}
+    theirs = {one.id: one for name in sorted(people) for one in book.iterate(RumourFilter(person=name))}
+    return [(rumour, one) for rumour in theirs.values() for one in rumour.reports if one.document_id == text]

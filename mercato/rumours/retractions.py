@@ -1,7 +1,7 @@
-"""Reports that their outlets have edited away. No rumour has them any more, so they are found in the ledger."""
+"""Reports that their outlets have edited away, or brought back. No rumour tells of that, so the ledger is asked."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from itertools import pairwise
@@ -21,20 +21,29 @@ from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.joining import join
 from mercato.rumours.listed import ended_by_lists
 from mercato.rumours.names import name_words
+from mercato.rumours.put_back import reports_of
 from mercato.rumours.reading import ClaimRow
 from mercato.rumours.slips import is_meant
 
 _GOES_ON = re.compile(r"(?<=[\w,]),? ?\w")
+_EDITED_TWICE = (
+    "SELECT key FROM sighting WHERE key IN (SELECT key FROM sighting WHERE seen_at >= ?) "
+    "GROUP BY key HAVING count(*) > 2 ORDER BY key"
+)
 
-_Stories = dict[tuple[object, ...], list[str]]
+_Story = tuple[object, ...]
+_Stories = dict[_Story, list[str]]
 """The ids of a text's claims by person, kind and destination, as it calls them."""
+_Sighting = tuple[datetime, str, _Stories]
 
 
 def all_changes(book: RumourBook, since: datetime, count: int | None = None) -> list[Change]:
-    """News, retractions and what was ended since a moment, the latest first; all of them, or so many."""
+    """News, retractions, comebacks and what was ended since a moment, the latest first; all of them, or so many."""
     found = book.latest_changes(since, count) if count else book.changes(since)
     since = found[-1].at if len(found) == count else since
     found += [*retractions(book, since), *called_off(book, since), *ended_by_lists(book, since)]
+    # What has come back in a new text may be among the news already.
+    found += [one for one in comebacks(book, since) if not (one.report.is_news and one.report.known_at >= one.at)]
     return sorted(found, key=lambda change: change.at, reverse=True)[:count]
 
 
@@ -52,20 +61,59 @@ def retractions(book: RumourBook, since: datetime) -> Iterator[Change]:
 def _lost_by(book: RumourBook, maker: EntryMaker, article: str, since: datetime) -> Iterator[Change]:
     """What an article has lost since a moment and not told again, each report as its last text alone gives it."""
     later: _Stories = {}
-    held = amendments(book.ledger.database, article, book.moment)
     for (at, new, now), (_, old, before) in pairwise(_sightings(book, article)):
         if at < since:
             return
         later |= now
         if ids := {id_ for story in before.keys() - later.keys() for id_ in before[story]}:
-            lost = _taken_back(book, maker, ids, old, new)
-            edited = (e for e in lost if not any(one.ends(e.claim, e.source.seen_at) for one in held))
-            rows = [ClaimRow(e.number, e.claim, e.source) for e in edited]
+            rows = [ClaimRow(e.number, e.claim, e.source) for e in _edited_away(book, maker, ids, old, new)]
             for rumour in join(rows, maker, lambda _: {}):
                 yield Change(rumour, replace(rumour.reports[0], new=()), at)
 
 
-def _sightings(book: RumourBook, article: str) -> list[tuple[datetime, str, _Stories]]:
+def comebacks(book: RumourBook, since: datetime) -> Iterator[Change]:
+    """The reports that had been edited away, were told again since a moment and still are, article by article."""
+    maker = book.entry_maker()
+    for (article,) in book.ledger.database.execute(_EDITED_TWICE, (stamp(since),)):
+        for at, text, ids in _regained_by(book, maker, str(article), since):
+            for rumour, report in reports_of(book, text):
+                if not ids.isdisjoint(report.claims):
+                    yield Change(rumour, report, back_at=at)
+
+
+def _regained_by(
+    book: RumourBook, maker: EntryMaker, article: str, since: datetime
+) -> Iterator[tuple[datetime, str, set[str]]]:
+    """When an article came to tell again what it had taken back, with the ids of its last text and of those claims."""
+    if not (seen := _sightings(book, article)):
+        return
+    _, text, stories = seen[0]
+    unbroken = set(stories)
+    for place, ((at, _, _), (_, _, before)) in enumerate(pairwise(seen), 1):
+        if at < since:
+            return
+        added, unbroken = unbroken - before.keys(), unbroken & before.keys()
+        back = [story for story in added if _was_retracted(book, maker, story, seen[place:])]
+        if back:
+            yield at, text, {id_ for story in back for id_ in stories[story]}
+
+
+def _was_retracted(book: RumourBook, maker: EntryMaker, story: _Story, seen: Sequence[_Sighting]) -> bool:
+    """Whether the last of some texts that told a story was followed by its retraction."""
+    for (_, new, _), (_, old, before) in pairwise(seen):
+        if story in before:
+            return bool(_edited_away(book, maker, set(before[story]), old, new))
+    return False
+
+
+def _edited_away(book: RumourBook, maker: EntryMaker, ids: set[str], old: str, new: str) -> list[Entry]:
+    """Those of `_taken_back` that no amendment had ended."""
+    lost = list(_taken_back(book, maker, ids, old, new))
+    held = amendments(book.ledger.database, lost[0].source.key, book.moment) if lost else ()
+    return [entry for entry in lost if not any(one.ends(entry.claim, entry.source.seen_at) for one in held)]
+
+
+def _sightings(book: RumourBook, article: str) -> list[_Sighting]:
     """When an article came to have which text, and what that tells; the last first."""
     execute, where = book.ledger.database.execute, Where(["d.key = ?"], [article])
     visible_documents(where, book.moment)

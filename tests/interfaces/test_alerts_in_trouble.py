@@ -201,6 +201,43 @@ def test_each_turn_between_two_texts_is_told_once(fan: Fan, edited: str) -> None
         assert fan.told() == []
 
 
+@pytest.mark.parametrize("again", [BID, f"{BID} It rained."])
+def test_who_asks_for_retractions_alone_is_told_of_each_return(fan: Fan, again: str) -> None:
+    fan.wants("--on", "retraction")
+    fan.reads(BID)
+    line = "Ollie Watkins: Aston Villa → Arsenal (bid), The Sun"
+    for text, title in ((REMOVED, f"Edited away: {line}"), (again, f"Back again: {line}")) * 2:
+        fan.reads(text)
+        assert [(one["title"], "back_at" in one) for one in fan.told()] == [(title, text == again)]
+        assert fan.told() == []
+
+
+def test_a_return_is_told_only_to_whom_the_retraction_was(fan: Fan) -> None:
+    fan.wants("--on", "retraction", "--on", "origin")
+    fan.wants("--on", "retraction", "--club", "Chelsea", name="other")
+    fan.reads(BID)
+    assert len(fan.told()) == 1
+    fan.reads(REMOVED)
+    fan.reads(BID)
+    assert fan.told() == []
+    fan.reads(REMOVED)
+    assert len(fan.told()) == 1
+    fan.reads(BID)
+    assert [(one["rule"], one["event"]) for one in fan.told()] == [("mine", "news")]
+
+
+def test_a_return_is_told_under_a_merged_name(fan: Fan) -> None:
+    fan.wants("--on", "retraction")
+    other = BID.replace("Ollie Watkins", "Gus Arden")
+    fan.reads(BID, "bbc.co.uk", days_ago=1)
+    fan.reads(other)
+    fan.reads(REMOVED)
+    assert len(fan.told()) == 1
+    assert main(["merge", "Gus Arden", "Ollie Watkins"]) == 0
+    fan.reads(other)
+    assert [(one["person"], "back_at" in one) for one in fan.told()] == [("Ollie Watkins", True)]
+
+
 def test_a_text_that_is_back_is_told_to_whom_the_edit_was(fan: Fan) -> None:
     fan.reads(BID)
     fan.wants(name="came in between")

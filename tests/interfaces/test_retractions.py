@@ -27,3 +27,18 @@ def test_command_and_api_tell_of_a_retraction(own_client: TestClient, tmp_path: 
     line = CliRunner().invoke(cli, command).stdout.splitlines()[2]
     assert line.startswith("2025-07-02 08:00")
     assert f"edited away (claim {gone['report']['claims'][0][:8]})" in line
+
+
+def test_command_and_api_tell_of_a_report_that_is_back(own_client: TestClient, tmp_path: Path) -> None:
+    with Ledger.open(tmp_path / "own.sqlite") as ledger:
+        sees(ledger, "06-30T08", "Chelsea want Gus Arden.", page="bild.de/a", date="2025-06-30T06:00Z")
+        for day, text in enumerate((WANTED, "Sorry.", WANTED), 1):
+            sees(ledger, f"07-0{day}T08", text)
+    back, told, older = data(own_client, "/changes", since="2025-06-01")
+    assert (back["back_at"], back["rumour"], told["back_at"]) == ("2025-07-03T08:00:00Z", told["rumour"], None)
+    cursor = own_client.get(f"{API}/changes?since=2025-06-01&limit=2").json()["next"]
+    assert data(own_client, "/changes", since="2025-06-01", cursor=cursor) == [older]
+    table = CliRunner().invoke(cli, ["changes", "--since", "2025-07-02", "--ledger", str(ledger.path)]).stdout
+    (line,) = table.splitlines()[1:]
+    assert line.startswith("2025-07-03 08:00")
+    assert line.endswith("back after it was edited away")

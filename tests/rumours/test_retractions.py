@@ -41,3 +41,33 @@ def test_when_a_report_is_retracted(ledger: Ledger, register: Register, texts: l
         sees(ledger, f"07-0{day}T08", text)
     assert retracted("2025-07-01") == retracted("2025-07-01", "2025-08-01") == days
     assert retracted("2025-07-05") == retracted("2025-07-01", "2025-07-02") == []
+
+
+@pytest.mark.parametrize(
+    ("texts", "days"),
+    [
+        ([WANTED, "Sorry.", WANTED], [3]),
+        ([WANTED, "Sorry.", "Very sorry.", WANTED], [4]),
+        ([WANTED, "Sorry.", WANTED, "Sorry."], []),
+        ([WANTED, "Sorry.", WANTED, "Sorry.", WANTED], [5]),
+        ([WANTED, f"{WANTED} It rains.", WANTED], []),
+        ([WANTED, "Arsenal want Ollie Wilkins.", WANTED], []),
+        ([f"It rains.\n\n{WANTED}", "It rains.", f"It rains.\n\n{WANTED}"], []),
+        (["Sorry.", WANTED, "Sorry."], []),
+    ],
+    ids=["put back", "later", "gone again", "twice", "never gone", "slip", "a teaser in between", "only gone"],
+)
+def test_when_a_report_is_back(ledger: Ledger, register: Register, texts: list[str], days: list[int]) -> None:
+    def back(since: str, moment: str | None = None) -> list[int]:
+        return [one.at.day for one in all_changes(book(ledger, register, moment), at(since)) if one.back_at]
+
+    for day, text in enumerate(texts, 1):
+        sees(ledger, f"07-0{day}T08", text)
+    assert back("2025-07-01") == back("2025-07-03", "2025-08-01") == days
+    assert back("2025-07-06") == back("2025-07-01", "2025-07-03") == []
+
+
+def test_a_report_that_is_back_in_a_new_text_is_listed_once(ledger: Ledger, register: Register) -> None:
+    for day, text in enumerate((WANTED, "Sorry.", f"{RAIN}\n\n{WANTED}"), 1):
+        sees(ledger, f"07-0{day}T08", text)
+    assert [one.at.day for one in all_changes(book(ledger, register), at("2025-07-02"))] == [3]

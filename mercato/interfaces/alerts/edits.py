@@ -13,6 +13,7 @@ class Edit:
     """An article came to say something `at` a moment. `texts` are the ids of all its texts, `rumours` of the story.
 
     What `only_corrects` is no news by itself: it is told where the last alert on the article has said otherwise.
+    What `is_comeback` is told only where that alert was a retraction.
     """
 
     at: datetime
@@ -20,6 +21,7 @@ class Edit:
     texts: tuple[str, ...]
     rumours: tuple[str, ...]
     only_corrects: bool = False
+    is_comeback: bool = False
 
 
 def edit_of(book: RumourBook, article: str, rumour: Rumour, at: datetime) -> Edit | None:

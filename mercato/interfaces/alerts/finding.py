@@ -95,7 +95,7 @@ def _on_report(book: RumourBook, rule: Rule, event: Event, rumour: Rumour, repor
     article = book.view.document(report.document_id).document.key
     about = (rule.name, article, *_about(book, rumour, report))
     key = _key(*about, str(report.stage), *report.facts)
-    alert = _alert(key, rule, event, rumour, report, report_words(book.view, report))
+    alert = alert_on(key, rule, event, rumour, report, report_words(book.view, report))
     if stage := _overtaken_by(rumour, report, _out_by(book, report), at):
         alert = replace(alert, title=f"{alert.title}; since then: {stage}")
     # With another stage or other facts an article is news again, but no further origin.
@@ -160,7 +160,7 @@ def from_lists(book: RumourBook, ended: Sequence[Change], rule: Rule, since: dat
     for key, found in together.items():
         (event, first), *more = sorted(found, key=lambda one: _tells_most(one[1].rumour))
         rumour, off = first.rumour, [change.rumour.id for _, change in more if not change.rumour.came_true]
-        alert = _alert(key, rule, event, rumour, first.report, "")
+        alert = alert_on(key, rule, event, rumour, first.report, "")
         body = alert.body | {
             **dict.fromkeys(("outlet", "address", "published")),  # they would be those of the last report
             "path": [],
@@ -197,7 +197,7 @@ def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Seque
     """One alert for the rumours that one cause has ended; it names the one that had come furthest."""
     first, *more = sorted(changes, key=lambda change: (-rung(change.rumour.stage), change.rumour.id))
     rumour, report, cause = first.rumour, first.report, first.cause or first.rumour
-    alert = _alert(key, rule, event, rumour, report, ending_words(book.view, report, cause))
+    alert = alert_on(key, rule, event, rumour, report, ending_words(book.view, report, cause))
     body = alert.body | {
         "called_off_by": cause.id,
         "called_off_why": why_called_off(rumour, cause),
@@ -218,7 +218,7 @@ def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, 
         if book.fits(rumour, asked) and _reaches(rumour, report, rule) and _is_from(book, rule.outlet, report):
             article = book.view.document(report.document_id).document.key
             key = _key(rule.name, Event.RETRACTION, article, *_about(book, rumour, report))
-            alert = _alert(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
+            alert = alert_on(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
             body = alert.body | {"retracted_at": change.at.isoformat()}
             edit = edit_of(book, article, rumour, change.at)
             yield replace(alert, title=f"Edited away: {alert.title}", body=body, edit=edit)
@@ -280,7 +280,8 @@ def _is_from(book: RumourBook, outlet: str | None, report: Report) -> bool:
     return known in names if known else has_words(map(fold, names), outlet)
 
 
-def _alert(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, words: str) -> Alert:
+def alert_on(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, words: str) -> Alert:
+    """What every alert on a report holds."""
     body = {
         "event": str(event),
         "rumour": rumour.id,

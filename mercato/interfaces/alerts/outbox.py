@@ -162,26 +162,28 @@ class Outbox:
         if (edit := alert.edit) is None:
             return alert
         if told := self._told_of(alert.rule, edit):
-            last, found_at = told[-1]
-            keys = {key for key, _ in told}
+            last, found_at, event = told[-1]
+            is_outdated = found_at < _text(edit.at)
+            if edit.is_comeback and is_outdated and event == Event.RETRACTION:
+                return alert.after(last)
+            keys = {key for key, _, _ in told}
             tellings = keys & {alert.key, *(alert.after(key).key for key in keys)}  # the first, and as corrections
             if last in tellings:
                 return None
-            is_outdated = found_at < _text(edit.at)
             if is_outdated and (tellings or edit.only_corrects):
                 return alert.after(last)
-        return None if edit.only_corrects else alert
+        return None if edit.only_corrects or edit.is_comeback else alert
 
-    def _told_of(self, rule: str, edit: Edit) -> list[tuple[str, str]]:
-        """Key and moment of a rule's alerts on what one article has said in one story, the oldest first."""
+    def _told_of(self, rule: str, edit: Edit) -> list[tuple[str, str, str]]:
+        """Key, moment and event of a rule's alerts on what one article has said in one story, the oldest first."""
         rows = self._db.execute(
-            "SELECT key, found_at FROM alert WHERE rule = ? AND found_at >= ?"
+            "SELECT key, found_at, body ->> 'event' FROM alert WHERE rule = ? AND found_at >= ?"
             " AND body ->> 'document' IN (SELECT value FROM json_each(?))"
             " AND body ->> 'rumour' IN (SELECT value FROM json_each(?))"
             " AND body ->> 'also_called_off' IS NULL ORDER BY rowid",
             (rule, _text(edit.first_seen - _OVERLAP), json.dumps(edit.texts), json.dumps(edit.rumours)),
         )
-        return [(str(key), str(found_at)) for key, found_at in rows]
+        return [(str(key), str(found_at), str(event)) for key, found_at, event in rows]
 
     def _readdress(self, rule: str, receivers: tuple[str, ...], now: datetime) -> None:
         """What did not reach a receiver that the rule has no more goes to the first of its own that lacks it."""

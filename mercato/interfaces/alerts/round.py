@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from functools import cache
 from typing import TYPE_CHECKING
 
+from mercato.interfaces.alerts.comebacks import from_comebacks
 from mercato.interfaces.alerts.finding import (
     Alert,
     from_called_off,
@@ -23,7 +24,7 @@ from mercato.rumours.book import RumourBook
 from mercato.rumours.called_off import called_off
 from mercato.rumours.listed import ended_by_lists
 from mercato.rumours.put_back import put_back
-from mercato.rumours.retractions import retractions
+from mercato.rumours.retractions import comebacks, retractions
 from mercato.sources.post import MaybeDelivered, NotDelivered
 
 if TYPE_CHECKING:
@@ -46,6 +47,7 @@ def find(
     """Each rule with what it finds since its moment. What is retracted, put back or ended is sought once for all."""
     asking = {rule: since for rule, since in begins.items() if Event.RETRACTION in rule.events}
     retracted = cache(lambda: list(retractions(book, min(asking.values()))))
+    told_again = cache(lambda: list(comebacks(book, min(asking.values()))))
     hearing = {rule: since for rule, since in begins.items() if {Event.NEWS, Event.DENIAL} & set(rule.events)}
     ended = cache(lambda: list(called_off(book, min(hearing.values()))))
     listed = cache(lambda: list(ended_by_lists(book, min(hearing.values()))))
@@ -58,6 +60,7 @@ def find(
             found += from_lists(book, listed(), rule, since)
         if rule in asking:
             found += from_retractions(book, retracted(), rule, since)
+            found += from_comebacks(book, told_again(), rule, since)  # after the news, which may have told of it
         yield rule, [*found, *from_forecasts(book, forecasts, rule, since)]
 
 

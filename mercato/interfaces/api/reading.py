@@ -233,12 +233,14 @@ def changes(
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> Response:
-    """Since a moment, latest first: news, edited away (`retracted_at`), ended (`called_off_by`, `listed_at`)."""
+    """Since a moment, latest first: news, edits (`retracted_at`, `back_at`), ended (`called_off_by`, `listed_at`)."""
     start = as_beginning(since, as_of)
     with desk.book(as_of) as book:
         page, following = paged(
             lambda count: all_changes(book, start, count),
-            lambda c: f"{c.rumour.id}/{'listed' if c.listed_at else c.report.document_id}",
+            lambda c: (
+                f"{c.rumour.id}/{'listed' if c.listed_at else c.report.document_id}{'/back' if c.back_at else ''}"
+            ),
             limit,
             cursor,
         )

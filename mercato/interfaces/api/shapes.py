@@ -51,6 +51,7 @@ class ChangeRecord:
 
     With `called_off_by` the report is one of that other rumour, and has ended this one; `called_off_why` says how.
     With `listed_at` a list of completed moves has ended it, as `outcome` says, and the report is its last news.
+    With `back_at` the report had been edited away, and its article has told it again since then.
     """
 
     rumour: str
@@ -59,6 +60,7 @@ class ChangeRecord:
     window: str
     report: Report
     retracted_at: datetime | None
+    back_at: datetime | None
     called_off_by: str | None
     called_off_why: str | None
     listed_at: datetime | None

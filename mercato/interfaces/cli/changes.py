@@ -62,6 +62,8 @@ def _new(change: Change) -> str:
         return how_listed(change.rumour)
     if change.retracted_at:
         return f"edited away (claim {report.claims[0][:SHORT_ID]})"
+    if change.back_at:
+        return "back after it was edited away"
     new = ", ".join(item.value for item in report.new)
     if change.cause:
         new = f"called off: {why_called_off(change.rumour, change.cause)}"

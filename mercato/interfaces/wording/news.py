@@ -33,6 +33,7 @@ def change_record(change: Change) -> dict[str, Any]:
         "window": rumour.window,
         "report": msgspec.to_builtins(change.report),
         "retracted_at": msgspec.to_builtins(change.retracted_at),
+        "back_at": msgspec.to_builtins(change.back_at),
         "called_off_by": change.called_off_by,
         "called_off_why": why_called_off(rumour, change.cause) if change.cause else None,
         "listed_at": msgspec.to_builtins(change.listed_at),
