@@ -175,6 +175,7 @@ def test_the_record_is_drawn_and_paged(client: TestClient) -> None:
     html = client.get("/record").text
     assert 'class="calibration"' in html
     assert "cursor=" in html
+    assert html.index(">Outcome known<") < html.index(">Outcome not known<"), "both kinds are closed"
     assert len(client.get(f"{API}/scores/closed?limit=200").json()["data"]) == 60
 
 
