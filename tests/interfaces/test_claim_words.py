@@ -22,3 +22,10 @@ def test_a_release_clause_is_not_shown_as_an_asking_price(at_home) -> None:
     page = at_home.page("/person/Ada Novello")
     assert "GBP 80,000,000 (release clause)" in page
     assert "asking price" not in page
+
+
+def test_an_end_of_the_fee_is_not_shown_as_a_second_fee() -> None:
+    fee, other = Money(125e6, 150e6, "EUR"), (Money(125e6, 125e6, "EUR"), Money(90e6, 90e6, "EUR"))
+    claim = replace(hostile_document()[1][0], fee=fee, terms=Terms((fee, *other)))
+    shown = [field.value for field in fields(claim) if field.name == "fee"]
+    assert shown == ["EUR 125,000,000 to 150,000,000", "EUR 90,000,000"]

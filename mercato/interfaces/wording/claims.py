@@ -196,7 +196,7 @@ def _values(claim: Claim) -> Iterator[tuple[str, str, tuple[EvidenceRole, ...]]]
     # Where one run of words stands for money and there is a fee, it is the fee's, and no other amount's.
     taken = claim.fee is not None and sum(item.role is role.FEE for item in claim.evidence) == 1
     for amount in terms.amounts:
-        if amount != claim.fee:
+        if not _is_shown_by(claim.fee, amount):
             yield amount.kind.value.replace("_", " "), money(amount), () if taken else (role.FEE,)
     yield "cost", _cost(claim) if terms.cost else "", (role.COST,)
     yield "wage", pay(terms.wage) if terms.wage else "", (role.WAGE,)
@@ -233,6 +233,13 @@ def _fee(amount: Money) -> str:
     if amount.kind in PURCHASES:
         return f"{money(amount)} to buy"
     return money(amount) if amount.kind is MoneyKind.FEE else f"{money(amount)} ({amount.kind.value.replace('_', ' ')})"
+
+
+def _is_shown_by(fee: Money | None, amount: Money) -> bool:
+    """Whether an amount is the fee or one of its ends, which in a row of its own would pass for a second fee."""
+    if fee is None or (fee.kind, fee.currency) != (amount.kind, amount.currency):
+        return False
+    return {amount.low, amount.high} <= {fee.low, fee.high}
 
 
 def _cost(claim: Claim) -> str:
