@@ -13,7 +13,8 @@ from mercato.model.cells import filled
 
 WESTERN = "Windows-1252"
 _DELIMITERS = ",;\t"
-_NAMED_DELIMITER = re.compile(rb'"?sep=([,;\t|])"?', re.IGNORECASE)
+_NAMED_DELIMITER = re.compile(rb'"?sep=([,;\t|])"?([,;\t|])*', re.IGNORECASE)
+"""A spreadsheet that saves this line again fills it up with empty cells, parted as the rows now are."""
 _LONGEST_ROW = 20  # lines: a quotation mark that is not closed within them was left open
 _LOCAL_DAY = re.compile(r"(?<![0-9])([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4})(?![0-9])")
 _TIME = re.compile(r"[ T][0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?Z?$")
@@ -48,7 +49,7 @@ class Delimited:
         named = _NAMED_DELIMITER.fullmatch(self._lines[0])
         self.header_line = 2 if named else 1
         header = b"".join(self._lines[self.header_line - 1 : self.header_line]).decode(self.encoding, "replace")
-        self.delimiter = named[1].decode() if named else max(_DELIMITERS, key=header.count)
+        self.delimiter = (named[2] or named[1]).decode() if named else max(_DELIMITERS, key=header.count)
         try:
             self.header: list[str] = next(csv.reader([header], delimiter=self.delimiter, skipinitialspace=True), [])
         except csv.Error:

@@ -207,7 +207,8 @@ SAVED = 'Name;Date of birth;tm_id;Notes;;\r\nJörg\xa0Qwertz;2001-03-24;7654321.
     "content",
     [
         SAVED.encode("utf-8-sig"), SAVED.encode("cp1252"), SAVED.replace(";", "\t").encode("utf-16"),
-        SAVED.replace("\r\n", "\r").encode(), f"sep=;\r\n{SAVED}".encode(),
+        SAVED.replace("\r\n", "\r").encode(), f"sep=;\r\n{SAVED}".encode(), f"sep=;;;;;\r\n{SAVED}".encode(),
+        f'"sep=;";;;;;\r\n{SAVED}'.encode(), f"sep=;,,,,,\r\n{SAVED.replace(';', ',')}".encode(),
     ],
 )  # fmt: skip
 def test_a_list_is_read_as_spreadsheets_save_it(store, place, tmp_path: Path, content: bytes) -> None:
