@@ -57,6 +57,9 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
     line = len(above) + 1
     try:
         columns = list(map(_column, next(filter(None, rows))))
+        if twice := next((one for one in _COLUMNS.values() if columns.count(one) > 1), None):
+            yield skipped(name, Reason.COLUMN_TWICE, f"It has two columns for `{twice}`")
+            return
         line = rows.line_num + 1
         for cells in rows:
             row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", rows.line_num + 1

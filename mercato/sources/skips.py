@@ -17,6 +17,7 @@ class Reason(StrEnum):
     BROKEN_LINE = "is not a JSON object with `id` and `text`"
     NO_LINES = "is JSON, but not one object a line"
     NO_COLUMNS = "is CSV without the columns `id` (or `url`) and `text`"
+    COLUMN_TWICE = "is CSV with two columns of one name"
     BROKEN_ROW = "is a broken row of CSV"
     RICH_TEXT = "is RTF"
     DATED_AHEAD = "has a date that is yet to come"
@@ -49,6 +50,7 @@ _ADVICE = {
     Reason.BROKEN_LINE: "Correct the line; the other lines were read.",
     Reason.NO_LINES: "Make JSON Lines of it: `jq -c '.[]'` does so for a list, `jq -c .` for one object.",
     Reason.NO_COLUMNS: "Name them so in its first line, with one article in each row below.",
+    Reason.COLUMN_TWICE: "Rename or remove one.",
     Reason.BROKEN_ROW: "Correct the row: a text stands in double quotes, and those inside it are doubled.",
     Reason.RICH_TEXT: "Save it as plain text and read that.",
     Reason.DATED_AHEAD: "Correct it in its row; for a text or a page, --date gives another.",

@@ -35,6 +35,16 @@ def test_a_row_without_an_id_goes_by_its_address_in_both_forms(columns: str) -> 
         assert (document.key, document.text) == ("https://desk.example/a-1", "Milan want Perin.")
 
 
+@pytest.mark.parametrize(("columns", "twice"), [("id,text,Text", "text"), ("id,text,id", "id")])
+def test_of_two_columns_of_one_name_neither_is_taken(columns: str, twice: str) -> None:
+    (skip,) = read(f"{columns}\n7,Milan want Perin.,Roma want Dybala.\n".encode())
+    assert f"two columns for `{twice}`" in str(skip)
+
+
+def test_columns_that_are_not_read_may_share_a_name() -> None:
+    assert [type(one) for one in read(b"id,text,note,note,,\n7,Milan want Perin.,a,b,,\n")] == [Document]
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
