@@ -207,12 +207,12 @@ def forecast_rows(said: Forecast, person: str) -> list[tuple[str, ...]]:
     ]
 
 
-def judgement_row(judged: Judgement) -> tuple[str, ...]:
+def judgement_row(judged: Judgement, person: str) -> tuple[str, ...]:
     """A forecast and what came of it as one line of a table."""
     said = judged.forecast
     happened = next((one.name for one in said.chances if one.outcome == judged.happened), judged.happened)
     given = "" if judged.probability is None else f"{judged.probability:.0%}"
-    return said.person, said.window, str(said.moment.date()), said.model, happened or "unknown", given
+    return person, said.window, str(said.moment.date()), said.model, happened or "unknown", given
 
 
 def record_row(record: Record) -> tuple[str, ...]:

@@ -31,3 +31,5 @@ def test_forecasts_tell_namesakes_apart(run: Run, tmp_path: Path, name: str) -> 
     run("split", f"{name} @ Celtic", f"{name} @ Aston Villa")
     known = load_shipped().people_called(name)
     assert people() == [f"{name} ({known[0].id})" if known else f"{name} @ Aston Villa", f"{name} @ Celtic"]
+    scored = run("score", "--each", "--by-date").stdout.splitlines()
+    assert {line.partition("  ")[0] for line in scored} >= set(people())

@@ -194,7 +194,9 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
             )  # fmt: skip
     if not as_json and judged:
         if each:
-            print_table(JUDGEMENT_COLUMNS, sorted(map(judgement_row, judged)))
+            called = people_shown([one.forecast for one in judged], world.register)
+            rows = (judgement_row(one, called[one.forecast.person_key]) for one in judged)
+            print_table(JUDGEMENT_COLUMNS, sorted(rows))
             print()
         print_table(
             ("model", "forecasts", "unknown", "log score", "Brier (all outcomes)", "given to what happened"),
