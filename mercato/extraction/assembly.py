@@ -1,6 +1,6 @@
 """Drafts become claims: merged within the document, the latest stage winning, with their evidence."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 
 from mercato.extraction.careers.facts import CareerReader
 from mercato.extraction.citations.attribution import AttributionReader
@@ -264,8 +264,9 @@ class Assembler:
         """No exit beside a move of the same person away from the same club."""
         moving = {id(d.being) for d in drafts if d.kind is ClaimKind.MOVE and not d.previous and d.stage not in ENDS}
         kept = [d for d in drafts if d.kind is not ClaimKind.EXIT or id(d.being) not in moving]
-        for exit_ in (d for d in drafts if d.kind is ClaimKind.EXIT and d not in kept):
-            every = [d for d in kept if d.kind is ClaimKind.MOVE and d.being is exit_.being]
+        his = _by_being(kept)
+        for exit_ in (d for d in drafts if d.kind is ClaimKind.EXIT and id(d.being) in moving):
+            every = [d for d in his[exit_.being] if d.kind is ClaimKind.MOVE]
             moves = [d for d in every if d.stage not in ENDS] if len(every) > 1 else every
             if len(moves) == 1:  # "he comes on loan from Y until June, says Z"
                 moves[0].chain = moves[0].chain or exit_.chain
@@ -276,18 +277,23 @@ class Assembler:
                 if exit_.fee is not None and moves[0].fee is None:
                     moves[0].fee, moves[0].deal = exit_.fee, moves[0].deal or exit_.deal
         placed = {id(d.being): d for d in kept if d.kind is ClaimKind.EXIT and d.club is not None}
-        for draft in [d for d in kept if d.kind is ClaimKind.EXIT and d.club is None and id(d.being) in placed]:
-            self._merge(placed[id(draft.being)], draft)
-            kept.remove(draft)
-        kept = [d for d in kept if d.kind is not ClaimKind.CONTRACT or not self._is_of_the_deal(d, kept)]
-        kept = [d for d in kept if not _is_replaced(d, kept)]
+        gone = set()
+        for draft in kept:
+            if draft.kind is ClaimKind.EXIT and draft.club is None and id(draft.being) in placed:
+                self._merge(placed[id(draft.being)], draft)
+                gone.add(draft)
+        kept = [d for d in kept if d not in gone]
+        his = _by_being(kept)
+        kept = [d for d in kept if d.kind is not ClaimKind.CONTRACT or not self._is_of_the_deal(d, his[d.being])]
+        kept = _without_replaced(kept)
         joining = {
             (id(d.being), d.club.key): d for d in kept if d.kind is ClaimKind.MOVE and d.club and d.stage in AT_HAND
         }
         for draft in [d for d in kept if d.kind is ClaimKind.STAY and d.club]:
             move = joining.get((id(draft.being), draft.club.key if draft.club else ""))
             if move is not None and draft.sentence >= move.sentence:
-                kept.remove(draft)  # "Tah to Bayern ... to sign a four-year deal": of the move
+                gone.add(draft)  # "Tah to Bayern ... to sign a four-year deal": of the move
+        kept = [d for d in kept if d not in gone]
         staying = {id(d.being) for d in kept if d.kind is ClaimKind.STAY}
         return [
             d
@@ -298,10 +304,10 @@ class Assembler:
             or not d.event.unnamed_suitors
         ]
 
-    def _is_of_the_deal(self, contract: Draft, drafts: list[Draft]) -> bool:
+    def _is_of_the_deal(self, contract: Draft, his: list[Draft]) -> bool:
         """ "Contract until 2030": the end of the contract that comes with a stay or a move, and no fact of its own."""
-        for draft in drafts:
-            if draft.being is not contract.being or draft.stage not in AT_HAND:
+        for draft in his:
+            if draft.stage not in AT_HAND:
                 continue
             if draft.kind is ClaimKind.STAY and draft.until in (None, contract.until):
                 draft.until = contract.until
@@ -363,15 +369,22 @@ class Assembler:
         return self.confidence.of(found) if self.confidence is not None else None
 
 
-def _is_replaced(draft: Draft, drafts: list[Draft]) -> bool:
-    """Whether a coach's exit is told only because another has come in his place."""
-    if draft.kind is not ClaimKind.EXIT or draft.club is None or (draft.role or draft.being.role) != "coach":
-        return False
-    return any(
-        d.kind is ClaimKind.MOVE and d.being is not draft.being and d.club is not None
-        and d.club.key == draft.club.key and (d.role or d.being.role) == "coach"
-        for d in drafts
-    )  # fmt: skip
+def _by_being(drafts: list[Draft]) -> dict[Being, list[Draft]]:
+    found = defaultdict(list)
+    for draft in drafts:
+        found[draft.being].append(draft)
+    return found
+
+
+def _without_replaced(drafts: list[Draft]) -> list[Draft]:
+    """No exit of a coach that is told only because another has come in his place."""
+    clubs = {d: d.club.key for d in drafts if d.club is not None and (d.role or d.being.role) == "coach"}
+    coming = defaultdict(set)
+    for draft, club in clubs.items():
+        if draft.kind is ClaimKind.MOVE:
+            coming[club].add(draft.being)
+    replaced = {d for d, club in clubs.items() if d.kind is ClaimKind.EXIT and not coming[club] <= {d.being}}
+    return [d for d in drafts if d not in replaced]
 
 
 READER_VERSION = ReaderVersion("rules", "0.69.0")

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from mercato.extraction import returns
+from mercato.extraction import assembly, returns
 from mercato.extraction.conditions import binding
 from mercato.extraction.coreference import resolver, roll
 from mercato.extraction.mentions.beings import Being
@@ -51,6 +51,25 @@ def test_a_sentence_costs_no_more_for_those_before_it(module: ModuleType, senten
     def work(people: int) -> int:
         text = " ".join(sentence.format(f"{NAMES[at // 3]} {NAMES[at]}ski") for at in range(people))
         return lines_run(module, lambda: rules.read(document(text)))
+
+    assert work(400) < 4.5 * work(100)
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "{0} will leave Leeds. Arsenal want {0}.",
+        "{0} has a contract with Leeds until 2030.",
+        "Leeds have sacked their coach {0}.",
+    ],
+    ids=["exits and moves", "contracts", "coaches"],
+)
+def test_a_claim_is_not_held_against_those_on_other_people(sentence: str) -> None:
+    rules = RuleReader(reader().register, judge=False)
+
+    def work(people: int) -> int:
+        text = " ".join(sentence.format(f"{NAMES[at // 3]} {NAMES[at]}ski") for at in range(people))
+        return lines_run(assembly, lambda: rules.read(document(text)))
 
     assert work(400) < 4.5 * work(100)
 
