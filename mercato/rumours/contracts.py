@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import date, datetime
 from math import inf
 from typing import NamedTuple
 
@@ -21,6 +21,7 @@ NEWEST_CONTRACTS = ClaimFilter(kinds=(ClaimKind.CONTRACT,), limit=300)
 """The claims on a club's or a person's contracts that are looked at."""
 _DEALS = 300  # a club's latest signings, sales and renewals that are looked at
 _PEOPLE = 300  # whose contracts a club shows
+_FOR_A_TIME = frozenset({"loan", "youth"})  # spells at whose end he may have stayed on
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,12 +51,13 @@ class ContractSituation:
 
 
 class Held(NamedTuple):
-    """A contract, its club where that is told, its window, and the id of the rumour or else the text that tells it."""
+    """A contract, its club where that is told, its window and day, and the rumour's id or else its text's."""
 
     situation: ContractSituation
     club: str
     club_name: str
     window: str
+    told: date
     rumour: str = ""
     document: str = ""
 
@@ -118,7 +120,19 @@ def _held(
             later = [entry for entry in there if not _has_run_out(book, entry.claim.until or "")]
         if later and (held := _by_claims(book, key, later, theirs.get(key, []))):
             found[key] = held
-    return found
+    return {key: held for key, held in found.items() if not _is_over_by_register(book, key, held, window)}
+
+
+def _is_over_by_register(book: RumourBook, person: str, held: Held, window: str | None) -> bool:
+    """Whether his time at the club has ended since the contract was told, and before the year of a `window`."""
+    known = book.register.people.get(person)
+    there = [spell for spell in known.spells if spell.club_id == held.club] if known else []
+    if not there or not all(spell.end and _has_run_out(book, spell.end) for spell in there):
+        return False
+    last = max(there, key=lambda spell: spell.end)
+    if last.flags & _FOR_A_TIME or (window and window[:4] <= last.end[:4]):
+        return False
+    return held.told.isoformat()[: len(last.end)] <= last.end
 
 
 def _by_rumours(book: RumourBook, his: Sequence[Rumour]) -> Held | None:
@@ -137,7 +151,7 @@ def _by_rumours(book: RumourBook, his: Sequence[Rumour]) -> Held | None:
     if not until or _has_lapsed(his, club[0], order(last.window) + 1, last.reports[0].when.latest):
         return None
     situation = ContractSituation(last.person_name, until, origins, _not_taken(clash), _has_run_out(book, until))
-    return Held(situation, *club, last.window, rumour=last.id)
+    return Held(situation, *club, last.window, last.reports[-1].when.latest.date(), rumour=last.id)
 
 
 def _lender(his: Iterable[Rumour], club: str) -> tuple[str, str] | None:
@@ -161,7 +175,7 @@ def _by_claims(book: RumourBook, person: str, entries: Sequence[Entry], his: Ite
     situation = ContractSituation(name, taken.value, taken.origins, _not_taken(clash), _has_run_out(book, taken.value))
     club_name = book.names.club_name(last.club, last.claim.club.name if last.claim.club else "")
     document = next(entry.source.id for entry in entries if entry.claim.id in taken.claims)
-    return Held(situation, last.club, club_name, last.window, document=document)
+    return Held(situation, last.club, club_name, last.window, last.when.latest.date(), document=document)
 
 
 def _has_run_out(book: RumourBook, until: str) -> bool:

@@ -136,3 +136,31 @@ def test_a_person_is_shown_with_the_end_that_others_tell(
     say(ledger, "2024-01-06", "Bild", contract("2090"))
     show(book(ledger, register), ADA, as_json=False)
     assert "contract until 2090 (others say 2088)\n" in capsys.readouterr().out
+
+
+@pytest.mark.parametrize("beside", [[], [move("Jürgen Klopp", "Germany", "Liverpool", id="eac:455353")]])
+@pytest.mark.parametrize(
+    ("told", "moment", "window", "is_listed"),
+    [
+        ("2023-09-11", "2024-05-31", None, True),
+        ("2023-09-11", "2024-06-01", None, False),
+        ("2023-09-11", None, "2024-winter", True),
+        ("2023-09-11", None, "2025-summer", False),
+        ("2025-06-11", None, None, True),  # he is back, and the register is behind
+    ],
+)
+def test_a_contract_ends_with_the_time_at_the_club_that_the_register_has(
+    ledger: Ledger, register: Register, beside: list[Any], told: str, moment: str | None, window: str, is_listed: bool
+) -> None:
+    his = move(
+        "Jürgen Klopp", None, stage=None, kind=ClaimKind.CONTRACT, club="Liverpool", until="2090", id="eac:455353"
+    )
+    say(ledger, told, "Bild", his, *beside)
+    assert bool(club_view(book(ledger, register, moment), "Liverpool", window).contracts) is is_listed
+
+
+def test_the_end_of_a_loan_in_the_register_ends_no_contract(ledger: Ledger, register: Register) -> None:
+    (lent,) = register.people_called("Hamed Junior Traorè")
+    signed = move(lent.name, "Auxerre", "Bournemouth", "done", id=lent.id, terms=Terms(contract_until="2090"))
+    say(ledger, "2025-06-11", "Bild", signed)
+    assert [one.until for one in club_view(book(ledger, register, "2026-02-01"), "Auxerre").contracts] == ["2090"]
