@@ -4,6 +4,7 @@ A title says either what he is ("Leeds assistant Tom Harkin") or what he would b
 is about the former, a move about the latter.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -40,6 +41,7 @@ _NOBODY = ""
 _BRIEF = 4
 """Sentences. In so short a text on one person, a title that is nobody's by its place is his."""
 _MASKS = {ItemKind.PERSON: PERSON, ItemKind.CLUB: CLUB}
+_BEFORE_AGE = re.compile(r" [^\W\d]{1,2} \d")  # a preposition, and no article
 _LONGEST, _MOST = 600, 60  # characters of a sentence, and sentences of a text: they bound the time on hostile input
 
 
@@ -228,8 +230,10 @@ class _Sentence:
         told = self._told(sort, [title], gets=gets, is_title=True)
         if named:
             names = self._described(named.start)
+        elif gets:
+            names = self._meant(told.words)
         else:
-            names = self._meant(told.words) if gets else self._described(title.start) or self._unnamed()
+            names = self._described(title.start) or self._aged(title) or self._unnamed()
         if Frame.HAD in around:
             names = [name for name in names if not self._moving.get(name, any(self._moving.values()))]
         return [(name, told) for name in names]
@@ -238,6 +242,13 @@ class _Sentence:
         """Whom the noun phrase with that character stands for."""
         mentions = (one for node in self._reading.nodes.people for one in node.people if one.start <= place < one.end)
         return [one.being.name for one in mentions if one.being][:1]
+
+    def _aged(self, title: Word) -> list[str]:
+        """Whom the age in "the 51-year-old coach" or "o treinador de 51 anos" stands for: it is a phrase by itself."""
+        link = _BEFORE_AGE.match(self._text, title.end)
+        ages = (one for node in self._reading.nodes.people for one in node.people if one.age and not one.name)
+        beside = (one for one in ages if one.end + 1 == title.start or (link and link.end() - 1 == one.start))
+        return [one.being.name for one in beside if one.being]
 
     def _meant(self, words: Span) -> list[str]:
         """Those of the nearest phrase with a step, before the words if there is one; who moves goes before others."""

@@ -117,3 +117,18 @@ def test_a_wrong_key_of_the_table_is_named(monkeypatch: pytest.MonkeyPatch) -> N
     monkeypatch.setattr(posts, "load_table", lambda *_, optional: {"titles": {"cook": ["cook"]}})
     with pytest.raises(DataFileError, match=r"en/posts\.yaml, entry 'cook' of 'titles'.*known keys: plain"):
         posts.load_posts.__wrapped__("en")
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "role"),
+    [
+        ("en", "Tom Ashby is in talks with Leeds. The 51-year-old coach has been out of work since January.", "coach"),
+        ("pt", "Tom Ashby negocia com o Vasco. O treinador de 51 anos está sem clube desde janeiro.", "coach"),
+        ("es", "Tom Ashby negocia con el Granada. El técnico de 51 años está sin equipo desde enero.", "coach"),
+        ("en", "Tom Ashby is in talks with Leeds. The 21-year-old's coach would be sorry to see him go.", "player"),
+        ("en", "Leeds want winger Tom Ashby. The 51-year-old coach has seen him twice.", "player"),
+        ("es", "Tom Ashby negocia con el Granada. El técnico del joven de 21 años lo lamenta.", "player"),
+    ],
+)
+def test_a_title_with_an_age_is_of_whom_that_age_describes(language: str, text: str, role: str) -> None:
+    assert [claim.role for claim in steps(text, "2025-07-10", language)] == [role]
