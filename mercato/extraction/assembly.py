@@ -169,7 +169,7 @@ class Assembler:
 
     def _place_by_the_only_club(self, drafts: list[Draft]) -> None:
         """Who may leave or stay and whose club is not told: the one club of the text, unless it courts him."""
-        clubs = {club.key: club for club in self.resolver.recent_clubs}
+        clubs = self.resolver.recent_clubs
         if len(clubs) != 1:
             return
         (club,) = clubs.values()

@@ -67,8 +67,7 @@ class Resolver(Fitting):
         self._roll = Roll()
         self.beings = self._roll.beings  # in the order of the text
         self.recent: dict[Being, None] = {}  # in the order in which they were last spoken of
-        self.recent_clubs: list[ClubName] = []
-        self._last_clubs: dict[str, ClubName] = {}  # the same, each club once
+        self.recent_clubs: dict[str, ClubName] = {}  # likewise, by their keys
         self.last_plural_from: ClubName | None = None
         self.here: list[Being] = []
         # The players whom the headline names, and whom the paragraph has spoken of so far.
@@ -329,9 +328,8 @@ class Resolver(Fitting):
     # Clubs
 
     def _recall_club(self, club: ClubName) -> None:
-        self.recent_clubs.append(club)
-        self._last_clubs.pop(club.key, None)
-        self._last_clubs[club.key] = club
+        self.recent_clubs.pop(club.key, None)
+        self.recent_clubs[club.key] = club
 
     def _club(self, mention: ClubMention) -> ClubName | None:
         if mention.name is not None:
@@ -340,9 +338,9 @@ class Resolver(Fitting):
             return None
         if mention.pronoun:
             known = self.club_here or self.club_spoken_of
-            return known or (self.recent_clubs[-1] if self.recent_clubs else None)
+            return known or next(reversed(self.recent_clubs.values()), None)
         if not (mention.competition or mention.country or mention.city) and (self.club_here or self.club_spoken_of):
             return self.club_here or self.club_spoken_of
-        fitting = [club for club in reversed(self._last_clubs.values()) if self._club_fits(mention, club)]
+        fitting = [club for club in reversed(self.recent_clubs.values()) if self._club_fits(mention, club)]
         owned = (club for club in fitting if any(being.current.get(club.key) for being in self.here))
         return next(owned, fitting[0] if fitting else None)
