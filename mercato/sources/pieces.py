@@ -21,6 +21,7 @@ _POINTS = re.compile(r"\w? ?[:>|]")
 _LINE = re.compile(r"\S[^\n]*")
 _SENTENCE_END = re.compile(r"[.!?…][\"”»’)]? +")
 _ITEM_CREDIT = re.compile(r"[.!?][\"”»’]? \([^\W_][^()\n.]{1,60}(?:\.\w{2,4})?\)(?:, [a-z]{3,12})?(?= [A-ZÀ-Þ]|$)")
+_FULL_NAME = re.compile(r" [A-ZÀ-Þ]\w+ [A-ZÀ-Þ]")
 _SMALL_WORD = re.compile(r"(?<!\S)[a-zß-ÿ]+(?!\S)")
 
 
@@ -85,7 +86,9 @@ def _items(text: str, piece: Piece) -> Iterator[Piece]:
 def _without_trailer(text: str, piece: Piece, words: Cues) -> Iterator[Piece]:
     """A paragraph apart from the link, request or notice of rights that ends its line; a caption by its credit."""
     start, end = piece.start, piece.end
-    for stop in _SENTENCE_END.finditer(text, max(start + _LEAST_NEWS, end - MAX_REQUEST), end):
+    # In an article a few words before a request belong to it; in a post they may be all the news.
+    least = 0 if end == len(text) <= MAX_REQUEST else _LEAST_NEWS
+    for stop in _SENTENCE_END.finditer(text, max(start + least, end - MAX_REQUEST), end):
         before = text[max(start, stop.end() - MAX_REQUEST) : stop.end()]
         if _opens_trailer(text[stop.end() : end], words) and not _holds_notice(before, words):
             yield from trimmed(text, start, stop.end())
@@ -105,7 +108,9 @@ def _opens_trailer(rest: str, words: Cues) -> bool:
     link = words.links.match(rest)
     if link and (link.group().isupper() or _POINTS.match(rest, link.end() - 1)):
         return True
-    return bool(words.follow.match(rest)) or _holds_notice(_SENTENCE_END.split(rest, 1)[0], words)
+    first, *more = _SENTENCE_END.split(rest, 1)
+    is_request = words.starts.match(rest) and not (link or more or _FULL_NAME.search(rest))  # these may be news
+    return bool(is_request or words.follow.match(rest)) or _holds_notice(first, words)
 
 
 def _holds_notice(line: str, words: Cues) -> bool:

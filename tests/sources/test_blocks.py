@@ -264,3 +264,13 @@ def test_blocks_cover_any_text_in_order(lines: list[str], joint: str, extra: str
 def test_blocks_cover_any_characters_and_any_title(text: str, title: str) -> None:
     document = document_from_text(f"{text} end", key="a", title=title, language="en")
     check_cover(document)
+
+
+@pytest.mark.parametrize("request_", ["Follow us on Twitter.", "Subscribe to our newsletter!", "Clicca qui."])
+def test_a_request_behind_a_few_words_of_news_does_not_take_them_with_it(request_: str) -> None:
+    assert kinds(f"Milan want Perin. {request_}") == [("paragraph", "Milan want Perin."), ("boilerplate", request_)]
+
+
+@pytest.mark.parametrize("rest", ["Join our new keeper Mattia Perin on his first day.", f"Click here. {MORE}"])
+def test_what_begins_like_a_request_inside_a_line_is_kept_where_it_may_be_news(rest: str) -> None:
+    assert kinds(f"{PROSE} {rest}") == [("paragraph", f"{PROSE} {rest}")]
