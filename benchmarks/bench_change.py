@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT))
 
 from mercato.engines.batches import Pace, claims_of, read_ahead, usual_workers  # noqa: E402
-from mercato.evaluation.matching import ClaimRow  # noqa: E402
+from mercato.evaluation.matching import ClaimRow, same_claim  # noqa: E402
 from mercato.evaluation.runner import Annotated, corpus_sets  # noqa: E402
 from mercato.evaluation.scoring import score  # noqa: E402
 from mercato.evaluation.texts import json_rows  # noqa: E402
@@ -70,12 +70,14 @@ def readings(texts: list[Annotated]) -> Iterator[Reading]:
 
 
 def faults(gold: list[ClaimRow], claims: list[ClaimRow]) -> Counter[str]:
-    """Those that `mercato evaluate --errors` lists, and the values too many or too few that it only counts."""
+    """Those that `mercato evaluate --errors` lists, the values too many or too few that it only counts, and roles."""
     report = score({"": gold}, {"": claims})
     found = Counter(f"{fault.what}: {fault.detail}" for fault in report.faults)
     found.update({f"spurious {field}": share.right for field, share in report.spurious.items()})
     found["spurious source"] = report.sources.system - report.sources.hit
     found["condition"] = report.accuracy["condition"].asked - report.accuracy["condition"].right
+    pairs = ((one, next((claim for claim in claims if same_claim(one, claim)), one)) for one in gold)
+    found["role"] = sum(one.get("role", "player") != claim.get("role", "player") for one, claim in pairs)
     return +found
 
 
