@@ -3,6 +3,7 @@
 import pytest
 
 from mercato.errors import DataFileError
+from mercato.extraction.grammar.items import KEYS, Item, ItemKind
 from mercato.extraction.grammar.unread import Unread
 from tests.extraction.reading import steps
 
@@ -31,6 +32,63 @@ def test_kind_and_stage(language: str, text: str, told: str) -> None:
     assert [f"{claim.kind} {claim.stage}" for claim in claims] == [told]
 
 
+NEWS = {
+    "en": "Everton are interested in Fulham winger Tobias Hollbeck.",
+    "it": "Il Torino segue Tobias Hollbeck.",
+    "es": "El Betis sigue a Tobias Hollbeck.",
+    "de": "Mainz 05 ist an Tobias Hollbeck interessiert.",
+    "fr": "Le LOSC suit Tobias Hollbeck.",
+    "pt": "O Santos tem interesse em Tobias Hollbeck.",
+}
+
+
+@pytest.mark.parametrize(
+    ("language", "behind", "stage"),
+    [
+        ("en", "The Independent has approached Everton for comment.", "interest"),
+        ("en", "Fulham refused to comment when approached by the BBC.", "interest"),
+        ("en", "The source spoke on condition of anonymity because he was not authorised to discuss it.", "interest"),
+        ("en", "He will undergo further tests on his knee on Monday.", "interest"),
+        ("en", "They have approached Fulham for a price.", "talks"),
+        ("it", "Contattato dalla nostra redazione, l'agente non ha voluto commentare.", "interest"),
+        ("it", "Il Milan si è rifiutato di commentare.", "interest"),
+        ("it", "Sabato ha firmato una doppietta.", "interest"),
+        ("it", "Il giocatore è già stato contattato dal club.", "talks"),
+        ("es", "Este periódico se puso en contacto con el club, que no quiso hacer declaraciones.", "interest"),
+        ("es", "Está descartado para el partido del sábado.", "interest"),
+        ("es", "El club ya se puso en contacto con su agente.", "talks"),
+        ("de", "Eine Anfrage unserer Redaktion ließen beide Vereine unbeantwortet.", "interest"),
+        ("de", "Der Test am Samstag wurde abgesagt.", "interest"),
+        ("de", "Eine Anfrage des Klubs liegt bereits vor.", "talks"),
+        ("fr", "Contacté par nos soins, son agent n'a pas répondu.", "interest"),
+        ("fr", "Il a signé un doublé samedi.", "interest"),
+        ("fr", "Il a été contacté par les dirigeants lillois.", "talks"),
+        ("pt", "Procurado pela reportagem, o clube não quis comentar.", "interest"),
+        ("pt", "O ge entrou em contato com o empresário, que não respondeu.", "interest"),
+        ("pt", "O clube entrou em contato com o empresário.", "talks"),
+    ],
+)
+def test_what_the_press_asks_and_what_happens_in_a_match_is_no_step(language: str, behind: str, stage: str) -> None:
+    claims = steps(f"{NEWS[language]} {behind}", "2025-11-12", language)
+    assert [f"{claim.kind} {claim.stage}" for claim in claims] == [f"move {stage}"]
+
+
+@pytest.mark.parametrize(
+    ("between", "kind", "is_unread"),
+    [
+        ("Hull", ItemKind.CLUB, True),
+        ("Hull", ItemKind.PERSON, False),
+        ("a b c d e", None, False),
+        ("a, b", None, False),
+    ],
+)
+def test_a_gap_passes_a_few_words_or_a_club(between: str, kind: ItemKind | None, is_unread: bool) -> None:
+    text = f"asked {between} for comment"
+    items = [Item(kind, 6, 10, KEYS[kind], value=between)] if kind else []
+    spans = Unread(["(asked .. for a? comment)"], "table").spans(text, 0, len(text), items)
+    assert list(spans) == [(0, len(text))] * is_unread
+
+
 @pytest.mark.parametrize(
     ("text", "unread"),
     [("A Very close eye", ["Very close "]), ("a close eyelid", []), ("Villa close eye", []), ("a close", [])],
@@ -40,6 +98,7 @@ def test_only_whole_words_in_their_phrase_are_unread(text: str, unread: list[str
     assert [text[start:end] for start, end in spans] == unread
 
 
-def test_a_wrong_line_is_named() -> None:
+@pytest.mark.parametrize("line", ["close to <money>", "(close to) <person>", "(<club> has?)", "<money> (short)"])
+def test_a_wrong_line_is_named(line: str) -> None:
     with pytest.raises(DataFileError, match=r"table:2: "):
-        Unread(["# a comment", "close to <money>"], "table")
+        Unread(["# a comment", line], "table")
