@@ -197,8 +197,8 @@ def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tup
     except OSError as error:
         raise DataFileError(f"{path}: {error.strerror or error}. Give the path of a CSV file.") from None
     refuse_workbook(path, content)
-    file = Delimited(content)
-    columns = _columns(path, file.header)
+    file = Delimited(content, lambda names: any(_column(name) in COLUMNS["player"] for name in names))
+    columns = _columns(path, file.header.names)
     if note and file.encoding == WESTERN:
         note(
             f'{path} is read as {WESTERN}. Where it has letters that are not of western Europe, save it as "CSV UTF-8".'
@@ -220,9 +220,13 @@ def one_move(said_by: str, cells: Mapping[str, str], calendar: Calendar | None =
     return replace(move, said_by=said_by)
 
 
+def _column(name: str) -> str:
+    return name.strip().casefold().replace(" ", "_")
+
+
 def _columns(path: Path, header: Iterable[str]) -> dict[str, int]:
     """Meaning to the column's place, by the header."""
-    by_name = {name.strip().casefold().replace(" ", "_"): place for place, name in enumerate(header)}
+    by_name = {_column(name): place for place, name in enumerate(header)}
     found = {
         meaning: by_name[synonym]
         for meaning, synonyms in COLUMNS.items()

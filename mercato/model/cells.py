@@ -1,9 +1,39 @@
-"""What tables hold where nothing is known."""
+"""Tables as spreadsheets save them: where the header stands, and what they hold where nothing is known."""
 
+import csv
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from itertools import chain, islice
+from typing import NamedTuple
+
+_MOST_ABOVE = 5  # lines above the header: Excel's `sep=;`, a title, empty rows
 # As R, pandas, spreadsheets and databases write them. Case counts: Na and Nan are names.
 _EMPTY = frozenset(
     ("NA", "N/A", "n/a", "<NA>", "NaN", "nan", "NaT", "None", "NULL", "null", "\\N", "#N/A", "#REF!", "#VALUE!")
 )
+
+
+class Header(NamedTuple):
+    """The line that names the columns, counted from 1, and what parts them."""
+
+    line: int
+    delimiter: str
+    names: list[str]
+
+
+def header_in(lines: Iterable[str], fits: Callable[[list[str]], bool]) -> Header:
+    """The first line whose names fit; else the first with several, for the caller to say what it lacks."""
+    marks, tried = ",;\t", []
+    for number, line in enumerate(islice(lines, _MOST_ABOVE + 1), 1):
+        if line.lstrip('"').lower().startswith("sep="):
+            # Only one more to try: a spreadsheet that saves the file again keeps this line, and parts as it likes.
+            marks += "|" if "|" in line else ""
+            continue
+        for mark in sorted(marks, key=line.count, reverse=True):
+            with suppress(csv.Error):
+                tried.append(Header(number, mark, next(csv.reader([line], delimiter=mark, skipinitialspace=True))))
+    several = (one for one in tried if sum(map(bool, one.names)) > 1)
+    return next(chain((one for one in tried if fits(one.names)), several, tried), Header(1, ",", []))
 
 
 def filled(cell: str) -> str:

@@ -3,18 +3,15 @@
 import codecs
 import csv
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 
 from mercato.errors import DataFileError
-from mercato.model.cells import filled
+from mercato.model.cells import filled, header_in
 
 WESTERN = "Windows-1252"
-_DELIMITERS = ",;\t"
-_NAMED_DELIMITER = re.compile(rb'"?sep=([,;\t|])"?([,;\t|])*', re.IGNORECASE)
-"""A spreadsheet that saves this line again fills it up with empty cells, parted as the rows now are."""
 _LONGEST_ROW = 20  # lines: a quotation mark that is not closed within them was left open
 _LOCAL_DAY = re.compile(r"(?<![0-9])([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4})(?![0-9])")
 _TIME = re.compile(r"[ T][0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?Z?$")
@@ -39,25 +36,20 @@ def refuse_workbook(path: Path, content: bytes) -> None:
 class Delimited:
     """The header and the rows of a file. A row that is broken spoils no other."""
 
-    def __init__(self, content: bytes) -> None:
+    def __init__(self, content: bytes, fits: Callable[[list[str]], bool], *, ragged: bool = False) -> None:
+        """`fits` tells the header by its names. `ragged` rows may have more or fewer cells than that."""
         if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
             content = content.decode("utf-16", "replace").encode()
         # No other encoding says what it is. Where not one letter beyond ASCII is UTF-8, this is the likeliest.
         western = not content.isascii() and content.decode("utf-8", "ignore").isascii()
         self.encoding = WESTERN if western else "UTF-8"
-        self._lines = content.removeprefix(codecs.BOM_UTF8).splitlines() or [b""]
-        named = _NAMED_DELIMITER.fullmatch(self._lines[0])
-        self.header_line = 2 if named else 1
-        header = b"".join(self._lines[self.header_line - 1 : self.header_line]).decode(self.encoding, "replace")
-        self.delimiter = (named[2] or named[1]).decode() if named else max(_DELIMITERS, key=header.count)
-        try:
-            self.header: list[str] = next(csv.reader([header], delimiter=self.delimiter, skipinitialspace=True), [])
-        except csv.Error:
-            self.header = []
+        self._lines = content.removeprefix(codecs.BOM_UTF8).splitlines()
+        self.header = header_in((line.decode(self.encoding, "replace") for line in self._lines), fits)
+        self._ragged = ragged
 
     def __iter__(self) -> Iterator[tuple[int, list[str] | Fault]]:
         """Each row that is not empty, with the number of its first line."""
-        at = self.header_line
+        at = self.header.line
         while at < len(self._lines):
             cells, lines = self._cells(at, 1), 1
             if isinstance(cells, Fault) and self._lines[at].count(b'"') % 2:
@@ -95,16 +87,14 @@ class Delimited:
         """The cells of these lines as one row; none where all are empty."""
         try:
             text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
-            cells = [
-                filled(" ".join(cell.split()))
-                for cell in next(csv.reader([text], delimiter=self.delimiter, skipinitialspace=True, strict=True))
-            ]
+            said = next(csv.reader([text], delimiter=self.header.delimiter, skipinitialspace=True, strict=True))
         except UnicodeDecodeError as error:
             return Fault(at + 1, f"not {self.encoding} at byte {error.start + 1} of the line")
         except csv.Error as error:
             return Fault(at + 1, f"no CSV: {error}")
+        cells = list(map(filled, map(" ".join, map(str.split, said))))
         if not any(cells):
             return []
-        if len(cells) != len(self.header):
-            return Fault(at + 1, f"{len(cells)} cells, but the first line has {len(self.header)}")
+        if len(cells) != len(self.header.names) and not self._ragged:
+            return Fault(at + 1, f"{len(cells)} cells, but the header has {len(self.header.names)}")
         return cells

@@ -58,7 +58,8 @@ def kind_of(path: Path, content: bytes) -> str:
     Raises DataFileError where that can't be told.
     """
     refuse_workbook(path, content)
-    header = {_column(name) for name in Delimited(content).header} - {""}
+    line, _, names = Delimited(content, _is_header).header
+    header = set(map(_column, names)) - {""}
     if header >= _WINDOW_COLUMNS:
         return "windows"
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
@@ -66,12 +67,17 @@ def kind_of(path: Path, content: bytes) -> str:
         return "people"
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(
-            f"{path}: the first line does not tell whether these are people or clubs. It has "
+            f"{path}: line {line} does not tell whether these are people or clubs. It has "
             f"{', '.join(sorted(header)[:12]) or 'no columns'}; it must have `name`, and for people such as "
             "date_of_birth, nationality, position, for clubs such as country, league, aliases. "
             "A list of windows has country, season, kind, opens, closes."
         )
     return "people" if len(people) > len(clubs) else "clubs"
+
+
+def _is_header(names: list[str]) -> bool:
+    columns = set(map(_column, names))
+    return "name" in columns or columns >= _WINDOW_COLUMNS
 
 
 def _column(name: str) -> str:
@@ -84,14 +90,14 @@ class Sheet:
 
     def __init__(self, path: Path, content: bytes, columns: frozenset[str]) -> None:
         self.path = path
-        self._file = Delimited(content)
+        self._file = Delimited(content, _is_header)
         self.encoding = self._file.encoding
-        self._header = [_column(name) for name in self._file.header]
+        self._header = [_column(name) for name in self._file.header.names]
         self.unknown_columns = tuple(sorted({name for name in self._header if name not in columns | _IDLE}))
         if "name" in columns and "name" not in self._header:
-            raise DataFileError(f"{path}: the first line has no column `name`; it has {', '.join(self._header[:12])}.")
+            raise DataFileError(f"{path}: the header has no column `name`; it has {', '.join(self._header[:12])}.")
         if twice := sorted(name for name in columns if self._header.count(name) > 1):
-            raise DataFileError(f"{path}: the first line has two columns for `{twice[0]}`. Rename or remove one.")
+            raise DataFileError(f"{path}: the header has two columns for `{twice[0]}`. Rename or remove one.")
 
     def __iter__(self) -> Iterator[tuple[int, tables.Row | Fault]]:
         for line, cells in self._file:

@@ -1,7 +1,5 @@
 """Exchange rates against the euro: daily ones that the user loads, else the shipped averages of each year."""
 
-import codecs
-import csv
 import io
 import re
 import zipfile
@@ -17,7 +15,7 @@ from typing import NamedTuple
 from mercato.errors import DataFileError
 from mercato.model import Money
 from mercato.model.rumours import FusedFee, SaidFee
-from mercato.register.delimited import Delimited
+from mercato.register.delimited import Delimited, Fault
 
 YEARLY = Path(__file__).parent / "data" / "yearly_rates.csv"
 _CONVERTED = 0.04  # what rounding and the rates within a year make of a sum
@@ -70,7 +68,7 @@ class Rates:
 @cache
 def yearly_rates() -> Rates:
     """The shipped averages alone."""
-    rows = _rows(YEARLY.read_text("utf-8"), YEARLY.name)
+    rows = _rows(YEARLY.read_bytes(), YEARLY.name)
     return Rates({int(year): _rates(row, where) for where, year, row in rows})
 
 
@@ -92,7 +90,7 @@ def parse_daily(data: bytes, name: str, yearly: Mapping[int, Mapping[str, float]
     `data` may be the CSV or a ZIP archive with it. "N/A" and empty cells are no rate. The bank's file of one
     day has "05 June 2025" for 2025-06-05. A spreadsheet may have saved it again. Raises DataFileError.
     """
-    daily = {_day(said, where): _rates(row, where) for where, said, row in _rows(_text(data, name), name)}
+    daily = {_day(said, where): _rates(row, where) for where, said, row in _rows(_unpacked(data, name), name)}
     if not daily:
         raise DataFileError(f"{name}: no rates in it. The bank's file is eurofxref-hist.csv, or the .zip with it.")
     return Rates(yearly or {}, sorted(daily), daily)
@@ -147,7 +145,7 @@ def is_conversion(one: Money, other: Money, day: date) -> bool:
     return first is not None and second is not None and isclose(first.amount, second.amount, rel_tol=_CONVERTED)
 
 
-def _text(data: bytes, name: str) -> str:
+def _unpacked(data: bytes, name: str) -> bytes:
     if data[:2] == b"PK":
         try:
             with zipfile.ZipFile(io.BytesIO(data)) as archive:
@@ -157,31 +155,27 @@ def _text(data: bytes, name: str) -> str:
                 data = archive.read(inner)
         except (zipfile.BadZipFile, NotImplementedError, RuntimeError) as error:
             raise DataFileError(f"{name}: the archive is broken ({error}). Fetch it again.") from None
-    try:
-        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
-    except UnicodeDecodeError:
-        raise DataFileError(f"{name}: is no text in UTF-8. Give the bank's eurofxref-hist.csv.") from None
+    return data
 
 
-def _rows(text: str, name: str) -> Iterable[_Row]:
-    file = Delimited(text.encode())
-    first, *currencies = [column.strip() for column in file.header] or [""]
-    if first.lower() not in ("date", "year"):
+def _is_header(names: list[str]) -> bool:
+    return bool(names) and names[0].strip().lower() in ("date", "year")
+
+
+def _rows(content: bytes, name: str) -> Iterable[_Row]:
+    file = Delimited(content, _is_header, ragged=True)
+    _, delimiter, columns = file.header
+    if not _is_header(columns):
         raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
-    # Not the rows of `file`, which take twice as long: most commands load all the bank's days as they start.
-    reader = csv.reader(io.StringIO(text, newline=""), delimiter=file.delimiter, skipinitialspace=True)
-    rows = []
-    try:
-        for said in reader:
-            where, cells = f"{name}, line {reader.line_num}", list(map(str.strip, said))
-            if reader.line_num <= file.header_line or not any(cells):
-                continue
-            if any(cells[len(file.header) :]):
-                raise DataFileError(f"{where}: more cells than columns. Write a rate with a point: 1.25.")
-            rows.append((where, file.day(cells[0]), dict(zip(currencies, cells[1:], strict=False))))
-    except csv.Error as error:
-        raise DataFileError(f"{name}: no CSV ({error}). Give the bank's eurofxref-hist.csv.") from None
-    return rows if file.delimiter == "," and '"' not in text else _with_points(rows, file.delimiter)
+    currencies, rows = [column.strip() for column in columns[1:]], []
+    for line, cells in file:
+        where = f"{name}, line {line}"
+        if isinstance(cells, Fault):
+            raise DataFileError(f"{where}: {cells.reason}. Give the bank's eurofxref-hist.csv.")
+        if any(cells[len(columns) :]):
+            raise DataFileError(f"{where}: more cells than columns. Write a rate with a point: 1.25.")
+        rows.append((where, file.day(cells[0]), dict(zip(currencies, cells[1:], strict=False))))
+    return rows if delimiter == "," and b'"' not in content else _with_points(rows, delimiter)
 
 
 def _with_points(rows: Sequence[_Row], delimiter: str) -> Iterable[_Row]:
@@ -210,7 +204,7 @@ def _day(said: str, where: str) -> date:
 def _rates(row: Mapping[str, str], where: str) -> dict[str, float]:
     found = {}
     for currency, text in row.items():
-        if not currency or text in ("", "N/A", "#N/A"):
+        if not currency or not text:
             continue
         try:
             found[currency] = float(text)

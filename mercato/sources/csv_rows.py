@@ -3,10 +3,11 @@
 import csv
 import io
 from collections.abc import Iterator
-from itertools import chain, islice
+from itertools import islice
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
+from mercato.model.cells import Header, header_in
 from mercato.sources.decoding import decode
 from mercato.sources.jsonl import BODIES, FIELDS, address_as_id, field, read_row
 from mercato.sources.plain import Declared
@@ -15,7 +16,6 @@ from mercato.sources.worker import Parse
 
 _COLUMNS = {name.lower(): name for names in (BODIES, *FIELDS.values()) for name in names}
 _LONGEST_HEADER = 10_000
-_MOST_ABOVE = 5  # lines above the header: Excel's `sep=;`, a title, empty rows
 _SURELY = frozenset((".csv", "text/csv"))
 _MAYBE = _SURELY | {".tsv", "text/tab-separated-values", ".txt", "text/plain", ""}
 
@@ -29,19 +29,18 @@ def sniff_csv(data: bytes, name: str, kind: str, charset: str | None = None) -> 
     if kind in _SURELY or (header := _header_of(text)) is None:
         return kind in _SURELY, text
     # Any line of a page's script may look like a header. A spreadsheet fills a title's row up with empty cells.
-    above, delimiter = header
-    return all(line.rstrip('"').endswith(delimiter) for line in above), text
+    above = islice(io.StringIO(text[:_LONGEST_HEADER], newline=""), header.line - 1)
+    return all(line.rstrip('"\r\n').endswith(header.delimiter) for line in above), text
 
 
-def _header_of(text: str) -> tuple[list[str], str] | None:
-    """The lines above the first that names an id or an address and a body, and what parts its columns."""
-    lines = [line.rstrip("\r\n") for line in islice(io.StringIO(text[:_LONGEST_HEADER], newline=""), _MOST_ABOVE + 1)]
-    for at, line in enumerate(lines):
-        for mark in "|" if lines[0].strip('"').lower() == "sep=|" else ",;\t":
-            columns = set(map(_column, line.split(mark)))
-            if columns & {*FIELDS["id"], *FIELDS["url"]} and columns & set(BODIES):
-                return lines[:at], mark
-    return None
+def _header_of(text: str) -> Header | None:
+    header = header_in(io.StringIO(text[:_LONGEST_HEADER], newline=""), _names_article)
+    return header if _names_article(header.names) else None
+
+
+def _names_article(names: list[str]) -> bool:
+    columns = set(map(_column, names))
+    return bool(columns & {*FIELDS["id"], *FIELDS["url"]} and columns & set(BODIES))
 
 
 def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator[Document | DocumentSkipped]:
@@ -49,20 +48,17 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
     if (header := _header_of(text)) is None:
         yield skipped(name, Reason.NO_COLUMNS)
         return
-    above, delimiter = header
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # a page in a cell is longer than the default
-    # Emptied, so that they count as lines and no quote in a title is left open.
-    lines = chain([""] * len(above), islice(io.StringIO(text, newline=""), len(above), None))
-    rows = csv.reader(lines, delimiter=delimiter, skipinitialspace=True, strict=True)
-    line = len(above) + 1
+    lines = islice(io.StringIO(text, newline=""), header.line - 1, None)
+    rows, line = csv.reader(lines, delimiter=header.delimiter, skipinitialspace=True, strict=True), header.line
     try:
-        columns = list(map(_column, next(filter(None, rows))))
+        columns = list(map(_column, next(rows)))
         if twice := next((one for one in _COLUMNS.values() if columns.count(one) > 1), None):
             yield skipped(name, Reason.COLUMN_TWICE, f"It has two columns for `{twice}`")
             return
-        line = rows.line_num + 1
+        line += rows.line_num
         for cells in rows:
-            row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", rows.line_num + 1
+            row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", header.line + rows.line_num
             if any(cells[len(columns) :]):
                 yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
             elif key := field(row, "id") or address_as_id(row):
@@ -74,4 +70,4 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
 
 
 def _column(cell: str) -> str:
-    return _COLUMNS.get(cell.strip('" ').lower(), "")
+    return _COLUMNS.get(cell.strip().lower(), "")

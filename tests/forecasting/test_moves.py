@@ -34,7 +34,7 @@ def test_a_list_is_read_as_spreadsheets_and_data_frames_write_it(tmp_path):
 @pytest.mark.parametrize("encoding", ["cp1252", "utf-16", "utf-8-sig"])
 def test_a_list_is_read_in_the_encodings_and_with_the_days_that_excel_writes(tmp_path, encoding):
     path, notes = tmp_path / "moves.csv", []
-    path.write_bytes("sep=;\r\nPlayer;To;Date\r\nJoão Müller;Málaga;05.01.2022\r\n".encode(encoding))
+    path.write_bytes("sep=;\r\nWinter deals;;\r\nPlayer;To;Date\r\nJoão Müller;Málaga;05.01.2022\r\n".encode(encoding))
     (move,) = read_moves(path, note=notes.append)
     assert (move.person.name, move.to.name, str(move.day)) == ("João Müller", "Málaga", "2022-01-05")
     assert bool(notes) == (encoding == "cp1252")
@@ -69,7 +69,7 @@ def test_what_is_signed_in_spring_is_for_the_coming_summer(tmp_path, cells, wind
         ("player,to,season,fee\nAnn,Bexley,2021/22,-5\n", "the fee '-5' is no number"),
         ("player,to,season,seen\nAnn,Bexley,2021/22,yes\n", "seen 'yes' is unknown"),
         ("player,to,date\nAnn,Bexley,\n", "neither a season nor a date"),
-        ("player,season,to\nAnn,2021/22,Bexley, Kent\n", "moves.csv:2: 4 cells, but the first line has 3"),
+        ("player,season,to\nAnn,2021/22,Bexley, Kent\n", "moves.csv:2: 4 cells, but the header has 3"),
         pytest.param(f"player,to,season\n{'A' * 501},Bexley,2021/22\n", "csv:2: .* longer than 500 bytes", id="long"),
         ("PK\x03\x04", "is a workbook"),
         ("player,to,date\nAnn,Bexley,05/01/2022\n", "not written as YYYY-MM-DD"),

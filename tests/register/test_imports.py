@@ -165,8 +165,8 @@ def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, writ
     assert {"n:new", "n:last", "n:8"} <= register.people.keys()
     assert reasons == {
         3: "no name",
-        4: "2 cells, but the first line has 15",
-        5: "17 cells, but the first line has 15",
+        4: "2 cells, but the header has 15",
+        5: "17 cells, but the header has 15",
         6: "date of birth '2001-02-30' is no date of the form YYYY-MM-DD or YYYY",
         7: "date of birth '19999' is no date of the form YYYY-MM-DD or YYYY",
         8: "no CSV: unexpected end of data",
@@ -218,6 +218,26 @@ def test_a_list_is_read_as_spreadsheets_save_it(store, place, tmp_path: Path, co
     assert (report.rows, report.unreadable, report.unknown_columns) == (1, (), ("notes",))
     assert (person.name, person.born, person.tm_id) == ("Jörg Qwertz", "2001-03-24", "7654321")
     assert (report.encoding == "Windows-1252") is (content == SAVED.encode("cp1252"))
+
+
+@pytest.mark.parametrize("above", ["Our squad;\n;\n", 'sep=;\n"Done" deals, June, July\n', "Squad;as of June\n"])
+@pytest.mark.parametrize(
+    ("kind", "rows"),
+    [
+        ("people", "Name;Born\nAl Zzyzx;2001"),
+        ("clubs", "name;country\nQwertz Town;ENG"),
+        ("windows", "country;season;kind;opens;closes\nISL;2025;summer;2025-07-17;2025-08-13"),
+    ],
+)
+def test_a_title_may_stand_above_the_header(store, write, above: str, kind: str, rows: str) -> None:
+    report = import_file(write("list.csv", above + rows, "broken"), store)
+    assert (report.kind, report.added + report.merged) == (kind, 1)
+    assert [fault.line for fault in report.unreadable] == [above.count("\n") + 3]
+
+
+def test_a_header_without_names_is_named_and_not_its_title(store, write) -> None:
+    with pytest.raises(DataFileError, match=r"line 2 does not tell .* It has born, player;"):
+        import_file(write("p.csv", "Our squad,,", ",player,born", "0,Al Zzyzx,2001"), store)
 
 
 @pytest.mark.parametrize(

@@ -64,7 +64,7 @@ def _present(given: Path | None) -> Path:
 def import_(files: tuple[Path, ...], register_file: Path | None, as_json: bool, licence: str, verbose: bool) -> None:
     """Import CSV files of people, clubs or windows into your own register.
 
-    The first line names the columns. People: name, and where known id, date_of_birth or birth_year, nationality,
+    A header names the columns. People: name, and where known id, date_of_birth or birth_year, nationality,
     position, role, gender, club, club_id, club_as_of, full_name, other_names, other_ids. Clubs: name, and where known
     id, country, league, aliases, gender, tm_id. Transfer windows: country (ENG), season (2025/26), kind (summer or
     winter), opens, closes (YYYY-MM-DD). A file that is imported again takes the place of its earlier rows.
