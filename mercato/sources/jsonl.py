@@ -18,14 +18,14 @@ from mercato.model import Document, document_id
 from mercato.model.cells import filled
 from mercato.sources.canonical import canonical_address, host_of, original_of
 from mercato.sources.cues import cues
-from mercato.sources.dates import is_date
+from mercato.sources.dates import is_date, is_to_come
 from mercato.sources.decoding import is_binary
 from mercato.sources.language import is_belied
 from mercato.sources.markup import as_page, is_html, unescaped
 from mercato.sources.normalise import normalise
 from mercato.sources.pages import is_article
 from mercato.sources.plain import Declared, document_from_text
-from mercato.sources.skips import DateUnreadable, Reason, RecordSkipped, skipped
+from mercato.sources.skips import DateRefused, Reason, RecordSkipped, skipped
 from mercato.sources.worker import Parse, here
 lazy from mercato.sources.html import document_from_html, published_in
 
@@ -302,8 +302,10 @@ def read_row(row: dict[str, Any], key: str, where: str, declared: Declared, pars
         document = document_from_row(row | {"id": key}, declared, where, parse)
     except DocumentSkipped as skip:
         return RecordSkipped(where, skip.reason, f"Its id is {key!r}. {skip.advice}", key)
+    if is_to_come(document.published):
+        return DateRefused(where, Reason.DATED_AHEAD, str(document.published), document)
     written = "" if document.published else unread_date(row)
-    return DateUnreadable(where, written, document) if written else document
+    return DateRefused(where, Reason.UNREADABLE_DATE, written, document) if written else document
 
 
 def _what_is_wrong(line: bytes, error: Exception) -> str:

@@ -75,11 +75,10 @@ class RecordSkipped(DocumentSkipped):
         self.key = key
 
 
-class DateUnreadable(DocumentSkipped):
-    """A row whose date is none. A ledger would keep it as today's news for good; its `document` can still be read."""
+class DateRefused(DocumentSkipped):
+    """A row whose date is none, or yet to come. No ledger takes it; its `document` can still be read."""
 
-    def __init__(self, input_name: str, written: str, document: Document) -> None:
-        reason = Reason.UNREADABLE_DATE
+    def __init__(self, input_name: str, reason: Reason, written: str, document: Document) -> None:
         super().__init__(input_name, reason.value, f"Its date is {written[:40]!r}. {reason.advice}")
         self.document = document
 

@@ -254,6 +254,12 @@ def test_a_text_dated_ahead_is_not_kept_and_can_be_corrected(
         assert said in capsys.readouterr().err
 
 
+def test_a_row_dated_ahead_is_named_by_its_line(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    (rows := tmp_path / "rows.csv").write_text("id,date,text\na,2025-06-09,Rain in Turin.\nb,2099-06-09,Sun in Rome.\n")
+    main(["read", str(rows)])
+    assert f"{rows}:3: has a date that is yet to come" in capsys.readouterr().err
+
+
 def test_rows_that_take_the_place_of_another_files_are_counted(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -17,7 +17,7 @@ from mercato.engines.lines import row_document
 from mercato.errors import DocumentSkipped
 from mercato.model import BlockKind, Document
 from mercato.sources import Declared, open_source
-from mercato.sources.skips import DateUnreadable, Reason, RecordSkipped, skipped
+from mercato.sources.skips import DateRefused, Reason, RecordSkipped, skipped
 
 
 def read(data: bytes, declared: Declared | None = None) -> list[Document | DocumentSkipped]:
@@ -191,7 +191,7 @@ def test_an_archive_takes_from_a_row_what_reading_does() -> None:
 def test_a_date_that_is_none_is_named_and_not_taken_for_today() -> None:
     data = lines(*({"id": day, "text": "Milan want Perin.", "date": day} for day in ("2025-02-30", "unknown")))
     skip, undated = read(data)
-    assert isinstance(skip, DateUnreadable)
+    assert isinstance(skip, DateRefused)
     assert ":1: has a date that can't be read. Its date is '2025-02-30'" in str(skip)
     assert isinstance(undated, Document)
     assert all(isinstance(one, Document) for one in read(data, Declared(date="2025-06-09")))

@@ -26,7 +26,7 @@ lazy from mercato.sources import Declared, open_source
 lazy from mercato.sources.dates import check_date
 lazy from mercato.sources.files import max_bytes
 lazy from mercato.sources.jsonl import bounded_lines, looks_like_records
-lazy from mercato.sources.skips import DateUnreadable, Reason, RecordSkipped, skipped
+lazy from mercato.sources.skips import DateRefused, Reason, RecordSkipped, skipped
 
 LINES_SUFFIXES = frozenset((".jsonl", ".ndjson", ".jsonlines"))
 SHOWN = 5
@@ -226,9 +226,9 @@ def _opened(name: str, options: Options) -> Iterator[Document | DocumentSkipped 
     declared = Declared(date=options.lines.date, language=options.lines.language)
     try:
         for opened in open_source(name, declared, parse=parse_apart):
-            if isinstance(opened, DateUnreadable):  # nothing is kept here, so it is read all the same
+            if isinstance(opened, DateRefused):  # nothing is kept here, so it is read all the same
                 say(f"mercato extract: {opened}")
-            text = opened.document if isinstance(opened, DateUnreadable) else opened
+            text = opened.document if isinstance(opened, DateRefused) else opened
             if isinstance(text, Document):
                 warn_if_long(f"mercato extract: {name}", text.text)
             yield text
