@@ -15,6 +15,7 @@ from typing import Any
 from mercato.errors import DataFileError, Misused
 from mercato.forecasting.women import womens_rows
 from mercato.model import ClubRef, PersonRef, years
+from mercato.model.cells import column_name
 from mercato.model.counting import counted
 from mercato.model.folding import fold
 from mercato.model.rumours import ListedMove
@@ -197,7 +198,7 @@ def _rows(path: Path, note: Callable[[str], None] | None = None) -> Iterator[tup
     except OSError as error:
         raise DataFileError(f"{path}: {error.strerror or error}. Give the path of a CSV file.") from None
     refuse_workbook(path, content)
-    file = Delimited(content, lambda names: any(_column(name) in COLUMNS["player"] for name in names))
+    file = Delimited(content, lambda names: any(column_name(name) in COLUMNS["player"] for name in names))
     columns = _columns(path, file.header.names)
     if note and file.encoding == WESTERN:
         note(
@@ -220,13 +221,9 @@ def one_move(said_by: str, cells: Mapping[str, str], calendar: Calendar | None =
     return replace(move, said_by=said_by)
 
 
-def _column(name: str) -> str:
-    return name.strip().casefold().replace(" ", "_")
-
-
 def _columns(path: Path, header: Iterable[str]) -> dict[str, int]:
     """Meaning to the column's place, by the header."""
-    by_name = {_column(name): place for place, name in enumerate(header)}
+    by_name = {column_name(name): place for place, name in enumerate(header)}
     found = {
         meaning: by_name[synonym]
         for meaning, synonyms in COLUMNS.items()

@@ -36,6 +36,11 @@ def header_in(lines: Iterable[str], fits: Callable[[list[str]], bool]) -> Header
     return next(chain((one for one in tried if fits(one.names)), several, tried), Header(1, ",", []))
 
 
+def column_name(cell: str) -> str:
+    """`publish_date` for "Publish Date"."""
+    return cell.strip().lower().replace(" ", "_")
+
+
 def filled(cell: str) -> str:
     """The cell, or nothing where it only marks that it is empty."""
     return "" if cell in _EMPTY else cell

@@ -10,6 +10,7 @@ from typing import Protocol
 
 from mercato.errors import DataFileError
 from mercato.model import years
+from mercato.model.cells import column_name
 from mercato.model.folding import NAME_SUFFIXES, fold
 from mercato.register import tables
 from mercato.register.checks import valid_day, window_faults
@@ -81,7 +82,7 @@ def _is_header(names: list[str]) -> bool:
 
 
 def _column(name: str) -> str:
-    plain = name.strip().lower().replace(" ", "_")
+    plain = column_name(name)
     return _ALIASES.get(plain, plain)
 
 

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from mercato.errors import DataFileError
 from mercato.model import Money
+from mercato.model.cells import column_name
 from mercato.model.rumours import FusedFee, SaidFee
 from mercato.register.delimited import Delimited, Fault
 
@@ -159,7 +160,7 @@ def _unpacked(data: bytes, name: str) -> bytes:
 
 
 def _is_header(names: list[str]) -> bool:
-    return bool(names) and names[0].strip().lower() in ("date", "year")
+    return bool(names) and column_name(names[0]) in ("date", "year")
 
 
 def _rows(content: bytes, name: str) -> Iterable[_Row]:

@@ -7,7 +7,7 @@ from itertools import islice
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
-from mercato.model.cells import Header, header_in
+from mercato.model.cells import Header, column_name, header_in
 from mercato.sources.decoding import decode
 from mercato.sources.jsonl import BODIES, FIELDS, address_as_id, field, read_row
 from mercato.sources.plain import Declared
@@ -70,4 +70,4 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
 
 
 def _column(cell: str) -> str:
-    return _COLUMNS.get(cell.strip().lower(), "")
+    return _COLUMNS.get(column_name(cell), "")

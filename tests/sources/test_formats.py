@@ -45,6 +45,12 @@ def test_columns_that_are_not_read_may_share_a_name() -> None:
     assert [type(one) for one in read(b"id,text,note,note,,\n7,Milan want Perin.,a,b,,\n")] == [Document]
 
 
+def test_a_columns_name_may_have_a_space() -> None:
+    (document,) = read(b"ID,Publish Date,Text\n7,2025-06-09,Milan want Perin.\n")
+    assert isinstance(document, Document)
+    assert str(document.published) == "2025-06-09"
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
