@@ -50,6 +50,8 @@ _DRAIN = 1 << 20
 JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:')
 """How an object or a list of objects begins, on one line or on several."""
 _RECORD = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"[^\x00-\x1f]*?"\s*:')  # more than noise comes to by chance
+_WRITTEN_LIST = re.compile(r"""\[(?:['"].*['"])?\]""")
+_QUOTED = re.compile(r"""'[^']*'|"[^"]*\"""")
 _DOUBTED = 100
 """Lines in which a record is waited for: a block of the disk that is overwritten with noise has some 16."""
 
@@ -252,6 +254,8 @@ def field(row: Mapping[str, Any], meaning: str) -> str | None:
     """A field of a row as text, under the first of its names in FIELDS that has any."""
     for name in FIELDS[meaning]:
         value = row.get(name)
+        if meaning == "author" and isinstance(value, str) and _WRITTEN_LIST.fullmatch(value):  # by pandas, into CSV
+            value = [one[1:-1] for one in _QUOTED.findall(value)]
         # Scrapers put even a single value into a list.
         values = value if isinstance(value, list) and (meaning == "author" or len(value) == 1) else [value]
         if words := filled("; ".join(filter(None, map(_words, values)))):

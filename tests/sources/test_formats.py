@@ -51,6 +51,16 @@ def test_a_columns_name_may_have_a_space() -> None:
     assert str(document.published) == "2025-06-09"
 
 
+@pytest.mark.parametrize(
+    ("cell", "author"),
+    [("[]", None), ("""['Ada Bright', ""Con O'Penn""]""", "Ada Bright; Con O'Penn"), ("[Desk]", "[Desk]")],
+)
+def test_authors_that_pandas_wrote_as_a_list(cell: str, author: str | None) -> None:
+    (document,) = read(f'id,authors,text\n7,"{cell}",Milan want Perin.\n'.encode())
+    assert isinstance(document, Document)
+    assert document.author == author
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
