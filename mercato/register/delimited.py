@@ -84,7 +84,7 @@ class Delimited:
         return None
 
     def _cells(self, at: int, lines: int) -> list[str] | Fault:
-        """The cells of these lines as one row; none where all are empty."""
+        """The cells of these lines as one row; none where all are empty, or are the header again."""
         try:
             text = b" ".join(self._lines[at : at + lines]).decode(self.encoding)
             said = next(csv.reader([text], delimiter=self.header.delimiter, skipinitialspace=True, strict=True))
@@ -93,7 +93,7 @@ class Delimited:
         except csv.Error as error:
             return Fault(at + 1, f"no CSV: {error}")
         cells = list(map(filled, map(" ".join, map(str.split, said))))
-        if not any(cells):
+        if not any(cells) or said == self.header.names:  # the latter where files were joined
             return []
         if len(cells) != len(self.header.names) and not self._ragged:
             return Fault(at + 1, f"{len(cells)} cells, but the header has {len(self.header.names)}")

@@ -59,6 +59,8 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
         line += rows.line_num
         for cells in rows:
             row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", header.line + rows.line_num
+            if cells == header.names:  # files were joined
+                continue
             if any(cells[len(columns) :]):
                 yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
             elif key := field(row, "id") or address_as_id(row):

@@ -235,6 +235,11 @@ def test_a_title_may_stand_above_the_header(store, write, above: str, kind: str,
     assert [fault.line for fault in report.unreadable] == [above.count("\n") + 3]
 
 
+def test_the_header_of_a_joined_file_is_no_club(store, write) -> None:
+    report = import_file(write("c.csv", "name,country", "Qwertz Town,ENG", "name,country", "Zzyzx City,ENG"), store)
+    assert (report.rows, report.added) == (2, 2)
+
+
 def test_a_header_without_names_is_named_and_not_its_title(store, write) -> None:
     with pytest.raises(DataFileError, match=r"line 2 does not tell .* It has born, player;"):
         import_file(write("p.csv", "Our squad,,", ",player,born", "0,Al Zzyzx,2001"), store)

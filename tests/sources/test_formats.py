@@ -61,6 +61,11 @@ def test_authors_that_pandas_wrote_as_a_list(cell: str, author: str | None) -> N
     assert document.author == author
 
 
+def test_the_header_of_a_joined_file_is_no_article() -> None:
+    found = read(b"id,text\n7,Milan want Perin.\nid,text\n8,Roma want Dybala.\n")
+    assert [one.key if isinstance(one, Document) else one for one in found] == ["7", "8"]
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
