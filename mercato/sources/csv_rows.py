@@ -68,7 +68,9 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
             elif any(map(str.strip, cells)):
                 yield skipped(where, Reason.BROKEN_ROW, "It has no id and no url")
     except csv.Error:  # nobody knows where the next row begins
-        yield skipped(f"{name}:{line}", Reason.BROKEN_ROW, "Its quotes don't pair up, so no row below it was read")
+        yield skipped(
+            f"{name}:{line}", Reason.BROKEN_ROW, "A quote is left open or not doubled, so no row below was read"
+        )
 
 
 def _column(cell: str) -> str:

@@ -40,7 +40,7 @@ class Reason(StrEnum):
 
 _ADVICE = {
     Reason.EMPTY: "Give a text with words in it.",
-    Reason.BINARY: "Give plain text, HTML or JSON Lines; `mercato archive` reads Parquet, WARC and .jsonl.gz.",
+    Reason.BINARY: "Give plain text, HTML, JSON Lines or CSV; `mercato archive` reads Parquet, WARC and .jsonl.gz.",
     Reason.TOO_LARGE: "Split it, or set MERCATO_MAX_BYTES to a higher number of bytes.",
     Reason.SCRIPTS_ONLY: (
         'Where scripts put the text there, open it in a browser and save it as "complete", not as "HTML only"; '

@@ -66,6 +66,10 @@ def test_the_header_of_a_joined_file_is_no_article() -> None:
     assert [one.key if isinstance(one, Document) else one for one in found] == ["7", "8"]
 
 
+def test_quotes_that_pair_up_but_are_not_doubled_are_told_as_that() -> None:
+    assert "not doubled" in str(read(b'id,text\n7,"Done" says Perin.\n')[0])
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
