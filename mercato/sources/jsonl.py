@@ -51,7 +51,7 @@ JSON_START = re.compile(rb'(?:\xef\xbb\xbf)?\s*(?:\[\s*)?\{\s*"[^"]{1,100}"\s*:'
 """How an object or a list of objects begins, on one line or on several."""
 _RECORD = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{\s*"[^\x00-\x1f]*?"\s*:')  # more than noise comes to by chance
 _WRITTEN_LIST = re.compile(r"""\[(?:['"].*['"])?\]""")
-_QUOTED = re.compile(r"""'[^']*'|"[^"]*\"""")
+_QUOTED = re.compile(r"""("[^"]*"|'[^']*')""")
 _DOUBTED = 100
 """Lines in which a record is waited for: a block of the disk that is overwritten with noise has some 16."""
 
