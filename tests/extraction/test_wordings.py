@@ -117,7 +117,7 @@ def test_a_contract_that_ends_in_a_year_has_that_year(language: str, text: str) 
 
 @pytest.mark.parametrize("language", languages())
 def test_the_shipped_tables_load(language: str) -> None:
-    assert len(wordings.load_wordings(language).all) == 19
+    assert len(wordings.load_wordings(language).all) == 20
 
 
 @pytest.fixture

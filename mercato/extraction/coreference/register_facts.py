@@ -14,6 +14,7 @@ _STAFF = frozenset({"coach", "director"})
 _YOUNGEST = 14  # years of age at which transfer news begins to speak of somebody
 _GROWN = 19  # and at which a surname alone may do, with no club of his in the text
 _STILL_PLAYING = 33  # up to which hardly a player is made a coach
+_APPRENTICESHIP = timedelta(days=2 * 365)  # the register lacks most first posts, with youths or as an assistant
 
 
 def _is_staff(person: Person, spell: CareerSpell) -> bool:
@@ -104,6 +105,16 @@ class RegisterFacts:
             return False
         ages = person.age_on(self.day)
         return ages is not None and ages[1] <= _STILL_PLAYING
+
+    def is_yet_to_coach(self, being: Being) -> bool:
+        """Whether somebody without a title, whom the register has as staff, is young and years from his first post."""
+        person = being.person
+        if person is None or self.day is None or being.role != "player" or person.role not in _STAFF:
+            return False
+        ages, soon = person.age_on(self.day), self.day + _APPRENTICESHIP
+        posts = [spell for spell in person.spells if not spell.flags.isdisjoint(_STAFF)]
+        is_ahead = bool(posts) and all(spell.start and not spell.began_before(soon) for spell in posts)
+        return is_ahead and ages is not None and ages[1] <= _STILL_PLAYING
 
     def known_club(self, being: Being) -> ClubName | None:
         """The club that the register has the player at on the day, where the text names that club too."""

@@ -108,6 +108,7 @@ _FILES = (
     "tenures",
     "successions",
     "announcements",
+    "roles",
 )
 _S = Stage
 _MOVES, _DEALS = (ClaimKind.MOVE,), (ClaimKind.MOVE, ClaimKind.STAY)
@@ -244,6 +245,11 @@ MEANINGS = {
     "demands": Meaning("successions"),
     "new_members": _ANNOUNCEMENT,
     "members": _ANNOUNCEMENT,
+    "coaching": Meaning("roles"),
+    "mostly_coaching": Meaning("roles"),
+    "the_coach": Meaning("roles"),
+    "no_coaching": Meaning("roles"),
+    "of_another": Meaning("roles"),
     "paid": Meaning("shareholders"),
     "takings": Meaning("shareholders"),
     "stakes": Meaning("shareholders"),

@@ -24,6 +24,7 @@ from mercato.extraction.learned.fields.grounds import Grounds
 from mercato.extraction.learned.fields.homes import home_among, home_by_rules, needs_no_club
 from mercato.extraction.learned.fields.purchases import DEAL_OF, purchases_of
 from mercato.extraction.learned.fields.qualifiers import Qualifiers
+from mercato.extraction.learned.fields.roles import Roles
 from mercato.extraction.learned.fields.stage_words import StageWords
 from mercato.extraction.learned.fields.strangers import each_name_once
 from mercato.extraction.learned.fields.vetoes import Vetoes
@@ -98,6 +99,7 @@ class Decisions:
         self._claimed = self._odds.claimed
         self._parts = Parts(self._odds, wordings)
         correct(self._odds, wordings)
+        self._roles = Roles(self._odds, self._parts, wordings, scores)
         likely = [one for at, one in enumerate(found.all) if self._confidence(at) >= record.threshold]
         self._citing = Citing(found, likely)
         self._qualifiers = Qualifiers(found, wordings, likely)
@@ -215,7 +217,7 @@ class Decisions:
         being, club = candidate.being, candidate.club
         if club is None or not self._is_possible(candidate):
             return False
-        if club.is_national and self._role([at]) is Role.PLAYER:
+        if club.is_national and self._roles.of([at]) is Role.PLAYER:
             return False
         return being.is_at(club) or not self._vetoes.is_anothers(being, club)
 
@@ -253,7 +255,7 @@ class Decisions:
         grounds = self._grounds(at, stage, (sum_ or date) if kind in _FACTS else None)
         if known is None and stage in WISHES and grounds.sentence.is_opinion:
             return None
-        role = self._role(self._telling(at))
+        role = self._roles.of(self._telling(at))
         if role is Role.PLAYER and self._vetoes.is_call_up(candidate):
             return None
         base = known or self._new(candidate, grounds)
@@ -322,14 +324,6 @@ class Decisions:
         his = self._odds.his[self.candidates.all[at].being]
         told = [other for other in his if self._confidence(other) >= self.record.threshold] or [at]
         return [other for other in told if his[other].kind not in _FACTS] or told
-
-    def _role(self, numbers: list[int]) -> Role:
-        his = [self.candidates.all[at] for at in numbers]
-        if his[0].being in self._odds.coaches:
-            return Role.COACH
-        votes = sum(one.proposed is not None and one.proposed.role is Role.COACH for one in his)
-        is_coach = self.scores.coach[numbers].sum() + VOICE * votes > 0 and not self._parts.plays(his[0].being)
-        return Role.COACH if is_coach else Role.PLAYER
 
     def _stage(self, at: int) -> Stage:
         candidate, ties = self.candidates.all[at], self._ties(at)
