@@ -1,7 +1,7 @@
 """Reports that their outlets have edited away, or brought back. No rumour tells of that, so the ledger is asked."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from itertools import pairwise
@@ -21,15 +21,12 @@ from mercato.rumours.entries import Entry, EntryMaker
 from mercato.rumours.joining import join
 from mercato.rumours.listed import ended_by_lists
 from mercato.rumours.names import name_words
-from mercato.rumours.put_back import reports_of
-from mercato.rumours.reading import ClaimRow
+from mercato.rumours.put_back import edited_twice, reports_of
+from mercato.rumours.reading import ClaimRow, marks, parts
 from mercato.rumours.slips import is_meant
 
 _GOES_ON = re.compile(r"(?<=[\w,]),? ?\w")
-_EDITED_TWICE = (
-    "SELECT key FROM sighting WHERE key IN (SELECT key FROM sighting WHERE seen_at >= ?) "
-    "GROUP BY key HAVING count(*) > 2 ORDER BY key"
-)
+_STORY = "c.person_folded, c.kind, c.to_folded"
 
 _Story = tuple[object, ...]
 _Stories = dict[_Story, list[str]]
@@ -74,11 +71,24 @@ def _lost_by(book: RumourBook, maker: EntryMaker, article: str, since: datetime)
 def comebacks(book: RumourBook, since: datetime) -> Iterator[Change]:
     """The reports that had been edited away, were told again since a moment and still are, article by article."""
     maker = book.entry_maker()
-    for (article,) in book.ledger.database.execute(_EDITED_TWICE, (stamp(since),)):
-        for at, text, ids in _regained_by(book, maker, str(article), since):
+    for article in sorted(_with_other_stories(book, (one.article for one in edited_twice(book, since)))):
+        for at, text, ids in _regained_by(book, maker, article, since):
             for rumour, report in reports_of(book, text):
                 if not ids.isdisjoint(report.claims):
                     yield Change(rumour, report, back_at=at)
+
+
+def _with_other_stories(book: RumourBook, articles: Iterable[str]) -> Iterator[str]:
+    """Those of some articles that have a story in one text and not in another: most edits only touch the words."""
+    for part in parts(articles):
+        where = Where([f"d.key IN ({marks(part)})"], [*part])
+        chosen_reading(where, book.moment)
+        sql = (
+            f"SELECT DISTINCT d.key FROM document d JOIN claim c ON c.document_id = d.id{where.sql} "
+            f"GROUP BY d.key, {_STORY} "
+            "HAVING count(DISTINCT d.id) < (SELECT count(*) FROM document v WHERE v.key = d.key)"
+        )
+        yield from (str(article) for (article,) in book.ledger.database.execute(sql, where.parameters))
 
 
 def _regained_by(
@@ -122,7 +132,7 @@ def _sightings(book: RumourBook, article: str) -> list[_Sighting]:
     seen = [(unstamp(str(at)), str(text)) for at, text in rows]
     stories: dict[object, _Stories] = {text: {} for _, text in seen}
     chosen_reading(where, book.moment)
-    sql = "SELECT d.id, c.id, c.person_folded, c.kind, c.to_folded FROM document d JOIN claim c ON c.document_id = d.id"
+    sql = f"SELECT d.id, c.id, {_STORY} FROM document d JOIN claim c ON c.document_id = d.id"
     for text, claim, *story in execute(sql + where.sql, where.parameters):
         stories.setdefault(text, {}).setdefault(tuple(story), []).append(str(claim))
     return [(at, text, stories[text]) for at, text in seen if at <= book.now]

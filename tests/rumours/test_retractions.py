@@ -4,7 +4,7 @@ import pytest
 
 from mercato.ledger import Ledger
 from mercato.register import Register
-from mercato.rumours.retractions import all_changes
+from mercato.rumours.retractions import all_changes, comebacks
 from tests.rumours.made import at, book
 from tests.rumours.pages import WANTED, sees
 
@@ -71,3 +71,15 @@ def test_a_report_that_is_back_in_a_new_text_is_listed_once(ledger: Ledger, regi
     for day, text in enumerate((WANTED, "Sorry.", f"{RAIN}\n\n{WANTED}"), 1):
         sees(ledger, f"07-0{day}T08", text)
     assert [one.at.day for one in all_changes(book(ledger, register), at("2025-07-02"))] == [3]
+
+
+def test_articles_whose_edits_only_touch_the_words_are_not_asked_one_by_one(
+    ledger: Ledger, register: Register, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for page in range(8):
+        for day in (1, 2, 3):
+            sees(ledger, f"07-0{day}T08", WANTED, f"It has rained for {day} days.", page=f"as.com/{page}")
+    opened, execute, asked = book(ledger, register), ledger.database.execute, []
+    monkeypatch.setattr(ledger.database, "execute", lambda *given: asked.append(given) or execute(*given))
+    assert list(comebacks(opened, at("2025-07-01"))) == []
+    assert len(asked) < 8
