@@ -196,7 +196,7 @@ class RumourBook:
 
         The window is the text's own: other reports may move it to a rumour of another. Only where the text tells of
         that move once more, naming the window, does the rumour's keep the two apart.
-        `view` stands in for the book's own.
+        `view` stands in for the book's own. Each edit that takes it away or brings it back has an id of its own.
         """
         report, view = change.report, view or self.view
         stored = view.claim_alone(report.claims[0])
@@ -205,7 +205,8 @@ class RumourBook:
             others = (one.claim for one in view.claims_of(report.document_id) if one.claim.id not in report.claims)
             taken = {id_as_read(one, one.when.window, self.names) for one in others if one.when and one.when.window}
             window = change.rumour.window if id_as_read(stored.claim, window, self.names) in taken else window
-        return f"{id_as_read(stored.claim, window, self.names)}/{report.first_text or report.document_id}"
+        edit = f"/edited/{change.edited_at.timestamp():.0f}" if change.edited_at else ""
+        return f"{id_as_read(stored.claim, window, self.names)}/{report.first_text or report.document_id}{edit}"
 
     def latest_changes(self, since: datetime, count: int) -> list[Change]:
         """The first so many of `changes`, without reading all the rumours that have changed."""

@@ -26,12 +26,17 @@ class Change:
     @property
     def at(self) -> datetime:
         """When it became known."""
-        return self.retracted_at or self.back_at or self.listed_at or self.report.known_at
+        return self.edited_at or self.listed_at or self.report.known_at
+
+    @property
+    def edited_at(self) -> datetime | None:
+        """When an edit took the report away or brought it back."""
+        return self.retracted_at or self.back_at
 
     @property
     def arrival(self) -> tuple[datetime, datetime]:
-        """Sorts changes as their reports or lists came in."""
-        return (self.listed_at, self.listed_at) if self.listed_at else self.report.arrival
+        """Sorts changes as their reports, edits or lists came in."""
+        return (self.at, self.at) if self.edited_at or self.listed_at else self.report.arrival
 
     @property
     def called_off_by(self) -> str | None:

@@ -18,8 +18,10 @@ from mercato.rumours.called_off import called_off
 from mercato.rumours.change import Change
 from mercato.rumours.edits import Version
 from mercato.rumours.entries import Entry, EntryMaker
+from mercato.rumours.filters import RumourFilter
 from mercato.rumours.joining import join
 from mercato.rumours.listed import ended_by_lists
+from mercato.rumours.meant import other_names
 from mercato.rumours.names import name_words
 from mercato.rumours.put_back import edited_twice, reports_of
 from mercato.rumours.reading import ClaimRow, marks, parts
@@ -38,10 +40,30 @@ def all_changes(book: RumourBook, since: datetime, count: int | None = None) -> 
     """News, retractions, comebacks and what was ended since a moment, the latest first; all of them, or so many."""
     found = book.latest_changes(since, count) if count else book.changes(since)
     since = found[-1].at if len(found) == count else since
-    found += [*retractions(book, since), *called_off(book, since), *ended_by_lists(book, since)]
-    # What has come back in a new text may be among the news already.
-    found += [one for one in comebacks(book, since) if not (one.report.is_news and one.report.known_at >= one.at)]
+    found += [*edited(book, since, RumourFilter()), *called_off(book, since), *ended_by_lists(book, since)]
     return sorted(found, key=lambda change: change.at, reverse=True)[:count]
+
+
+def edited(book: RumourBook, since: datetime, asked: RumourFilter) -> list[Change]:
+    """The retractions and comebacks since a moment that a filter lets through, to stand beside its news."""
+    gone = those_on(book, asked.person, list(retractions(book, since)))
+    # What has come back in a new text may be among the news already.
+    back = (one for one in comebacks(book, since) if not (one.report.is_news and one.report.known_at >= one.at))
+    return [
+        *(one for one in gone if book.fits(one.rumour, replace(asked, person=None))),
+        *(one for one in back if book.fits(one.rumour, asked)),
+    ]
+
+
+def those_on(book: RumourBook, person: str | None, changes: list[Change]) -> list[Change]:
+    """The retractions on a person. The rumour of each is made of one text, and so lacks the names that others use."""
+    if not person or not changes:
+        return changes
+    _, is_his = other_names(book, person)
+    asked = RumourFilter(person=person)
+    return [
+        one for one in changes if book.fits(one.rumour, asked) or is_his(book.view.claim_alone(one.report.claims[0]))
+    ]
 
 
 def retractions(book: RumourBook, since: datetime) -> Iterator[Change]:

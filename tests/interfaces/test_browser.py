@@ -246,6 +246,9 @@ def test_a_hidden_tab_gives_its_connection_back_and_catches_up_on_its_club(brows
                 ledger.append(document, reader().read(document))
         seen.page.evaluate(hide, False)
         seen.page.get_by_text("1 new report: show").wait_for()
+        with Ledger.open(tmp_path / "ledger.sqlite") as ledger:
+            ledger.append(document_from_text("We are sorry.", key="Arsenal", language="en"), [])
+        seen.page.get_by_text("1 new report, 1 edited away: show").wait_for()
 
 
 def test_contracts_that_end_soon_are_marked(browser: Any, saga_site: Site) -> None:

@@ -7,7 +7,7 @@ from datetime import datetime
 from mercato.interfaces.alerts.edits import edit_of
 from mercato.interfaces.alerts.finding import Alert, alert_on
 from mercato.interfaces.alerts.rules import Event, Rule
-from mercato.interfaces.wording.news import report_words
+from mercato.interfaces.wording.news import change_line, report_words
 from mercato.rumours.book import RumourBook
 from mercato.rumours.change import Change
 
@@ -23,4 +23,4 @@ def from_comebacks(book: RumourBook, back: Sequence[Change], rule: Rule, since: 
         if change.at >= since and (edit := edit_of(book, article, rumour, change.at)):
             alert = alert_on(report.claims[0], rule, Event.NEWS, rumour, report, report_words(book.view, report))
             body = alert.body | {"back_at": change.at.isoformat()}
-            yield replace(alert, title=f"Back again: {alert.title}", body=body, edit=replace(edit, is_comeback=True))
+            yield replace(alert, title=change_line(change), body=body, edit=replace(edit, is_comeback=True))

@@ -14,7 +14,14 @@ from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.edits import Edit, edit_of
 from mercato.interfaces.alerts.rules import Event, Rule
 from mercato.interfaces.publishers import Publishers
-from mercato.interfaces.wording.news import called_off_line, ending_words, listed_line, news_line, report_words
+from mercato.interfaces.wording.news import (
+    called_off_line,
+    change_line,
+    ending_words,
+    listed_line,
+    news_line,
+    report_words,
+)
 from mercato.interfaces.wording.rumours import what, why_called_off
 from mercato.ledger.search import came_with
 from mercato.model import ENDS, ClaimKind, Stage, rung
@@ -27,8 +34,8 @@ from mercato.rumours.change import Change
 from mercato.rumours.closing import words_of_signing
 from mercato.rumours.entries import EntryMaker
 from mercato.rumours.filters import RumourFilter, has_words
-from mercato.rumours.meant import other_names
 from mercato.rumours.put_back import PutBack
+from mercato.rumours.retractions import those_on
 
 if TYPE_CHECKING:
     from mercato.forecasting.forecasts import Forecast
@@ -212,7 +219,7 @@ def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Seque
 def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, since: datetime) -> Iterator[Alert]:
     """The alerts of a rule on those of some reports that were edited away since a moment, the oldest first."""
     asked = RumourFilter(club=rule.club, kinds=rule.kinds)
-    his = _those_on(book, rule.person, [change for change in retracted if change.at >= since])
+    his = those_on(book, rule.person, [change for change in retracted if change.at >= since])
     for change in sorted(his, key=lambda change: change.at):
         rumour, report = change.rumour, change.report
         if book.fits(rumour, asked) and _reaches(rumour, report, rule) and _is_from(book, rule.outlet, report):
@@ -221,18 +228,7 @@ def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, 
             alert = alert_on(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
             body = alert.body | {"retracted_at": change.at.isoformat()}
             edit = edit_of(book, article, rumour, change.at)
-            yield replace(alert, title=f"Edited away: {alert.title}", body=body, edit=edit)
-
-
-def _those_on(book: RumourBook, person: str | None, changes: list[Change]) -> list[Change]:
-    """The retractions on a person. The rumour of each is made of one text, and so lacks the names that others use."""
-    if not person or not changes:
-        return changes
-    _, is_his = other_names(book, person)
-    asked = RumourFilter(person=person)
-    return [
-        one for one in changes if book.fits(one.rumour, asked) or is_his(book.view.claim_alone(one.report.claims[0]))
-    ]
+            yield replace(alert, title=change_line(change), body=body, edit=edit)
 
 
 def _is_republished(book: RumourBook, rumour: Rumour, report: Report) -> bool:

@@ -25,6 +25,7 @@ from mercato.rumours.called_off import called_off, ending_id, unheard
 from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.reading import State, state_of
+from mercato.rumours.retractions import edited
 
 LISTENERS = 50
 """At a time; a further one is asked to come back."""
@@ -53,6 +54,7 @@ async def events(
 ) -> Response:
     """Reports with news as they come, as server-sent events: `event: change`, `id`, and `data` as of `/changes`.
 
+    Also a report that is edited away (`retracted_at`) or back after that (`back_at`).
     With `club` or `person` also a rumour that is called off by a report on others (`called_off_by`).
     With `Last-Event-ID` it goes on from there. Events of the five minutes before that one may come again: their ids
     are the same. A stream opens with an `id` without data, to go on from before any event has come.
@@ -98,15 +100,15 @@ class Listener:
             if state == self._state:
                 return []
             begun, self._state = datetime.now(UTC), state
-            told = book.changes(self._since, self._asked)
+            told = [*book.changes(self._since, self._asked), *edited(book, self._since, self._asked)]
             if self._asked.club or self._asked.person:
                 told += unheard(book, called_off(book, self._since), self._asked)
-            changes = [(_id(book, one), one) for one in told if one.report.seen_at >= self._since]
+            changes = [(_id(book, one), one) for one in told if one.arrival[0] >= self._since]
             if book.lags:  # ask again, though nothing more may come
                 begun, self._state = self._since, None
         found = []
-        for id_, change in sorted(changes, key=lambda one: one[1].report.arrival):
-            seen = change.report.seen_at
+        for id_, change in sorted(changes, key=lambda one: one[1].arrival):
+            seen = change.arrival[0]
             if id_ not in self._had or seen > self._had[id_]:  # that it was seen earlier still is no news
                 self._had[id_] = seen
                 found.append((f"{seen.isoformat()} {id_}", change))

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from heapq import nlargest
 from typing import Annotated, Literal
 from urllib.parse import quote
@@ -20,11 +20,11 @@ from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
 from mercato.interfaces.wording.news import (
     called_off_line,
+    change_line,
     change_record,
     claim_words,
     ending_words,
     listed_line,
-    news_line,
     report_words,
 )
 from mercato.ledger import ClaimFilter, LedgerView, StoredClaim, TextsAtHand
@@ -34,10 +34,13 @@ from mercato.rumours.called_off import called_off_among, ending_id, unheard
 from mercato.rumours.change import Change
 from mercato.rumours.filters import RumourFilter
 from mercato.rumours.listed import ended_by_lists_among, listing_id
+from mercato.rumours.retractions import edited
 
 _ENTRIES = 50
 _LONGEST = 300
 _NEVER = datetime(1970, 1, 1, tzinfo=UTC)
+_EDITS = timedelta(days=14)
+"""So long an edit stays in a feed. They are sought in all articles, and a quiet feed may reach back for years."""
 
 router = APIRouter()
 Form = Annotated[Literal["atom", "json"], Query(alias="format")]
@@ -45,7 +48,7 @@ Form = Annotated[Literal["atom", "json"], Query(alias="format")]
 
 @router.get("/feed")
 def everything(request: Request, desk: AtDesk, as_of: AsOf, form: Form = "atom") -> Response:
-    """The newest reports with news."""
+    """The newest reports with news, and those that were lately edited away or are back."""
     return _feed(request, desk, as_of, form, RumourFilter())
 
 
@@ -79,6 +82,7 @@ def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked
         newest = book.arrivals(asked, _ENTRIES)
         if name:
             newest = _with_endings(book, asked, newest)
+        newest = _with_edits(book, asked, newest)
         if form == "json":
             return answer([change_record(change) for change in newest])
         view = TextsAtHand(book.view, (change.report.document_id for change in newest))
@@ -94,6 +98,13 @@ def _with_endings(book: RumourBook, asked: RumourFilter, newest: list[Change]) -
     ended = unheard(book, called_off_among(book, recent), asked)
     listed = ended_by_lists_among(book, newest[-1].report.seen_at, recent)
     return nlargest(_ENTRIES, (*newest, *ended, *listed), key=lambda change: change.arrival)
+
+
+def _with_edits(book: RumourBook, asked: RumourFilter, newest: list[Change]) -> list[Change]:
+    """Some entries with the reports that were edited away or are back: a reader of feeds keeps what has dropped out."""
+    oldest = newest[-1].arrival[0] if len(newest) == _ENTRIES else _NEVER
+    found = edited(book, max(oldest, max(book.now, _NEVER) - _EDITS), asked)
+    return nlargest(_ENTRIES, (*newest, *found), key=lambda change: change.arrival)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,9 +126,9 @@ def _of_change(book: RumourBook, view: LedgerView, change: Change) -> Entry:
     if cause := change.cause:
         title, said = called_off_line(rumour, report, cause), ending_words(view, report, cause)
         return Entry(ending_id(book, change), title, report.seen_at, at_report(cause, report.document_id, {}), said)
-    title, said = news_line(rumour, report), report_words(view, report)
-    path = at_report(rumour, report.document_id, {})
-    return Entry(book.change_id(change, view), title, report.seen_at, path, said)
+    # No rumour has a report that is edited away, but its old text is kept.
+    path = address("document", report.document_id) if change.retracted_at else at_report(rumour, report.document_id, {})
+    return Entry(book.change_id(change, view), change_line(change), change.arrival[0], path, report_words(view, report))
 
 
 def _of_claim(view: LedgerView, stored: StoredClaim) -> Entry:

@@ -54,6 +54,12 @@ def news_line(rumour: Rumour, report: Report) -> str:
     return _line(rumour, report, ", ".join(filter(None, notes)))
 
 
+def change_line(change: Change) -> str:
+    """The same, beginning with what an edit has done to the report."""
+    edit = "Edited away: " if change.retracted_at else "Back again: " if change.back_at else ""
+    return edit + news_line(change.rumour, change.report)
+
+
 def called_off_line(rumour: Rumour, report: Report, cause: Rumour, more: int = 0) -> str:
     """The same for a rumour that the report of another has ended, and with it so many `more`."""
     return _line(rumour, report, f"called off: {why_called_off(rumour, cause)}{_ends(more)}")

@@ -21,6 +21,7 @@
   const line = document.getElementById("live");
   if (line && here.pathname === "/" && !day && "EventSource" in window) {
     const heard = new Set();
+    const gone = new Set();
     const asked = new URLSearchParams();
     const opened = new Date().toISOString();
     let events = null;
@@ -29,11 +30,12 @@
       if (value) asked.set(name, value);
     }
     const hear = (event) => {
-      const count = heard.add(event.lastEventId).size;
+      (JSON.parse(event.data).retracted_at ? gone : heard).add(event.lastEventId);
+      const news = heard.size && heard.size + (heard.size === 1 ? " new report" : " new reports");
       const link = document.createElement("a");
       link.className = "button";
       link.href = location.href;
-      link.textContent = count === 1 ? "1 new report: show" : count + " new reports: show";
+      link.textContent = [news, gone.size && gone.size + " edited away"].filter(Boolean).join(", ") + ": show";
       line.replaceChildren(link);
     };
     // A browser has six connections for a host: tabs that nobody looks at give theirs back, and catch up later.
