@@ -1,6 +1,5 @@
 """What the commands on outcomes and forecasts share: opening the world of a ledger, and tables for showing."""
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from datetime import UTC, date, datetime
@@ -22,10 +21,9 @@ lazy from mercato.forecasting.reports import KnownBy, Report
 lazy from mercato.forecasting.store import ForecastStore
 lazy from mercato.forecasting.tables import store_place
 lazy from mercato.forecasting.worlds import build_world
-lazy from mercato.interfaces.wording.people import person_called
 lazy from mercato.ledger import Ledger, LedgerView
 lazy from mercato.model.folding import fold
-lazy from mercato.register import Register, load_register
+lazy from mercato.register import load_register
 lazy from mercato.register.seasons import check_name, order
 lazy from mercato.rumours.filters import also_called, has_words
 lazy from mercato.rumours.names import Names
@@ -176,17 +174,6 @@ def _nearest(world: World, name: str) -> tuple[str, ...]:
     names = sorted({report.person.name for report in world.reports.reports}, key=lambda each: (len(each), each))
     by_part = {part: each for each in names for part in (fold(each), *fold(each).split())}
     return tuple(dict.fromkeys(by_part[part] for part in get_close_matches(fold(name), by_part, cutoff=0.75)))
-
-
-def people_shown(forecasts: Sequence[Forecast], register: Register) -> dict[str, str]:
-    """By their keys, what the people of some forecasts are called: namesakes with their club or their id."""
-    names = {said.person_key: said.person for said in forecasts}
-    bearers = Counter(map(fold, names.values()))
-    for key, name in names.items():
-        if bearers[fold(name)] > 1:
-            known = registered(key, register)
-            names[key] = person_called(register, known.id if known else key, name)
-    return names
 
 
 def forecast_rows(said: Forecast, person: str) -> list[tuple[str, ...]]:

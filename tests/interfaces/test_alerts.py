@@ -156,6 +156,15 @@ def test_a_figure_that_crosses_is_found_in_both_directions(book: RumourBook) -> 
     assert list(from_forecasts(book, said, rule, NOW + timedelta(days=9))) == []
 
 
+def test_namesakes_are_told_apart_where_a_figure_crosses(book: RumourBook) -> None:
+    (at, said), keys = forecast(0.6, 0), ("danilo@Q1543", "danilo@n:vale")
+    both = [(at, replace(said, person="Danilo", person_key=key)) for key in keys]
+    rule = Rule("r", (Event.PROBABILITY,), probability=0.5, to=("command:x",))
+    alerts = list(from_forecasts(book, both, rule, LONG_AGO))[::2]
+    assert [one.title.partition(",")[0] for one in alerts] == ["Danilo @ AC Milan", "Danilo @ Vale"]
+    assert [(one.body["person"], one.body["person_key"]) for one in alerts] == [("Danilo", key) for key in keys]
+
+
 def test_a_rule_on_a_figure_knows_the_club_by_any_of_its_names(book: RumourBook) -> None:
     said = [forecast(p, day, book.club_key("AC Milan")) for day, p in enumerate((0.4, 0.6))]
     for name, count in (("Milan", 1), ("AC Milan", 1), ("Q1543", 1), ("Juventus", 0)):

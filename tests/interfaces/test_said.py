@@ -78,8 +78,9 @@ def client(place: Path, rumour: dict[str, Any], tmp_path_factory: pytest.TempPat
             "person": "A Person", "person_key": "a person", "window": "2025-summer", "moment": now.isoformat(),
             "likeliest": SCRIPT, "said": 0.6, "happened": None, "probability": None,
         }  # fmt: skip
+        namesake = closed | {"person_key": "a person@Q1543"}
         bins = [{"count": 9, "said": 0.1, "happened": 0.2}, {"count": 9, "said": 0.6, "happened": 0.5}]
-        store.keep(SCORES, {"totals": [], "reliability": bins, "closed": [closed] * 60})
+        store.keep(SCORES, {"totals": [], "reliability": bins, "closed": [namesake] + [closed] * 59})
     made = make_app(path)
     yield TestClient(made, raise_server_exceptions=False)
     made.state.desk.close()
@@ -177,6 +178,10 @@ def test_the_record_is_drawn_and_paged(client: TestClient) -> None:
     assert "cursor=" in html
     assert html.index(">Outcome known<") < html.index(">Outcome not known<"), "both kinds are closed"
     assert len(client.get(f"{API}/scores/closed?limit=200").json()["data"]) == 60
+
+
+def test_the_record_tells_namesakes_apart(client: TestClient) -> None:
+    assert '<a href="/person/A%20Person">A Person @ AC Milan</a>' in client.get("/record").text
 
 
 def test_today_has_chances(client: TestClient, rumour: dict[str, Any]) -> None:

@@ -22,6 +22,7 @@ from mercato.interfaces.wording.news import (
     news_line,
     report_words,
 )
+from mercato.interfaces.wording.people import people_shown
 from mercato.interfaces.wording.rumours import what, why_called_off
 from mercato.ledger.search import came_with
 from mercato.model import ENDS, ClaimKind, Stage, rung
@@ -334,6 +335,7 @@ def from_forecasts(
     club = filed(book.club_key(rule.club)) if rule.club else None
     own = _own_people(book, rule.club) if rule.club else set()
     named = {filed(rumour.person) for rumour in book.rumours(RumourFilter(person=rule.person))} if rule.person else ()
+    called = people_shown({said.person_key: said.person for _, said in forecasts}, book.register)
     for last, said in _newer(forecasts, since):
         if rule.person and said.person_key not in named and not has_words([fold(said.person)], rule.person):
             continue
@@ -341,7 +343,7 @@ def from_forecasts(
             old = last.of(chance.outcome) if last else float(chance.outcome == STAY)
             crossed = (old < rule.probability) != (chance.probability < rule.probability)
             if crossed and (club in (None, filed(chance.outcome)) or (said.person_key, said.window) in own):
-                yield _crossing(rule.name, rule.probability, said, chance, old)
+                yield _crossing(rule.name, rule.probability, said, called[said.person_key], chance, old)
 
 
 def _own_people(book: RumourBook, club: str) -> set[tuple[str, str]]:
@@ -367,12 +369,13 @@ def _newer(
             yield last, said
 
 
-def _crossing(rule: str, figure: float, said: Forecast, chance: Chance, old: float) -> Alert:
+def _crossing(rule: str, figure: float, said: Forecast, person: str, chance: Chance, old: float) -> Alert:
     crossed = "rose above" if chance.probability >= figure else "fell below"
-    title = f"{said.person}, {chance.name} ({said.window}): {crossed} {figure:.0%} ({chance.probability:.0%})"
+    title = f"{person}, {chance.name} ({said.window}): {crossed} {figure:.0%} ({chance.probability:.0%})"
     body = {
         "event": str(Event.PROBABILITY),
         "person": said.person,
+        "person_key": said.person_key,
         "outcome": chance.outcome,
         "name": chance.name,
         "window": said.window,

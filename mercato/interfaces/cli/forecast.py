@@ -23,7 +23,6 @@ from mercato.interfaces.forecasting import (
     needs_numbers,
     open_store,
     open_world,
-    people_shown,
     why_none,
 )
 from mercato.interfaces.opening import ledger_place, open_ledger
@@ -35,6 +34,7 @@ lazy from mercato.forecasting.forecasts import judge
 lazy from mercato.forecasting.model import load, save
 lazy from mercato.forecasting.periods import cases_between
 lazy from mercato.forecasting.scoring import summary, totals
+lazy from mercato.interfaces.wording.people import people_shown
 
 
 def by_date_option[F: Callable[..., Any]](function: F) -> F:
@@ -105,7 +105,7 @@ def forecast(
         for one in said:
             print_json({"id": one.id, **as_plain(one)})
     elif said:
-        called = people_shown(found, world.register)
+        called = people_shown({one.person_key: one.person for one in found}, world.register)
         print_table(FORECAST_COLUMNS, [row for one in said for row in forecast_rows(one, called[one.person_key])])
     if not said:
         say(why_none(world, asked))
@@ -194,7 +194,7 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
             )  # fmt: skip
     if not as_json and judged:
         if each:
-            called = people_shown([one.forecast for one in judged], world.register)
+            called = people_shown({one.forecast.person_key: one.forecast.person for one in judged}, world.register)
             rows = (judgement_row(one, called[one.forecast.person_key]) for one in judged)
             print_table(JUDGEMENT_COLUMNS, sorted(rows))
             print()

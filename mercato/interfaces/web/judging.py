@@ -23,6 +23,7 @@ from mercato.interfaces.api.envelope import paged
 from mercato.interfaces.moments import as_moment
 from mercato.interfaces.web import drawing, show
 from mercato.interfaces.web.visit import Asked, Part, Visit, members
+from mercato.interfaces.wording.people import people_shown
 from mercato.ledger import ClaimFilter, StoredClaim
 from mercato.model import ENDS, LADDER, Stage
 from mercato.rumours.book import RumourBook
@@ -114,8 +115,9 @@ def record(visit: Asked, cursor: str | None = None) -> Response:
     scores, backtest, records = (visit.desk.kept.whole(name, visit.moment) for name in (SCORES, BACKTEST, RECORDS))
     closed = scores[1]["closed"] if scores else []
     page, following = closed_page(closed, _CLOSED, cursor)
+    called = people_shown({row["person_key"]: row["person"] for row in closed}, visit.desk.register)
     return visit.page(
-        "record.html", scores=scores, backtest=backtest, closed=page, total=len(closed),
+        "record.html", scores=scores, backtest=backtest, closed=page, total=len(closed), called=called,
         plots=[(title, found) for title, found in (
             ("Forecasts made here", _curve(scores)), ("Backtest", _curve(backtest))) if found],
         records=records[1][:_SOURCES] if records else [], records_at=records[0] if records else None,
