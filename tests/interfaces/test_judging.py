@@ -6,6 +6,7 @@ import pytest
 from starlette.testclient import TestClient
 
 from mercato.interfaces.api.app import create_app
+from mercato.interfaces.api.answers import closed_page
 from mercato.interfaces.cli.serve import hosts_for
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.web.judging import _parts
@@ -18,6 +19,12 @@ def test_what_was_never_kept_is_null_and_no_error(client: TestClient) -> None:
     rumour = client.get("/api/v1/rumours?limit=1").json()["data"][0]["id"]
     assert client.get(f"/api/v1/rumours/{rumour}/forecasts").json()["data"] == []
     assert client.get("/api/v1/rumours/none-such/forecasts").status_code == 404
+
+
+def test_pages_of_closed_forecasts_get_past_two_windows_of_one_person() -> None:
+    rows = [{"person_key": "a", "moment": "m", "window": one} for one in ("2025-summer", "2026-winter", "2026-summer")]
+    _, second = closed_page(rows, 2, None)
+    assert closed_page(rows, 2, second) == (rows[2:], None)
 
 
 def test_chains_have_events_and_links(client: TestClient) -> None:

@@ -259,7 +259,9 @@ def closed_page(
     closed: list[dict[str, Any]], limit: int, cursor: str | None
 ) -> tuple[list[dict[str, Any]], str | None]:
     """One page of the closed forecasts, and the cursor of the next."""
-    return paged(lambda count: closed[:count], lambda row: f"{row['person_key']}/{row['moment']}", limit, cursor)
+    return paged(
+        lambda count: closed[:count], lambda row: f"{row['person_key']}/{row['window']}/{row['moment']}", limit, cursor
+    )
 
 
 def something_said(name: str, *found: Sized) -> None:
