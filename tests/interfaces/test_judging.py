@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from starlette.testclient import TestClient
 
-from mercato.interfaces.api.app import create_app
 from mercato.interfaces.api.answers import closed_page
+from mercato.interfaces.api.app import create_app
 from mercato.interfaces.cli.serve import hosts_for
 from mercato.interfaces.desk import Desk
 from mercato.interfaces.web.judging import _parts

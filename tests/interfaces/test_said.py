@@ -175,6 +175,8 @@ def test_the_counts_of_a_source_lead_to_its_claims(client: TestClient) -> None:
 def test_the_record_is_drawn_and_paged(client: TestClient) -> None:
     html = client.get("/record").text
     assert 'class="calibration"' in html
+    assert html.count(">40%</text>") == 2, "both axes have a scale"
+    assert html.index(">Rate<") < html.index(">Rumours<"), "a narrow screen shows two columns"
     assert "cursor=" in html
     assert html.index(">Outcome known<") < html.index(">Outcome not known<"), "both kinds are closed"
     assert len(client.get(f"{API}/scores/closed?limit=200").json()["data"]) == 60
