@@ -15,7 +15,6 @@ import pytest
 from mercato.forecasting.chances import Chance
 from mercato.forecasting.forecasts import Forecast
 from mercato.forecasting.kept import filed
-from mercato.interfaces.alerts import finding
 from mercato.interfaces.alerts.outbox import Delivery, Outbox
 from mercato.interfaces.alerts.round import send_due
 from mercato.interfaces.alerts.rules import load_rules
@@ -101,7 +100,7 @@ def test_rules_share_one_search_for_retractions_and_each_keeps_its_beginning(fan
         fan.reads(REMOVED, page=page)
     with (
         patch.object(retractions, "_lost_by", wraps=retractions._lost_by) as articles,
-        patch.object(finding, "other_names", wraps=finding.other_names) as names,
+        patch.object(retractions, "other_names", wraps=retractions.other_names) as names,
     ):
         assert sorted(one["rule"] for one in fan.told()) == ["early", "early", "late"]
     assert (articles.call_count, names.call_count) == (2, 1)
