@@ -71,7 +71,7 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
 def _by_words(text: str, piece: Piece, words: Cues, found: _Found) -> BlockKind | None:
     """The kind that the block's own words give away."""
     width = piece.end - piece.start
-    openings = words.starts.match, words.follow.match, words.path.match, words.comments.fullmatch
+    openings = words.starts.match, words.follow.match, words.footer.match, words.path.match, words.comments.fullmatch
     if width <= MAX_REQUEST and any(opens(text, piece.start, piece.end) for opens in openings):
         return BlockKind.BOILERPLATE
     if width <= _MAX_INSIDE:

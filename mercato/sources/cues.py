@@ -12,7 +12,7 @@ from mercato.model.yaml_files import load_sections
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
-    "captions", "standfirsts", "caption_labels",
+    "captions", "standfirsts", "caption_labels", "footers", "footer_links",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -28,7 +28,7 @@ class Cues:
 
     `links`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are matched at
     a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one
-    that ends a line) and `behind_date` are searched.
+    that ends a line), `footer` and `behind_date` are searched.
     `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
     The words that are no patterns are in lower case.
@@ -40,6 +40,7 @@ class Cues:
     advert: re.Pattern[str]
     comments: re.Pattern[str]
     follow: re.Pattern[str]
+    footer: re.Pattern[str]
     wall: re.Pattern[str]
     offer: re.Pattern[str]
     notice: re.Pattern[str]
@@ -149,6 +150,14 @@ def _closing_credit(labels: list[str], also_outlets: list[str], wire: str, agenc
     )
 
 
+def _footer(forms: list[str], labels: list[str]) -> re.Pattern[str]:
+    """What ends an item of a feed: "The post ... appeared first on" a site, or a link's label behind a sentence."""
+    pairs = (map(re.escape, form.split(" ... ")) for form in forms)
+    signed = "|".join(r" \S+ .{5,250}? ".join(pair) for pair in pairs)
+    label = rf"(?:(?<![^\n])|(?<=[.!?…\]] ))[(\[]?(?i:{_either(labels)})(?: \(\d[^()]{{0,20}}\))?\W{{0,6}}"
+    return re.compile(rf"(?<!\S)(?:(?:{signed}) (?:(?!\w\w\. ).){{2,100}}|{label})$".replace("'", "['’]"))
+
+
 def _byline(labels: list[str], joiners: list[str], pairing: list[str]) -> re.Pattern[str]:
     """A label at the start of a line or behind its date, then whole names: two words with capitals, or more."""
     word = r"[A-ZÀ-ÞĀ-Ž][^\W\d_]*(?:[-'’][^\W\d_]+)*\.?"
@@ -183,6 +192,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         follow=re.compile(
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
+        footer=_footer(shared["footers"], shared["footer_links"]),
         wall=re.compile(_either(every["walls"]), re.IGNORECASE),
         offer=re.compile(rf"{_SMALL_PRICE} ?{_edge(every['offers'])}", re.IGNORECASE),
         notice=re.compile(_either(every["notices"]), re.IGNORECASE),

@@ -15,6 +15,7 @@ MAX_CAPTION = 700
 MAX_CREDIT, MAX_REQUEST, _LEAST_NEWS = 100, 300, 60
 # A caption that only its credit gives away is one sentence.
 _MAX_BARE_CAPTION = 160
+_MAX_FOOTER = 400
 _CAPTION_SENTENCES = 2  # with more before a credit in brackets, a paragraph has run into it
 _FULL_SENTENCE = re.compile(r"\w{3}[.!?] ")
 _POINTS = re.compile(r"\w? ?[:>|]")
@@ -41,11 +42,12 @@ def cut(text: str, start: int, words: Cues) -> Iterator[Piece]:
         if number == 0 and (dated := words.dated.match(text, begin, end)):
             yield Piece(begin, dated.end(), BlockKind.DATELINE)
             begin = _skip_spaces(text, dated.end(), end)
-        stamp = stamp_at(text, begin + 1, end) or end
-        for piece in _around_adverts(text, begin, stamp, words):
+        footer = words.footer.search(text, max(begin, end - _MAX_FOOTER), end)
+        tail = footer.start() if footer else stamp_at(text, begin + 1, end) or end
+        for piece in _around_adverts(text, begin, tail, words):
             for item in (piece,) if piece.kind else _items(text, piece):
                 yield from (item,) if item.kind else _without_trailer(text, item, words)
-        yield from trimmed(text, stamp, end, BlockKind.BOILERPLATE)
+        yield from trimmed(text, tail, end, BlockKind.BOILERPLATE)
 
 
 def is_credit(line: str) -> bool:

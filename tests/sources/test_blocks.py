@@ -274,3 +274,31 @@ def test_a_request_behind_a_few_words_of_news_does_not_take_them_with_it(request
 @pytest.mark.parametrize("rest", ["Join our new keeper Mattia Perin on his first day.", f"Click here. {MORE}"])
 def test_what_begins_like_a_request_inside_a_line_is_kept_where_it_may_be_news(rest: str) -> None:
     assert kinds(f"{PROSE} {rest}") == [("paragraph", f"{PROSE} {rest}")]
+
+
+@pytest.mark.parametrize("between", [" ", " […] ", "\n\n"])
+@pytest.mark.parametrize(
+    "footer",
+    [
+        "The post Milan want Perin. Why? appeared first on Desk.com.",
+        "L’articolo Milan, idea Perin proviene da Desk 24.",
+    ],
+)
+def test_the_footer_of_a_feed_is_not_read(footer: str, between: str) -> None:
+    assert kinds(PROSE + between + footer) == [("paragraph", (PROSE + between).strip()), ("boilerplate", footer)]
+    page = document_from_html(f"<html><body><p>{PROSE}</p><p>{footer}</p></body></html>".encode(), key="item")
+    assert [page.text[one.start : one.end] for one in page.blocks if one.kind.is_read] == [PROSE]
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["Der Beitrag erschien zuerst auf Sport1.", f"The post about the keeper appeared first on Instagram. {MORE}"],
+)
+def test_a_line_that_only_looks_like_a_footer(line: str) -> None:
+    assert kinds(f"{PROSE}\n\n{line}") == [("paragraph", PROSE), ("paragraph", line)]
+
+
+@pytest.mark.parametrize("label", ["Leer", "[mehr]", "Lire l’article »", "Leia mais (10/07/2025 - 14h30)"])
+def test_the_label_of_a_link_ends_an_item_only_behind_a_sentence(label: str) -> None:
+    assert kinds(f"{PROSE} {label}") == [("paragraph", PROSE), ("boilerplate", label)]
+    assert kinds(f"{PROSE[:-1]} {label}") == [("paragraph", f"{PROSE[:-1]} {label}")]

@@ -24,6 +24,8 @@
 #   also_outlets those of `photo` that may as well name the source of a headline
 #   platforms    where one is asked to follow somebody; they publish nothing, a post is its author's.
 #                Not those of extraction's name_words.yaml, which are single words: "on X" and "Google" are none there
+#   footers      what blogs put under each item of their feed, with dots for its headline; the site's name follows
+#   footer_links labels of the link that ends such an item; only where nothing follows
 #   joiners      small words inside a name and between two names
 #   pairing      single letters and signs between the whole names of two authors
 #   ordinals     what is hung on the number of a day ("1st", "1er")
@@ -75,6 +77,28 @@ agencies:
   - Mexsport
   - Photosport
   - Archivbild
+footers:
+  - The post ... appeared first on
+  - The post ... first appeared on
+  - L'articolo ... proviene da
+  - L'articolo ... sembra essere il primo su
+  - La entrada ... se publicó primero en
+  - La entrada ... aparece primero en
+  - Der Beitrag ... erschien zuerst auf
+  - L'article ... est apparu en premier sur
+  - Cet article ... est apparu en premier sur
+  - O post ... apareceu primeiro em
+  - O conteúdo ... aparece primeiro em
+  - Het bericht ... verscheen eerst op
+footer_links: [
+  More, Read more, Read on, Full story, Read the full story, Read the full article, View the full article, Source link,
+  Segue, Continua, Leggi, Leggi qui, Leggi la notizia, Leggi l'articolo, Leggi l'articolo completo, Visualizza la notizia, I dettagli, Tutti i dettagli,
+  Leer, Ver más, Leer noticia completa, Leer la noticia completa, Artículo completo, Los detalles, Todos los detalles,
+  Mehr, Mehr dazu, Mehr lesen, Zum Artikel, Alle Infos, Alle Infos hier, Die Details,
+  Lire plus, Lire l'article, En savoir plus, Voir plus, Explications, Les détails,
+  Leia mais, Saiba mais, Veja mais, Ver mais, Confira, Veja, Os detalhes, Veja os detalhes,
+  Lees meer,
+]
 languages:
   en:
     links:
