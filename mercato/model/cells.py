@@ -7,6 +7,7 @@ from itertools import chain, islice
 from typing import NamedTuple
 
 _MOST_ABOVE = 5  # lines above the header: Excel's `sep=;`, a title, empty rows
+_TITLE_CELLS = 2  # a name and a date
 # As R, pandas, spreadsheets and databases write them. Case counts: Na and Nan are names.
 _EMPTY = frozenset(
     ("NA", "N/A", "n/a", "<NA>", "NaN", "nan", "NaT", "None", "NULL", "null", "\\N", "#N/A", "#REF!", "#VALUE!")
@@ -19,6 +20,8 @@ class Header(NamedTuple):
     line: int
     delimiter: str
     names: list[str]
+    strays: tuple[int, ...] = ()
+    """The lines above it that are filled as rows are, and as no title is: sorting has moved the header down."""
 
 
 def header_in(lines: Iterable[str], fits: Callable[[list[str]], bool]) -> Header:
@@ -33,7 +36,10 @@ def header_in(lines: Iterable[str], fits: Callable[[list[str]], bool]) -> Header
             with suppress(csv.Error):
                 tried.append(Header(number, mark, next(csv.reader([line], delimiter=mark, skipinitialspace=True))))
     several = (one for one in tried if sum(map(bool, one.names)) > 1)
-    return next(chain((one for one in tried if fits(one.names)), several, tried), Header(1, ",", []))
+    header = next(chain((one for one in tried if fits(one.names)), several, tried), Header(1, ",", []))
+    above = (one for one in tried if one.line < header.line and one.delimiter == header.delimiter)
+    rows = (one for one in above if len(one.names) == len(header.names) and sum(map(bool, one.names)) > _TITLE_CELLS)
+    return header._replace(strays=tuple(one.line for one in rows))
 
 
 def column_name(cell: str) -> str:

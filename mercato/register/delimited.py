@@ -49,6 +49,7 @@ class Delimited:
 
     def __iter__(self) -> Iterator[tuple[int, list[str] | Fault]]:
         """Each row that is not empty, with the number of its first line."""
+        yield from ((line, Fault(line, "a row above the header; move that to the top")) for line in self.header.strays)
         at = self.header.line
         while at < len(self._lines):
             cells, lines = self._cells(at, 1), 1

@@ -59,7 +59,7 @@ def kind_of(path: Path, content: bytes) -> str:
     Raises DataFileError where that can't be told.
     """
     refuse_workbook(path, content)
-    line, _, names = Delimited(content, _is_header).header
+    line, _, names, _ = Delimited(content, _is_header).header
     header = set(map(_column, names)) - {""}
     if header >= _WINDOW_COLUMNS:
         return "windows"

@@ -48,6 +48,7 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
     if (header := _header_of(text)) is None:
         yield skipped(name, Reason.NO_COLUMNS)
         return
+    yield from (skipped(f"{name}:{line}", Reason.BROKEN_ROW, "It stands above the header") for line in header.strays)
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # a page in a cell is longer than the default
     lines = islice(io.StringIO(text, newline=""), header.line - 1, None)
     rows, line = csv.reader(lines, delimiter=header.delimiter, skipinitialspace=True, strict=True), header.line

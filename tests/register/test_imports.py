@@ -235,6 +235,11 @@ def test_a_title_may_stand_above_the_header(store, write, above: str, kind: str,
     assert [fault.line for fault in report.unreadable] == [above.count("\n") + 3]
 
 
+def test_a_row_that_sorting_has_put_above_the_header_is_named(store, write) -> None:
+    report = import_file(write("p.csv", "Al Zzyzx,2001,ENG", "name,born,nationality", "Zed Qwertz,2002,ENG"), store)
+    assert (report.added, [fault.line for fault in report.unreadable]) == (1, [1])
+
+
 def test_the_header_of_a_joined_file_is_no_club(store, write) -> None:
     report = import_file(write("c.csv", "name,country", "Qwertz Town,ENG", "name,country", "Zzyzx City,ENG"), store)
     assert (report.rows, report.added) == (2, 2)

@@ -70,6 +70,12 @@ def test_quotes_that_pair_up_but_are_not_doubled_are_told_as_that() -> None:
     assert "not doubled" in str(read(b'id,text\n7,"Done" says Perin.\n')[0])
 
 
+def test_a_row_above_the_header_is_named(tmp_path: Path) -> None:
+    (path := tmp_path / "rows.csv").write_text("7,He may go.,en\nid,text,language\n8,He stays.,en\n")
+    stray, document = open_source(str(path))
+    assert (str(stray).startswith(f"{path}:1: "), isinstance(document, Document)) == (True, True)
+
+
 def test_a_broken_row_is_named_by_its_line() -> None:
     found = read(b'id,text\n1,"one\nmore"\n,two\n3,a, b\n4,' + b"long " * 30_000 + b'\n5,"open\n6,six\n')
     told = [one.key if isinstance(one, Document) else str(one).partition(": ")[0] for one in found]
