@@ -208,6 +208,11 @@ class Judgement:
     happened: str | None
     probability: float | None
 
+    @property
+    def is_said_later(self) -> bool:
+        """Whether it was made for an earlier day than its own, and so not said beforehand."""
+        return self.said_at.date() > self.forecast.moment.date()
+
 
 def judge(
     kept: Sequence[tuple[datetime, Forecast]],

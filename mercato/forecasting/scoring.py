@@ -49,6 +49,7 @@ def summary(judged: Sequence[Judgement]) -> dict[str, Any]:
     return {
         "totals": [dict(zip(_TOTALS, row, strict=True)) for row in totals(judged)],
         "reliability": [asdict(one) for one in bins(said, came)] if pairs else [],
+        "said_later": sum(one.is_said_later for one in judged),
         "closed": [_closed(one) for one in sorted(judged, key=lambda one: one.forecast.moment, reverse=True)],
     }
 

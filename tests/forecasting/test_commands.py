@@ -265,6 +265,9 @@ def test_a_cut_list_and_hindsight_are_said_and_scores_of_a_past_day_are_not_kept
     assert "2 of those had --as-of" in run(capsys, "score", "--ledger", ledger, "--by-date", "--as-of", "2021-12-01")[2]
     with closing(Kept(store_place(ledger))) as kept:
         assert kept.whole(SCORES) is None
+    run(capsys, "score", "--ledger", ledger, "--by-date")
+    with closing(Kept(store_place(ledger))) as kept:
+        assert kept.whole(SCORES)[1]["said_later"] == 2
 
 
 def test_a_file_that_cannot_be_read_keeps_no_other_out(capsys, ledger, moves, tmp_path):

@@ -80,10 +80,14 @@ def client(place: Path, rumour: dict[str, Any], tmp_path_factory: pytest.TempPat
         }  # fmt: skip
         namesake = closed | {"person_key": "a person@Q1543"}
         bins = [{"count": 9, "said": 0.1, "happened": 0.2}, {"count": 9, "said": 0.6, "happened": 0.5}]
-        store.keep(SCORES, {"totals": [], "reliability": bins, "closed": [namesake] + [closed] * 59})
+        store.keep(SCORES, {"totals": [], "reliability": bins, "said_later": 7, "closed": [namesake] + [closed] * 59})
     made = make_app(path)
     yield TestClient(made, raise_server_exceptions=False)
     made.state.desk.close()
+
+
+def test_the_record_says_how_many_forecasts_were_made_afterwards(client: TestClient) -> None:
+    assert "Not said beforehand: 7 " in client.get("/record").text
 
 
 def test_a_page_shows_the_last_chance_and_its_reasons(client: TestClient, rumour: dict[str, Any]) -> None:

@@ -203,7 +203,7 @@ def score(ledger_file: Path | str | None, as_json: bool, by_date: bool, at: date
             totals(judged),
         )
     say(f"{counted(len(kept), 'forecast')} kept, {over} of them with their window over.")
-    if late := sum(one.said_at.date() > one.forecast.moment.date() for one in judged):
+    if late := sum(one.is_said_later for one in judged):
         say(f"{late:,} of those had --as-of an earlier day than they were made on: they were not said beforehand.")
     if over > len(judged):
         say(f"{over - len(judged):,} not judged: without chances, or made on the day of the move or later.")
