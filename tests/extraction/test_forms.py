@@ -113,6 +113,9 @@ def test_an_apostrophe_may_stand_for_an_accent() -> None:
     ("language", "line", "text"),
     [
         ("en", "Liverpool (AP) — ", "Tobias Hollbeck is wanted by Everton."),
+        ("en", "LIVERPOOL, England, Jan. 3 (Reuters) - ", "Tobias Hollbeck is wanted by Everton."),
+        ("en", "Reading time: 2 minutes\n\n", "Tobias Hollbeck is wanted by Everton."),
+        ("pt", "SÃO PAULO, SP (UOL/FOLHAPRESS) - ", "Tobias Hollbeck interessa ao Flamengo."),
         ("it", "(ANSA) - TORINO, 12 GEN - ", "Tobias Hollbeck ha firmato con l'Udinese."),
         ("es", "Barcelona, 12 ene (EFE).- ", "Tobias Hollbeck ha fichado por el Getafe."),
         ("fr", "Marseille (AFP) - ", "Tobias Hollbeck a signé au RC Lens jusqu'en 2027."),

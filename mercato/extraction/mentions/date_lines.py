@@ -14,7 +14,7 @@ from mercato.register.records import OutletKind
 
 _PLACE = r"[^\W\d_][^\n(),.:]{1,30}?"
 _WHERE = rf"{_PLACE}(?:, {_PLACE})?"  # a town, and its country
-_DAY = r"(?:, \d[\w .]{3,20}?)"
+_DAY = r"(?:, (?:\d[\w .]{3,20}?|\w{3,9}\.? \d\d?))"
 _DASH = r"\.? ?[-–—]"
 _DATE_LINE = re.compile(
     rf"^(?P<before>{_WHERE}{_DAY}? )?\((?P<agency>[\w /]{{2,20}})\){_DASH}(?P<behind> {_PLACE}{_DAY}{_DASH})?", re.M
@@ -31,7 +31,7 @@ def without_places(text: str, parts: WordParts) -> str:
         return text
 
     def blanked(line: re.Match[str]) -> str:
-        if not _is_agency(line["agency"].partition("/")[0], parts):
+        if not any(_is_agency(name, parts) for name in line["agency"].split("/")):
             return line[0]
         before, behind = len(line["before"] or ""), len(line["behind"] or "")
         return " " * before + line[0][before : len(line[0]) - behind] + " " * behind

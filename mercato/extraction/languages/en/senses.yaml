@@ -10,7 +10,7 @@ plain:
   - words: nice
     phrases: ["<start> _ to see|hear|know", "<start> _ one|touch|guy|problem|bit"]
   - words: reading
-    phrases: ["<start> _ between", "further|recommended _"]
+    phrases: ["<start> _ between|time", "further|recommended _"]
   - words: racing
     phrases: ["<start> _ against time|the"]
   - words: hearts
