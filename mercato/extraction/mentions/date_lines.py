@@ -20,7 +20,7 @@ _DATE_LINE = re.compile(
     rf"^(?P<before>{_WHERE}{_DAY}? )?\((?P<agency>[\w /]{{2,20}})\){_DASH}(?P<behind> {_PLACE}{_DAY}{_DASH})?", re.M
 )
 _OPENS = re.compile(rf"\){_DASH}")
-_BEHIND_TOWN = re.compile(r"(?:, [A-Z]\w{1,15})?(?: ?[-–—] |\.-|\. |/)[ \"“«„]?[A-ZÀ-Þ¿¡]")
+_BEHIND_TOWN = re.compile(r"(?:, [A-Z]\w{1,15})?(?: ?(?:--|[-–—]) |\.-|\. |/)[ \"“«„]?[A-ZÀ-Þ¿¡]")
 _EARLY = 2  # paragraphs, of which one may be the standfirst
 _BRIEF = 6  # sentences, the town's own among them
 

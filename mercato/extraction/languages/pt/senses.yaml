@@ -16,6 +16,8 @@ plain:
     phrases: ["<start> _ interesse|possibilidade|motivo|valor"]
   - words: sete
     phrases: ["<start> _ clubes|jogadores|anos|meses|dias|golos|gols|jogos|reforços|equipas|times|nomes|saídas|épocas|temporadas"]
+  - words: rio # as the town's papers begin their reports
+    phrases: ["<start> _ -|–|—"]
 people:
   - words: barco costas dias faria flores fonte guerra lima mina paixão paz pena rico serra vinha
     phrases:
