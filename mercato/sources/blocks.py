@@ -74,6 +74,9 @@ def _by_words(text: str, piece: Piece, words: Cues, found: _Found) -> BlockKind 
     openings = words.starts.match, words.follow.match, words.footer.match, words.path.match, words.comments.fullmatch
     if width <= MAX_REQUEST and any(opens(text, piece.start, piece.end) for opens in openings):
         return BlockKind.BOILERPLATE
+    # A desk's byline with a date or a name is left to be a date line: it tells of the text.
+    if words.names_line.fullmatch(text, piece.start, piece.end) and not is_top_line(text[piece.start : piece.end]):
+        return BlockKind.BOILERPLATE
     if width <= _MAX_INSIDE:
         lowered = text[piece.start : piece.end].lower()
         if lowered.strip(_AROUND_LABEL) in words.whole or any(cue in lowered for cue in found.inside):

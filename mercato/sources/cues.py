@@ -11,6 +11,7 @@ from mercato.model.yaml_files import load_sections
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
+    "before_names",
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
     "captions", "standfirsts", "caption_labels", "footers", "footer_links",
 )  # fmt: skip
@@ -31,7 +32,7 @@ class Cues:
     that ends a line), `footer` and `behind_date` are searched.
     `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
-    The words that are no patterns are in lower case.
+    `names_line` is matched whole. The words that are no patterns are in lower case.
     """
 
     links: re.Pattern[str]
@@ -45,6 +46,7 @@ class Cues:
     offer: re.Pattern[str]
     notice: re.Pattern[str]
     byline: re.Pattern[str]
+    names_line: re.Pattern[str]
     closing_credit: re.Pattern[str]
     photo: re.Pattern[str]
     date_label: re.Pattern[str]
@@ -167,6 +169,12 @@ def _byline(labels: list[str], joiners: list[str], pairing: list[str]) -> re.Pat
     return re.compile(rf"(?:^|(?<=[\d|·•] ))(?:{label}):? ({name}(?: (?:{_either(pairing)}) {name})?)(?!\w)")
 
 
+def _names_line(labels: list[str]) -> re.Pattern[str]:
+    """A label and a few names, with no longer words between them than prepositions are: a verb would make it news."""
+    word = r"(?:[A-ZÀ-Þ\d(][^\s:]{0,40}|[^\s:]{1,3})"
+    return re.compile(rf"\W{{0,2}}(?:{'|'.join(map(re.escape, labels))}),?(?: {word}){{0,8}}(?<![.!?])")
+
+
 def _named_dates(ordinals: list[str], joiners: list[str]) -> tuple[re.Pattern[str], ...]:
     """Dates with the `name` of a month: the `day` before it, behind it, or none. A weekday may stand first."""
     joiner, ordinal = rf" (?:{_either(joiners)})", _either(ordinals)
@@ -197,6 +205,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         offer=re.compile(rf"{_SMALL_PRICE} ?{_edge(every['offers'])}", re.IGNORECASE),
         notice=re.compile(_either(every["notices"]), re.IGNORECASE),
         byline=_byline(every["bylines"], shared["joiners"], shared["pairing"]),
+        names_line=_names_line(shared["before_names"]),
         closing_credit=_closing_credit(every["photo"], shared["also_outlets"], wire, agency),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),

@@ -18,7 +18,10 @@ _LEAST_ENTRIES, _LEAST_SECTIONS = 4, 2
 _BREAKS_OFF = re.compile(r" [a-zß-ÿ]{1,30}(?:…|\.\.\.| \[…\])$")
 _LEAST_TEASERS = 3
 _LEAST_ARTICLE = 300  # characters of prose; fewer may be a standfirst
+_LEAST_PARAGRAPH = 100  # characters; a shorter sentence may announce a list
 _FIRST_COMMENT = re.compile(r"1\. .{1,40} [a-z]{2,10} ?:")  # "1. Somebody says:"
+# A headline, and no entry of a list: that has brackets or fewer words.
+_PLUS_LINK = re.compile(r"\+ [\"“'‘]?[A-ZÀ-Þ][^\s()]*(?: [^\s()]+){4,25}(?<!\.)")
 MAX_WALL = 1_000
 """Characters that a wall spends on its notice and its offers; behind a longer one the article goes on."""
 SENTENCE_END = re.compile(r"[.!?…]\s|\n")
@@ -32,7 +35,8 @@ def mark_furniture(text: str, pieces: Sequence[Piece], kinds: Kinds, words: Cues
     if len(pieces) <= _LEAST_TEASERS:
         return
     lines = [text[piece.start : piece.end] for piece in pieces]
-    for at in (*_menus(lines, pieces, words), *_teasers(lines, kinds), *_comments(lines, words)):
+    links = _plus_links(lines, kinds)
+    for at in (*_menus(lines, pieces, words), *_teasers(lines, kinds), *_comments(lines, words), *links):
         if kinds[at] in (None, BlockKind.LIST_ITEM):
             kinds[at] = BlockKind.BOILERPLATE
 
@@ -79,6 +83,16 @@ def _teasers(lines: Sequence[str], kinds: Kinds) -> list[int]:
         return []
     is_below = sum(len(lines[at]) for at in untold[: -len(cut)] if lines[at].endswith(".")) > _LEAST_ARTICLE
     return cut if is_below else []
+
+
+def _plus_links(lines: Sequence[str], kinds: Kinds) -> Iterator[int]:
+    """Headlines behind a plus, as Brazil's sites put them between paragraphs. Under a label it marks an arrival."""
+    is_below_prose = False
+    for at, line in enumerate(lines):
+        if is_below_prose and _PLUS_LINK.fullmatch(line):
+            yield at
+        elif kinds[at] is None:
+            is_below_prose = len(line) > _LEAST_PARAGRAPH and line.rstrip('"”').endswith(".")
 
 
 def _comments(lines: Sequence[str], words: Cues) -> range:

@@ -20,6 +20,8 @@
 #   months       the twelve months in order, each with its usual short forms
 # Upper and lower case don't matter. For all languages:
 #   agencies     picture agencies as they are credited
+#   before_names  a line of these words, as they are written here, and nothing but names is boilerplate: a desk's
+#                byline, the account under an embedded post, a link to a club's page
 #   wires        agencies of news and pictures: a credit only behind a slash, elsewhere a source
 #   also_outlets those of `photo` that may as well name the source of a headline
 #   platforms    where one is asked to follow somebody; they publish nothing, a post is its author's.
@@ -36,6 +38,13 @@
 #   caption_labels  words that stand before a caption in a text that was copied from a page
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
 also_outlets: ["Bild:"]
+before_names: [
+  Redazione, Dal nostro inviato, Dalla nostra inviata, Un post condiviso da,
+  Redacción, Por Redacción, Más sobre, Una publicación compartida de, Una publicación compartida por,
+  De notre envoyé spécial, De notre envoyée spéciale, De notre correspondant, Une publication partagée par,
+  Redação, Por Redação, Da Redação, Do UOL, Colaboração para o UOL, Sob supervisão, Estagiário sob supervisão, Estagiária sob supervisão,
+  Próximos jogos, Uma publicação compartilhada por, Uma publicação partilhada por, Um post compartilhado por,
+]
 platforms: [Twitter, X.com, on X, su X, en X, auf X, sur X, no X, op X, Facebook, Instagram, TikTok, WhatsApp, Telegram, YouTube, Threads, Bluesky, Google, Twitch, social media]
 joiners: [and, und, et, en, de, del, della, di, da, do, dos, das, du, la, le, van, von, der, den, ten, ter]
 pairing: ["&", e, "y"]
@@ -61,6 +70,8 @@ agencies:
   - Action Images
   - Shutterstock
   - LaPresse
+  - Ipa Agency
+  - AGIF
   - Icon Sport
   - Icon Sportswire
   - Picture Alliance
@@ -226,6 +237,17 @@ languages:
       - Articolo precedente
       - Articolo successivo
       - Visualizza questo post su Instagram
+      - Abbonati ora
+      - Resta aggiornato su
+      - Resta aggiornato sul
+      - Resta aggiornato sulla
+      - Resta aggiornato sulle
+      - Rimani aggiornato
+      - Vuoi restare aggiornato
+      - Vuoi rimanere aggiornato
+      - Se vuoi approfondire
+      - Per tutte le altre notizie
+      - Leggi le ultimissime
     inside:
       - utilizziamo i cookie
       - accetta tutti i cookie
@@ -235,13 +257,18 @@ languages:
       - iscriviti alla newsletter
       - seguici su
       - pubblicità personalizzata
+      - fonte preferita su Google
+      - fonti preferite su Google
+      - devi accettare i cookie
+      - registro stampa tribunale
+      - testata giornalistica registrata
     whole: [Condividi, Commenti, Lascia un commento, Sponsorizzate, Contenuto sponsorizzato]
     boxes: [Correlati, I più letti, Le più lette, Notizie correlate, Approfondimenti, Articoli recenti]
     adverts: [Pubblicità, Continua dopo la pubblicità]
     homes: [Home page]
     sections: [Notizie, Calcio, Calciomercato, Classifica, Calendario, Risultati, Contatti, Chi siamo, Redazione, Accedi, Cerca]
     comments: [commento, commenti, commenti su, risposte a]
-    follow: [Segui, Seguite, Seguiteci, Puoi seguire]
+    follow: [Segui, Seguite, Seguiteci, Puoi seguire, Entra nel canale, Entra nel nostro, Unisciti]
     walls: [riservato agli abbonati, riservata agli abbonati, solo per abbonati, abbonati per continuare, abbonati per leggere, sei già abbonato]
     offers: [a settimana, al mese, all'anno, all’anno, /mese, /anno, il primo mese]
     notices: [sito in manutenzione, sito è in manutenzione, non sei un robot, noi e i nostri partner, pagina non trovata]
@@ -306,6 +333,11 @@ languages:
       - Artículo siguiente
       - Ver esta publicación en Instagram
       - "Es tendencia:"
+      - Lleva el deporte contigo
+      - Tus opiniones importan
+      - Además buscas licenciar contenido
+      - Conforme a los criterios de The Trust Project
+      - Recibe las últimas noticias
     inside:
       - utilizamos cookies
       - usamos cookies
@@ -316,13 +348,15 @@ languages:
       - suscríbete a nuestra newsletter
       - síguenos en
       - publicidad personalizada
-    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Cargando, En esta nota]
+      - fuente preferida en Google
+      - fuentes preferidas en Google
+    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Cargando, En esta nota, Ver comentarios, Mostrar comentarios]
     boxes: [Relacionado, Relacionadas, Lo más leído, Lo más visto, Las más leídas, Más noticias]
     adverts: [Publicidad]
     homes: [Inicio, Portada]
     sections: [Noticias, Deportes, Fútbol, Vídeos, Resultados, Clasificación, Opinión, Contacto, Buscar, Iniciar sesión]
     comments: [comentario, comentarios, comentarios en, respuestas a]
-    follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir]
+    follow: [Sigue a, Siga a, Sigue el canal, Sigue al, Puedes seguir, Únete, Sumate, Súmate, Unite al canal]
     walls: [exclusivo para suscriptores, solo para suscriptores, sólo para suscriptores, suscríbete para seguir leyendo, ya eres suscriptor]
     offers: [a la semana, al mes, al año, por mes, /mes, /año, el primer mes]
     notices: [sitio en mantenimiento, modo mantenimiento, no eres un robot, nosotros y nuestros socios, página no encontrada]
@@ -441,6 +475,10 @@ languages:
       - Article précédent
       - Article suivant
       - Voir cette publication sur Instagram
+      - Recevez
+      - Ce contenu est bloqué
+      - Pour afficher ce contenu
+      - Une extension de votre navigateur
     inside:
       - nous utilisons des cookies
       - accepter tous les cookies
@@ -449,6 +487,9 @@ languages:
       - inscrivez-vous à notre newsletter
       - suivez-nous sur
       - publicités personnalisées
+      - sources préférées sur Google
+      - source préférée sur Google
+      - cookies et autres traceurs
     whole: [Partager, Commentaires, Laisser un commentaire, Emplacement publicitaire]
     boxes: [À lire, A lire, Articles liés, Les plus lus, Autres actualités, Autres vidéos, Articles similaires]
     adverts: [Publicité, La suite après cette publicité, La suite après la publicité]
@@ -505,6 +546,15 @@ languages:
       - Artigo anterior
       - Próximo artigo
       - Ver essa foto no Instagram
+      - "Assista: tudo sobre"
+      - Ouça o podcast
+      - Para acompanhar as notícias
+      - Quer receber notícias
+      - Quer receber as notícias
+      - Receba as notícias
+      - Receba as principais notícias
+      - Receba notícias
+      - "Link presente:"
     inside:
       - utilizamos cookies
       - usamos cookies
@@ -514,18 +564,20 @@ languages:
       - assine a nossa newsletter
       - siga-nos no
       - publicidade personalizada
+      - fonte preferida no Google
+      - fontes preferidas no Google
     whole: [Compartilhar, Partilhar, Comentários, Pub, Deixe um comentário, Deixe seu comentário, Deixe sua opinião, Enviar comentário]
     boxes: [Relacionadas, Mais lidas, Notícias mais lidas, Mais notícias]
     adverts: [Publicidade, Continua após a publicidade, Continua após publicidade, Continua depois da publicidade]
     homes: [Início, Página inicial]
     sections: [Notícias, Futebol, Esportes, Desporto, Modalidades, Classificação, Opinião, Contato, Entrar, Pesquisar]
     comments: [comentário, comentários, comentários em, respostas a]
-    follow: [Siga, Segue o, Segue a]
+    follow: [Siga, Segue o, Segue a, Tudo sobre, Entre no canal, Entre no nosso, Participe do canal, Participe do nosso]
     walls: [exclusivo para assinantes, exclusiva para assinantes, apenas para assinantes, assine para continuar, já é assinante]
     offers: [por semana, por mês, por ano, ao mês, /mês, /ano, no primeiro mês]
     notices: [site em manutenção, modo de manutenção, não é um robô, nós e os nossos parceiros, página não encontrada]
     bylines: [Por, Texto de]
-    photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:"]
+    photo: ["Foto:", "Foto de", "Imagem:", "Crédito:", "Créditos:", Divulgação/, Reprodução/]
     date_labels: [data, publicado, publicado em, atualizado, atualizado em]
     weekdays: [segunda-feira, terça-feira, quarta-feira, quinta-feira, sexta-feira, sábado, domingo, segunda, terça, quarta, quinta, sexta, seg, ter, qua, qui, sex, sáb, dom]
     towns: [Lisboa, Porto, Braga, Guimarães, Coimbra, São Paulo, Rio de Janeiro, Belo Horizonte, Porto Alegre, Brasília]
