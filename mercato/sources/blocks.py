@@ -145,15 +145,19 @@ def _mark_labelled_captions(text: str, pieces: Sequence[Piece], kinds: list[Bloc
 
 
 def _mark_links(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None], words: Cues) -> None:
-    """The headlines of other stories, under a line that only announces them."""
+    """The headlines of other stories, under a line that only announces them, or behind a label inside the article."""
     body = next((one.end for one in pieces if one.end - one.start > _MAX_HEADING and text[one.end - 1] == "."), None)
     for at, piece in enumerate(pieces):
+        is_inside = body is not None and body < piece.start
+        is_pointed_at = is_inside and kinds[at] is None and words.pointer.match(text, piece.start, piece.end)
+        if is_pointed_at and _is_open_line(text, piece, _MAX_HEADLINE):
+            kinds[at] = BlockKind.BOILERPLATE
         if kinds[at] not in (BlockKind.BOILERPLATE, BlockKind.HEADING):
             continue
         label = words.links.match(text, piece.start, piece.end)
         is_alone = label is not None and not any(map(str.isalnum, text[label.end() : piece.end]))
         is_box = text[piece.start : piece.end].lower().strip(_AROUND_LABEL) in words.boxes
-        if not (is_alone or (is_box and body is not None and body < piece.start)):
+        if not (is_alone or (is_box and is_inside)):
             continue
         kinds[at] = BlockKind.BOILERPLATE
         links = list(_links_below(text, pieces, kinds, at))

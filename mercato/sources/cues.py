@@ -13,7 +13,7 @@ CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "before_names",
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
-    "captions", "standfirsts", "caption_labels", "footers", "footer_links",
+    "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -27,15 +27,16 @@ _SMALL_PRICE = r"(?:[€£$] ?\d\d?(?:[.,]\d\d)?|(?<![\d.,])\d\d?(?:[.,]\d\d)? ?
 class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
-    `links`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are matched at
-    a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets), `closing_credit` (one
-    that ends a line), `footer` and `behind_date` are searched.
+    `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are
+    matched at a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets),
+    `closing_credit` (one that ends a line), `footer` and `behind_date` are searched.
     `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
     `names_line` is matched whole. The words that are no patterns are in lower case.
     """
 
     links: re.Pattern[str]
+    pointer: re.Pattern[str]
     starts: re.Pattern[str]
     path: re.Pattern[str]
     advert: re.Pattern[str]
@@ -152,12 +153,14 @@ def _closing_credit(labels: list[str], also_outlets: list[str], wire: str, agenc
     )
 
 
-def _footer(forms: list[str], labels: list[str]) -> re.Pattern[str]:
-    """What ends an item of a feed: "The post ... appeared first on" a site, or a link's label behind a sentence."""
+def _footer(forms: list[str], labels: list[str], marks: list[str]) -> re.Pattern[str]:
+    """What ends an item of a feed: "The post ... appeared first on" a site, a link's label, a platform's marks."""
     pairs = (map(re.escape, form.split(" ... ")) for form in forms)
     signed = "|".join(r" \S+ .{5,250}? ".join(pair) for pair in pairs)
     label = rf"(?:(?<![^\n])|(?<=[.!?…\]] ))[(\[]?(?i:{_either(labels)})(?: \(\d[^()]{{0,20}}\))?\W{{0,6}}"
-    return re.compile(rf"(?<!\S)(?:(?:{signed}) (?:(?!\w\w\. ).){{2,100}}|{label})$".replace("'", "['’]"))
+    mark = "|".join(r"\S{1,40}".join(map(re.escape, one.split("..."))) for one in marks)
+    marked = rf"(?:{mark})(?: (?:{mark})){{0,3}}"
+    return re.compile(rf"(?<!\S)(?:(?:{signed}) (?:(?!\w\w\. ).){{2,100}}|{label}|{marked})$".replace("'", "['’]"))
 
 
 def _byline(labels: list[str], joiners: list[str], pairing: list[str]) -> re.Pattern[str]:
@@ -193,6 +196,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
     photo, agency, wire = _either(every["photo"]), _either(agencies), _either(shared["wires"])
     return Cues(
         links=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'])}", re.IGNORECASE),
+        pointer=re.compile(rf"[\W_]{{0,3}}{_edge(shared['pointers'])}", re.IGNORECASE),
         starts=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'] + every['starts'])}", re.IGNORECASE),
         path=re.compile(rf"(?:{_either(every['homes'])}) ?[»›>] (?!.{{0,300}}\w\w\. )", re.IGNORECASE),
         advert=re.compile(rf"(?:{_as_label(every['adverts'])})(?= [A-ZÀ-Þ\"“«„])"),
@@ -200,7 +204,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         follow=re.compile(
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
-        footer=_footer(shared["footers"], shared["footer_links"]),
+        footer=_footer(shared["footers"], shared["footer_links"], shared["footer_marks"]),
         wall=re.compile(_either(every["walls"]), re.IGNORECASE),
         offer=re.compile(rf"{_SMALL_PRICE} ?{_edge(every['offers'])}", re.IGNORECASE),
         notice=re.compile(_either(every["notices"]), re.IGNORECASE),

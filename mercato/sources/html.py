@@ -306,7 +306,8 @@ def _assemble(
     text, pieces = _joined(parts)
     blocks = classify(text, pieces)
     read = {block.kind for block in blocks if block.kind.is_read}
-    if not read - {BlockKind.HEADLINE} and not (read and cues().wall.search(text)):  # no browser would show more
+    # Behind a wall, or where a feed's item is a headline and its footer, no browser would show more.
+    if not read - {BlockKind.HEADLINE} and not (read and (cues().wall.search(text) or cues().footer.search(text))):
         raise skipped(name, Reason.SCRIPTS_ONLY)
     address = _canonical(head.address, declared.address, key)
     canonical, site = address or key, address or head.address

@@ -302,3 +302,47 @@ def test_a_line_that_only_looks_like_a_footer(line: str) -> None:
 def test_the_label_of_a_link_ends_an_item_only_behind_a_sentence(label: str) -> None:
     assert kinds(f"{PROSE} {label}") == [("paragraph", PROSE), ("boilerplate", label)]
     assert kinds(f"{PROSE[:-1]} {label}") == [("paragraph", f"{PROSE[:-1]} {label}")]
+
+
+@pytest.mark.parametrize("between", [" ", "\n\n"])
+@pytest.mark.parametrize(
+    "mark", ["submitted by /u/a_fan [link] [comments]", "submitted by /u/a_fan to r/ACMilan", "[+2345 chars]"]
+)
+def test_the_marks_of_a_platform_end_an_item_behind_any_word(mark: str, between: str) -> None:
+    news = PROSE[:-1]
+    assert kinds(news + between + mark) == [("paragraph", news), ("boilerplate", mark)]
+
+
+def test_an_item_that_has_only_marks_is_read_by_its_headline() -> None:
+    body = b"<html><body><p>submitted by <a>/u/a_fan</a><br><a>[link]</a> <a>[comments]</a></p></body></html>"
+    item = document_from_html(body, declared=Declared(title="Milan bid for Perin"), key="item")
+    assert [item.text[one.start : one.end] for one in item.blocks if one.kind.is_read] == ["Milan bid for Perin"]
+
+
+def test_a_bid_that_is_submitted_by_somebody_is_no_mark() -> None:
+    line = "The offer for Perin was submitted by Milan"
+    assert kinds(line) == [("paragraph", line)]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "An earlier version of this article said that he had signed. That was wrong.",
+        "In einer früheren Version dieses Artikels stand eine falsche Summe.",
+        "(Reporting by Ann Other; Editing by Tom Else)",
+        "Ann Other contributed to this report.",
+        "Get Everton news straight to your inbox",
+        "A post shared by Ann Other (@another)",
+        "Hier steht ein Beitrag, für den Daten an Drittplattformen gehen.",
+        "Passend dazu: Bayern holt Jonas Hollbeck",
+    ],
+)
+def test_house_matter_is_not_read(line: str) -> None:
+    assert kinds(f"{PROSE}\n\n{line}\n\n{MORE}") == [("paragraph", PROSE), ("boilerplate", line), ("paragraph", MORE)]
+
+
+def test_a_pointer_is_a_link_only_below_a_paragraph_and_without_a_stop() -> None:
+    line, article = "WATCH: Perin lands in Milan", f"{PROSE} {MORE}"
+    assert kinds(f"{article}\n\n{line}")[1] == ("boilerplate", line)
+    assert kinds(f"{article}\n\n{line}.")[1] == ("paragraph", f"{line}.")
+    assert kinds(f"{line}\n\n{article}")[0] == ("headline", line)

@@ -28,6 +28,8 @@
 #                Not those of extraction's name_words.yaml, which are single words: "on X" and "Google" are none there
 #   footers      what blogs put under each item of their feed, with dots for its headline; the site's name follows
 #   footer_links labels of the link that ends such an item; only where nothing follows
+#   footer_marks what platforms and news interfaces hang on an item, behind any word; dots stand for a name or a number
+#   pointers     labels of a link where they open a line without a stop below a paragraph; at a text's top they open its news
 #   joiners      small words inside a name and between two names
 #   pairing      single letters and signs between the whole names of two authors
 #   ordinals     what is hung on the number of a day ("1st", "1er")
@@ -88,6 +90,11 @@ agencies:
   - Mexsport
   - Photosport
   - Archivbild
+pointers: ["Read:", "Must read:", "Check out:", "More :", "Watch:", "Listen:", "Im Video:", "Mehr News:"]
+footer_marks: [
+  submitted by /u/..., submitted by /u/... to r/..., "[link]", "[comments]", "[... chars]",
+  View Full Coverage on Google News, "[contains quote post or other embedded content]", ONLY AVAILABLE IN PAID PLANS,
+]
 footers:
   - The post ... appeared first on
   - The post ... first appeared on
@@ -166,6 +173,14 @@ languages:
       - Previous post
       - Next post
       - Continue reading
+      - Additional reporting by
+      - A post shared by
+      - Register for free
+      - Keep reading with a
+      - Not got Sky
+      - Sky has slashed the price
+      - All statistics courtesy of
+      - Stats courtesy of
     inside:
       - we use cookies
       - accept cookies
@@ -183,9 +198,29 @@ languages:
       - follow us on
       - personalised advertising
       - personalized advertising
+      - may be using cookies
+      - privacy notice
+      - adverts from us and our partners
+      - aggregated from sources all over the world
+      - is a reader-supported publication
+      - straight to your inbox
+      - straight to your phone
+      - wherever you get your podcasts
+      - have your say in the comments
+      - let us know in the comments
+      - our dedicated transfer centre
+      - (reporting by
+      - was used in this report
+      - contributed to this report
+      - contributed to this story
+      - earlier version of this article
+      - earlier version of this story
+      - previous version of this article
+      - previous version of this story
+      - this article was amended
     whole: [Advertising, Share, Comments, Leave a comment, Loading, Skip to content, Leave a reply, Hide ad, Tweet placeholder, Quick links, Jump directly to the content]
     boxes: [Related, Most read, Trending, Most popular, Recent posts, Recommended, Editor's picks]
-    adverts: [Advertisement, Article continues below, Story continues below]
+    adverts: [Advertisement, Article continues below, Story continues below, Please use Chrome browser for a more accessible video player]
     homes: [Home, Homepage]
     sections: [News, Sport, Football, Video, Videos, Fixtures, Results, Tables, Tickets, Shop, Podcasts, Forum, Contact, Contact us, About, About us, Login, Log in, Sign in, Search, Menu]
     comments: [comment, comments, response to, responses to, thought on, thoughts on]
@@ -391,6 +426,13 @@ languages:
       - "Ebenfalls interessant:"
       - Lesetipp
       - Das könnte dich auch interessieren
+      - "Auch spannend:"
+      - "Passend dazu:"
+      - "Lesen Sie hier:"
+      - Lese-Tipp
+      - "Weitere News:"
+      - Mehr Nachrichten für dich
+      - Verwendete Quellen
     starts:
       - Weiterlesen
       - Folgen Sie uns
@@ -403,6 +445,9 @@ languages:
       - Lesen Sie den ganzen Artikel
       - Vorheriger Artikel
       - Nächster Artikel
+      - Jetzt kostenlos testen
+      - Dieses Thema im Programm
+      - "Sendung:"
     inside:
       - wir verwenden cookies
       - alle cookies akzeptieren
@@ -410,7 +455,21 @@ languages:
       - alle rechte vorbehalten
       - newsletter abonnieren
       - personalisierte werbung
-    whole: [Teilen, Kommentare, Schreibe einen Kommentar, Artikel teilen]
+      - externen inhalt
+      - externe inhalte
+      - drittplattformen
+      - cookie-einstellungen
+      - brauchen wir deine zustimmung
+      - benötigen wir ihre zustimmung
+      - wir benötigen ihre zustimmung
+      - audioversion wurde
+      - keine news mehr verpassen
+      - früheren version dieses artikels
+      - früheren version des artikels
+      - früheren version dieses textes
+      - früheren version des textes
+      - "redaktion: in einer früheren version"
+    whole: [Teilen, Kommentare, Schreibe einen Kommentar, Artikel teilen, Artikel anhören, Empfohlener redaktioneller Inhalt, Empfohlener externer Inhalt, Externer Inhalt]
     boxes: [Ähnliche Artikel, Meistgelesen, Zum Thema, Weitere Artikel]
     adverts: [Anzeige, Werbung]
     homes: [Startseite, Start]
