@@ -102,3 +102,15 @@ def test_only_whole_words_in_their_phrase_are_unread(text: str, unread: list[str
 def test_a_wrong_line_is_named(line: str) -> None:
     with pytest.raises(DataFileError, match=r"table:2: "):
         Unread(["# a comment", line], "table")
+
+
+@pytest.mark.parametrize(
+    ("language", "text"),
+    [
+        ("en", "Everton have signed Tom Harkin. Get Harkin 17 printed on your shirt for free."),
+        ("en", "Tom Harkin joins Everton\n\nFor details, contact our commercial team."),
+        ("de", "Werder hat Jonas Hollbeck verpflichtet. Das Trikot mit Hollbeck-Flock gibt es kostenlos im Fanshop."),
+    ],
+)
+def test_what_a_club_sells_under_its_news_changes_no_deal(language: str, text: str) -> None:
+    assert [(claim.stage, claim.deal) for claim in steps(text, "2025-07-10", language)] == [("done", None)]
