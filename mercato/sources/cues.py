@@ -11,9 +11,8 @@ from mercato.model.yaml_files import load_sections
 
 CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
-    "before_names",
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
-    "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers",
+    "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers", "before_names",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -30,9 +29,9 @@ class Cues:
     `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are
     matched at a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets),
     `closing_credit` (one that ends a line), `footer` and `behind_date` are searched.
-    `comments`, `named_dates` and `further_page` (the end of an address) are matched whole.
+    `comments`, `names_line`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
-    `names_line` is matched whole. The words that are no patterns are in lower case.
+    The words that are no patterns are in lower case.
     """
 
     links: re.Pattern[str]
