@@ -101,20 +101,21 @@ class RegisterFacts:
     def is_still_playing(self, being: Being) -> bool:
         """Whether the register has somebody of this full name as a player, and too young to have taken up coaching."""
         person = being.person
-        if person is None or not person.shipped or self.day is None or " " not in being.name:
-            return False
-        ages = person.age_on(self.day)
-        return ages is not None and ages[1] <= _STILL_PLAYING
+        return person is not None and person.shipped and " " in being.name and self._is_of_playing_age(person)
 
     def is_yet_to_coach(self, being: Being) -> bool:
         """Whether somebody without a title, whom the register has as staff, is young and years from his first post."""
         person = being.person
         if person is None or self.day is None or being.role != "player" or person.role not in _STAFF:
             return False
-        ages, soon = person.age_on(self.day), self.day + _APPRENTICESHIP
+        soon = self.day + _APPRENTICESHIP
         posts = [spell for spell in person.spells if not spell.flags.isdisjoint(_STAFF)]
         is_ahead = bool(posts) and all(spell.start and not spell.began_before(soon) for spell in posts)
-        return is_ahead and ages is not None and ages[1] <= _STILL_PLAYING
+        return is_ahead and self._is_of_playing_age(person)
+
+    def _is_of_playing_age(self, person: Person) -> bool:
+        ages = person.age_on(self.day) if self.day else None
+        return ages is not None and ages[1] <= _STILL_PLAYING
 
     def known_club(self, being: Being) -> ClubName | None:
         """The club that the register has the player at on the day, where the text names that club too."""
