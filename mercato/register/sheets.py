@@ -59,8 +59,8 @@ def kind_of(path: Path, content: bytes) -> str:
     Raises DataFileError where that can't be told.
     """
     refuse_workbook(path, content)
-    line, _, names, _ = Delimited(content, _is_header).header
-    header = set(map(_column, names)) - {""}
+    found = Delimited(content, _is_header).header
+    header = set(map(_column, found.names)) - {""}
     if header >= _WINDOW_COLUMNS:
         return "windows"
     people, clubs = header & (_PEOPLE_COLUMNS - _CLUB_COLUMNS), header & (_CLUB_COLUMNS - _PEOPLE_COLUMNS)
@@ -68,7 +68,7 @@ def kind_of(path: Path, content: bytes) -> str:
         return "people"
     if "name" not in header or len(people) == len(clubs):
         raise DataFileError(
-            f"{path}: line {line} does not tell whether these are people or clubs. It has "
+            f"{path}: line {found.line} does not tell whether these are people or clubs. It has "
             f"{', '.join(sorted(header)[:12]) or 'no columns'}; it must have `name`, and for people such as "
             "date_of_birth, nationality, position, for clubs such as country, league, aliases. "
             "A list of windows has country, season, kind, opens, closes."

@@ -165,7 +165,7 @@ def _is_header(names: list[str]) -> bool:
 
 def _rows(content: bytes, name: str) -> Iterable[_Row]:
     file = Delimited(content, _is_header, ragged=True)
-    _, delimiter, columns, _ = file.header
+    delimiter, columns = file.header.delimiter, file.header.names
     if not _is_header(columns):
         raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
     currencies, rows = [column.strip() for column in columns[1:]], []
