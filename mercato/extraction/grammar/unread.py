@@ -34,6 +34,8 @@ _SIGNS = {
 class _Phrase(NamedTuple):
     pattern: re.Pattern[str]
     figure: str | None
+    words: frozenset[str]
+    """A sentence without any of them is not searched."""
 
 
 class Unread:
@@ -45,15 +47,9 @@ class Unread:
         for number, line in enumerate(map(str.strip, lines), 1):
             if not line or line.startswith("#"):
                 continue
-            parts = _LINE.fullmatch(line)
-            before, unread, behind = ((some or "").split() for some in parts.groups()[:3]) if parts else ([], [], [])
-            plain = [slot for slot in (*unread, *before, *behind) if slot.removesuffix("?") not in _SIGNS]
-            needed = [slot for slot in plain if not slot.endswith("?")]
-            if parts is None or not needed or any("<" in slot for slot in plain):
+            if (phrase := _phrase(line)) is None:
                 raise DataFileError(f"{name}:{number}: not `words (unread words) words`, as in `(close to) <money>`.")
-            pattern = rf"(?<!\w){_pattern(before)}({_pattern(unread)}){_pattern(behind)}"
-            phrase = _Phrase(re.compile(pattern, re.IGNORECASE), parts[4])
-            for word in {re.split(r"[\W_]", choice.lstrip("-"))[0] for choice in needed[0].split("|")}:
+            for word in phrase.words:
                 self._by_word.setdefault(word, []).append(phrase)
 
     def spans(self, text: str, start: int, end: int, items: Sequence[Item]) -> Iterator[Offsets]:
@@ -66,11 +62,25 @@ class Unread:
         keys = {at: item.key for item in valued if item.kind not in _MASKS for at in range(item.start, item.end)}
         masks = {at: _MASKS[item.kind] for item in valued if item.kind in _MASKS for at in range(item.start, item.end)}
         sentence = "".join(masks.get(at, text[at]) for at in range(start, end))
-        for pattern, figure in phrases:
+        for pattern, figure, _ in phrases:
             for match in pattern.finditer(sentence):
                 first, last = (start + at for at in match.span(1))
                 if figure in (None, keys.get(start + match.end())) and keys.keys().isdisjoint(range(first, last)):
                     yield first, last
+
+
+def _phrase(line: str) -> _Phrase | None:
+    """None where a line has no brackets, an unknown sign, or no word that must be there."""
+    if (parts := _LINE.fullmatch(line)) is None:
+        return None
+    before, unread, behind = (some.split() for some in parts.groups("")[:3])
+    plain = [slot for slot in (*unread, *before, *behind) if slot.removesuffix("?") not in _SIGNS]
+    needed = next((slot for slot in plain if not slot.endswith("?")), None)
+    if needed is None or any("<" in slot for slot in plain):
+        return None
+    pattern = rf"(?<!\w){_pattern(before)}({_pattern(unread)}){_pattern(behind)}"
+    words = frozenset(re.split(r"[\W_]", choice.lstrip("-"))[0] for choice in needed.split("|"))
+    return _Phrase(re.compile(pattern, re.IGNORECASE), parts[4], words)
 
 
 def _pattern(slots: Iterable[str]) -> str:
