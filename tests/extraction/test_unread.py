@@ -34,7 +34,7 @@ def test_kind_and_stage(language: str, text: str, told: str) -> None:
 
 NEWS = {
     "en": "Everton are interested in Fulham winger Tobias Hollbeck.",
-    "it": "Il Torino segue Tobias Hollbeck.",
+    "it": "Il Torino segue Tobias Hollbeck, attaccante del Milan.",
     "es": "El Betis sigue a Tobias Hollbeck.",
     "de": "Mainz 05 ist an Tobias Hollbeck interessiert.",
     "fr": "Le LOSC suit Tobias Hollbeck.",
@@ -51,7 +51,7 @@ NEWS = {
         ("en", "He will undergo further tests on his knee on Monday.", "interest"),
         ("en", "They have approached Fulham for a price.", "talks"),
         ("it", "Contattato dalla nostra redazione, l'agente non ha voluto commentare.", "interest"),
-        ("it", "Il Milan si è rifiutato di commentare.", "interest"),
+        ("it", "Il Lecce si è rifiutato di commentare.", "interest"),
         ("it", "Sabato ha firmato una doppietta.", "interest"),
         ("it", "Il giocatore è già stato contattato dal club.", "talks"),
         ("es", "Este periódico se puso en contacto con el club, que no quiso hacer declaraciones.", "interest"),
