@@ -20,6 +20,8 @@ _DATE_LINE = re.compile(
     rf"^(?P<before>{_WHERE}{_DAY}? )?\((?P<agency>[\w /]{{2,20}})\){_DASH}(?P<behind> {_PLACE}{_DAY}{_DASH})?", re.M
 )
 _OPENS = re.compile(rf"\){_DASH}")
+_NAME = r"[A-ZÀ-Þ][\w.]{0,15}(?: (?:[a-z]{2,3} )?[A-ZÀ-Þ][\w.]{0,15}){0,2}"
+_WITH_STATE = re.compile(rf"^{_NAME}, {_NAME}{_DAY}?\.-(?= )", re.M)  # "Monterrey, Nuevo León.-", as in Mexico
 _BEHIND_TOWN = re.compile(r"(?:, [A-Z]\w{1,15})?(?: ?(?:--|[-–—]) |\.-|\. |/)[ \"“«„]?[A-ZÀ-Þ¿¡]")
 _EARLY = 2  # paragraphs, of which one may be the standfirst
 _BRIEF = 6  # sentences, the town's own among them
@@ -27,6 +29,8 @@ _BRIEF = 6  # sentences, the town's own among them
 
 def without_places(text: str, parts: WordParts) -> str:
     """The text with spaces for the place and the day of its date lines. The agency stays: it is a source."""
+    if ".- " in text:
+        text = _WITH_STATE.sub(lambda line: " " * len(line[0]), text)
     if not _OPENS.search(text):
         return text
 
@@ -51,10 +55,12 @@ def settle_date_line(text: str, rows: Sequence[Sentence]) -> None:
     brief and has not two clubs for a move.
     """
     paragraphs = {row.block: row for row in reversed(rows) if row.kind is not BlockKind.HEADLINE and row.items}
-    towns = {block: town for block, row in paragraphs.items() if (town := _opening_town(text, row))}
-    if len(towns) != 1 or not towns.keys() <= set(sorted(paragraphs)[:_EARLY]):
+    heads = {block: head for block, row in paragraphs.items() if (head := _head(text, row))}
+    if len(heads) != 1 or not heads.keys() <= set(sorted(paragraphs)[:_EARLY]):
         return
-    (town,) = towns.values()
+    (town,) = heads.values()
+    if not _is_town(town):
+        return
     others = (item.value for row in rows for item in row.items if item is not town)
     clubs = {club.key for club in others if isinstance(club, ClubName)}
     there = {town.value.key} if isinstance(town.value, ClubName) else {name.id for name in town.names}
@@ -63,9 +69,13 @@ def settle_date_line(text: str, rows: Sequence[Sentence]) -> None:
         town.become(ItemKind.CITY, NO_CLUB)
 
 
-def _opening_town(text: str, row: Sentence) -> Item | None:
-    """The town at a paragraph's head, or behind its keywords: "CALCIOMERCATO MILAN / ROMA –"."""
+def _head(text: str, row: Sentence) -> Item | None:
+    """The town or club at a paragraph's head, or behind its keywords: "CALCIOMERCATO MILAN / ROMA –"."""
     behind = next((at + 1 for at, item in enumerate(row.items[:-1]) if item.key == "/"), 0)
     first = row.items[behind if text[row.start : row.items[behind].start].isupper() else 0]
-    is_town = first.kind in (ItemKind.CLUB, ItemKind.CITY) and any(name.kind is NameKind.CITY for name in first.names)
-    return first if is_town and _BEHIND_TOWN.match(text, first.end) else None
+    is_named = first.kind is ItemKind.CLUB or _is_town(first)
+    return first if is_named and _BEHIND_TOWN.match(text, first.end) else None
+
+
+def _is_town(item: Item) -> bool:
+    return item.kind in (ItemKind.CLUB, ItemKind.CITY) and any(name.kind is NameKind.CITY for name in item.names)
