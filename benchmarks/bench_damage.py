@@ -50,6 +50,7 @@ DAMAGES: dict[str, Damage] = {
     "footnotes": lambda text, _: re.sub(r"(?<=[a-z]{3}\.)(?=\s)", "[1]", text),
     "names in capitals": lambda text, names: names.sub(lambda name: name[0].upper(), text),
     "a menu above, tags below": lambda text, _: f"{MENU}\n\n{text}\n\nTags: Arsenal, Harry Kane",
+    "the writer's bare name under the headline": lambda text, _: text.replace("\n", "\n\nMarco Lindauer\n\n", 1),
     "all on one line (not mended)": lambda text, _: " ".join(text.split()),
     "no space around names": lambda text, names: names.sub(r"\1", text),
 }

@@ -22,6 +22,7 @@ from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
 from mercato.extraction.learned.inputs.trace import Reading, Trace
 from mercato.extraction.mentions.anaphors import anaphors_of
 from mercato.extraction.mentions.beings import Being
+from mercato.extraction.mentions.bylines import without_bylines
 from mercato.extraction.mentions.capitals import as_written, plainly
 from mercato.extraction.mentions.glued import Unglued, unglued
 from mercato.extraction.mentions.members import name_members
@@ -155,6 +156,7 @@ class RuleReader:
         home = self.register.country_of(document.outlet, document.address)
         namer.name(text, rows, self.register.club_behind(document.outlet), home)
         outlets.name(text, rows)
+        rows = without_bylines(text, rows, namer.parts)
         anaphors_of(language.code).settle(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:
             document = replace(document, text=text)

@@ -63,8 +63,8 @@ outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazi
 databases: [transfermarkt]
 # They count and value, and report no move.
 statistics: [capology, whoscored, fbref, sofascore, opta, cies]
-# Where journalists post; no source. Not those of boilerplate.yaml: a podcast is no source, and may yet be an outlet.
-platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, bluesky, patreon, substack, podcast]
+# Where journalists post; no source and no person. Not those of boilerplate.yaml: a podcast may yet be an outlet.
+platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, whatsapp, bluesky, patreon, substack, podcast]
 # What the name of a site ends in, also with a capital: "Football.London".
 site_endings: [com, net, org, london]
 # Words that open the credit of a picture.

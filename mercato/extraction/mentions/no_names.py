@@ -1,4 +1,4 @@
-"""Words with a capital that name nobody: regions, compounds, a club's nickname for one man, a sentence's first word.
+"""Words with a capital that name nobody: regions, platforms, compounds, a nickname for one man, a sentence's first word.
 
 Any other strange word may be a person or a club, and "in Bavaria" would become the seller.
 """
@@ -7,6 +7,7 @@ from collections.abc import Sequence, Set
 from functools import lru_cache
 
 from mercato.extraction.grammar.items import NO_NAME, Item, ItemKind
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.name_company import is_of_somebody
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.sentences import Sentence
@@ -30,6 +31,7 @@ def mark_no_names(text: str, rows: Sequence[Sentence], parts: WordParts) -> None
         for at, item in enumerate(items):
             if item.start >= reached and text[item.start].isupper():
                 reached = _place_end(text, items, at, parts) or _epithet_end(text, items, at, parts)
+                reached = reached or (item.end if item.key in name_words()["platforms"] else 0)
                 reached = reached or (item.end if _is_birthplace(text, items, at, parts, with_articles) else 0)
                 reached = reached or (item.end if _only_opens(text, items, at, parts, inside) else 0)
             if item.start < reached and item.kind not in (ItemKind.MARK, ItemKind.OUTLET):

@@ -165,6 +165,8 @@ languages:
       - Filed under
       - This entry was posted
       - Get all the
+      - Want more on
+      - Want the latest
       - "Categories:"
       - Be sure to follow
       - View this post on Instagram
@@ -228,7 +230,7 @@ languages:
     walls: [for subscribers only, only available to subscribers, exclusive to subscribers, subscriber-only article, subscribe to continue reading, subscribe to read, subscribe to unlock, already a subscriber]
     offers: [a week, a month, a year, per week, per month, per year, /week, /month, /year, for the first month]
     notices: [undergoing maintenance, under maintenance, down for maintenance, scheduled maintenance, maintenance mode, request is being verified, checking your browser, verify you are human, verifying you are human, are not a robot, enable JavaScript and cookies, we and our partners, we value your privacy, error establishing a database connection, page not found]
-    bylines: [By, Written by, Words by, Story by]
+    bylines: [By, Written by, Words by, Story by, Exclusive by, Author]
     photo: ["Photo by", "Photo credit", "Photo:", "Photos by", "Picture by", "Picture:", "Pic:", "Image by", "Image:", "Image credit", "Credit:", "Photograph:", "Image source,", "Pictures:", "Photos:"]
     date_labels: [date, published, published on, posted, posted on, first published, updated, updated on, last updated]
     weekdays: [Monday, Tuesday, Wednesday, Thursday, Friday, Saturday, Sunday, Mon, Tue, Tues, Wed, Thu, Thur, Thurs, Fri, Sat, Sun]
@@ -291,6 +293,7 @@ languages:
       - tutti i diritti riservati
       - iscriviti alla newsletter
       - seguici su
+      - anche su WhatsApp
       - pubblicità personalizzata
       - fonte preferita su Google
       - fonti preferite su Google
@@ -307,7 +310,7 @@ languages:
     walls: [riservato agli abbonati, riservata agli abbonati, solo per abbonati, abbonati per continuare, abbonati per leggere, sei già abbonato]
     offers: [a settimana, al mese, all'anno, all’anno, /mese, /anno, il primo mese]
     notices: [sito in manutenzione, sito è in manutenzione, non sei un robot, noi e i nostri partner, pagina non trovata]
-    bylines: [Di, A cura di, Scritto da, Articolo di]
+    bylines: [Di, A cura di, Scritto da, Articolo di, Autore]
     photo: ["Foto di", "Foto:", "Credit foto", "Credits:", "Ph:", "Immagine di"]
     date_labels: [data, pubblicato, pubblicato il, aggiornato, aggiornato il, ultimo aggiornamento, modifica il, ultima modifica]
     weekdays: [lunedì, martedì, mercoledì, giovedì, venerdì, sabato, domenica, lunedi, martedi, mercoledi, giovedi, venerdi, lun, mar, mer, gio, ven, sab, dom]
@@ -395,7 +398,7 @@ languages:
     walls: [exclusivo para suscriptores, solo para suscriptores, sólo para suscriptores, suscríbete para seguir leyendo, ya eres suscriptor]
     offers: [a la semana, al mes, al año, por mes, /mes, /año, el primer mes]
     notices: [sitio en mantenimiento, modo mantenimiento, no eres un robot, nosotros y nuestros socios, página no encontrada]
-    bylines: [Por, Escrito por]
+    bylines: [Por, Escrito por, Autor]
     photo: [Foto de, "Foto:", "Fotografía:", "Imagen:", "Crédito:", "Cortesía:"]
     date_labels: [fecha, publicado, publicado el, actualizado, actualizado a, actualizado el]
     weekdays: [lunes, martes, miércoles, jueves, viernes, sábado, domingo, lun, mar, mié, jue, vie, sáb, dom]
@@ -479,7 +482,7 @@ languages:
     walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
     offers: [pro Woche, pro Monat, pro Jahr, im Monat, monatlich, /Woche, /Monat, im ersten Monat]
     notices: [Wartungsmodus, wegen Wartungsarbeiten, kein Roboter sind, wir und unsere Partner, Seite nicht gefunden]
-    bylines: [Von, Ein Artikel von]
+    bylines: [Von, Ein Artikel von, Autor, Autorin]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
     date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
     weekdays: [Montag, Dienstag, Mittwoch, Donnerstag, Freitag, Samstag, Sonnabend, Sonntag, Mo, Di, Mi, Do, Fr, Sa, So]
@@ -559,7 +562,7 @@ languages:
     walls: [réservé aux abonnés, réservée aux abonnés, réservé à nos abonnés, abonnez-vous pour lire, déjà abonné]
     offers: [par semaine, par mois, par an, /mois, /an, le premier mois]
     notices: [site en maintenance, site est en maintenance, êtes pas un robot, nos partenaires et nous, nous et nos partenaires, page introuvable]
-    bylines: [Par, Rédigé par, Écrit par]
+    bylines: [Par, Rédigé par, Écrit par, Auteur]
     photo: ["Photo :", Crédit photo, Crédits photo, "Crédit :", "Crédit:", Photo de, Credit photo]
     date_labels: [date, publié, publié le, mis à jour, mis à jour le, modifié le]
     weekdays: [lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche, lun, mar, mer, jeu, ven, sam, dim]
