@@ -40,6 +40,7 @@ _OF_NO_CLUB = frozenset({"born", "birth_year", "club"})  # a list of players may
 _OF_NO_PERSON = frozenset({"city", "ground", "training_ground", "official", "codes"})
 _DAY_COLUMNS = frozenset({"born", "club_as_of", "contract", "opens", "closes"})
 _WINDOW_COLUMNS = frozenset({"country", "season", "kind", "opens", "closes"})
+_IN_NO_NAME = re.compile(r":|^[0-9 ]+$")
 _SEASON = re.compile(r"^(\d{4})[/–-](?:\d\d)?(\d\d)$")
 _LAST_WINTER_MONTH = 6  # North America's first window of 2021 closed in June
 
@@ -208,6 +209,8 @@ class PeopleRows:
         name = get("name") or get("full_name") or ""
         if not name:
             raise tables.RowError("no name")
+        if _IN_NO_NAME.search(name):
+            raise tables.RowError(f"{name!r} is no person's name; remove the row if it is a total or a note")
         words = self._words.ours
         born = _day(get("born") or _whole(get("birth_year", "")), "date of birth")
         number = _whole(get("tm_id", "")) or _transfermarkt(get("id", "")) or _transfermarkt(get("other_ids", ""))

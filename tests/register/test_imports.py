@@ -157,6 +157,12 @@ BROKEN = (
 )
 
 
+def test_a_total_under_a_list_is_nobody(store, place, write) -> None:
+    report, _ = read(store, write("squad.csv", "name,position", "Zzyzx Qwertz,goalkeeper", "Total: 1,", "1,"), place)
+    assert report.added == 1
+    assert [fault.line for fault in report.unreadable if "is no person's name" in fault.reason] == [3, 4]
+
+
 def test_rows_that_cannot_be_read_are_told_and_spoil_no_other(store, place, write) -> None:
     last = UNKNOWN.replace("n:new", "n:last").replace("Zzyzx", "Other").replace("tm:99999991", "")
     report, register = read(store, write("people.csv", PEOPLE, UNKNOWN, *BROKEN, "", last), place)
