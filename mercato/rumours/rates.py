@@ -25,6 +25,7 @@ LONGEST_GAP = timedelta(days=7)
 _CURRENT_DAYS = 30
 _MOST_BYTES = 64_000_000
 _WILDEST = 1e8  # no money is worth so many times another; beyond it a converted fee may be no number
+_UNDECODED = re.compile(r"[\x00-\x08\x0e-\x1f\ufffd]")
 _MAYBE_THOUSANDS = re.compile(r"[1-9][0-9]{0,2}([.,])[0-9]{3}")
 _FARTHEST = 5  # times a year's average: a misread decimal mark makes ten times of a rate, or more
 
@@ -167,7 +168,8 @@ def _rows(content: bytes, name: str) -> Iterable[_Row]:
     file = Delimited(content, _is_header, ragged=True)
     delimiter, columns = file.header.delimiter, file.header.names
     if not _is_header(columns):
-        raise DataFileError(f"{name}: the first column is not Date. Give the bank's eurofxref-hist.csv.")
+        wrong = "the first column is not Date" if _UNDECODED.search("".join(columns)) is None else "is not text"
+        raise DataFileError(f"{name}: {wrong}. Give the bank's eurofxref-hist.csv.")
     currencies, rows = [column.strip() for column in columns[1:]], []
     for line, cells in file:
         where = f"{name}, line {line}"

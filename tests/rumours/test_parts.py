@@ -215,7 +215,8 @@ def test_the_banks_archive_is_read_too() -> None:
         (b"Date,USD\n2025-06-06,1,14\n", "line 2: more cells than columns"),
         (b"Date,USD\n", "no rates in it"),
         (b"PK\x03\x04 broken", "archive is broken"),
-        (b"\xff\xfe\x00", "first column"),
+        (b"\xff\xfe\x00", "is not text"),
+        (b"\x1f\x8b\x08\x00\xa7,\x03", "is not text"),
         (b'Date,USD\n2025-06-06,"1.1\n', "line 2: no CSV"),
     ],
 )
