@@ -9,13 +9,11 @@ from functools import cached_property
 from pathlib import Path
 
 from mercato.errors import DataFileError
-from mercato.model.cells import filled, header_in
+from mercato.model.cells import filled, header_in, is_day_first, with_iso_day
 
 WESTERN = "Windows-1252"
 _LONGEST_ROW = 20  # lines: a quotation mark that is not closed within them was left open
-_LOCAL_DAY = re.compile(r"(?<![0-9])([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4})(?![0-9])")
 _TIME = re.compile(r"[ T][0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?Z?$")
-_MONTHS = 12
 _WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # how .xlsx and .ods begin, and .xls
 
 
@@ -61,22 +59,11 @@ class Delimited:
 
     def day(self, cell: str) -> str:
         """A day as YYYY-MM-DD where it is in a country's order and the file shows which; else the cell, less a time."""
-        cell = _TIME.sub("", cell)
-        found = _LOCAL_DAY.fullmatch(cell)
-        if not found:
-            return cell
-        day_first = True if found[2] == "." else self._day_first
-        if day_first is None:
-            return cell
-        day, month = found.group(1, 3) if day_first else found.group(3, 1)
-        return f"{found[4]}-{month:0>2}-{day:0>2}"
+        return with_iso_day(_TIME.sub("", cell), self._day_first)
 
     @cached_property
     def _day_first(self) -> bool | None:
-        """What the days after the 12th show; None where there are none, or where they disagree."""
-        days = _LOCAL_DAY.findall(b"\n".join(self._lines).decode("ascii", "replace"))
-        shown = {int(one) > _MONTHS for one, _, other, _ in days if max(int(one), int(other)) > _MONTHS}
-        return shown.pop() if len(shown) == 1 else None
+        return is_day_first([b"\n".join(self._lines).decode("ascii", "replace")])
 
     def _of_several_lines(self, at: int) -> tuple[list[str], int] | None:
         for lines in range(2, _LONGEST_ROW + 1):

@@ -7,7 +7,7 @@ from itertools import islice
 
 from mercato.errors import DocumentSkipped
 from mercato.model import Document
-from mercato.model.cells import Header, column_name, header_in
+from mercato.model.cells import Header, column_name, header_in, is_day_first, with_iso_day
 from mercato.sources.decoding import decode
 from mercato.sources.jsonl import BODIES, FIELDS, address_as_id, field, read_row
 from mercato.sources.plain import Declared
@@ -49,29 +49,42 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
         yield skipped(name, Reason.NO_COLUMNS)
         return
     yield from (skipped(f"{name}:{line}", Reason.BROKEN_ROW, "It stands above the header") for line in header.strays)
+    _, names = next(_rows(text, header))  # a name may run over several lines, of which the header knows the first
+    columns = list(map(_column, names or ()))
+    if twice := next((one for one in _COLUMNS.values() if columns.count(one) > 1), None):
+        yield skipped(name, Reason.COLUMN_TWICE, f"It has two columns for `{twice}`")
+        return
+    # Only the column of dates shows their order: an article may quote a day as another country writes it.
+    dated = [at for at, column in enumerate(columns) if column in FIELDS["date"]]
+    day_first = is_day_first(cells[at] for _, cells in _rows(text, header) if cells for at in dated if at < len(cells))
+    for line, cells in _rows(text, header):
+        where = f"{name}:{line}"
+        if cells is None:
+            yield skipped(where, Reason.BROKEN_ROW, "A quote is left open or not doubled, so no row below was read")
+            return
+        if cells == names:  # again where files were joined
+            continue
+        row = dict(zip(columns, cells, strict=False))
+        row |= {column: with_iso_day(row[column], day_first) for column in FIELDS["date"] if column in row}
+        if any(cells[len(columns) :]):
+            yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
+        elif key := field(row, "id") or address_as_id(row):
+            yield read_row(row, key, where, declared, parse)
+        elif any(map(str.strip, cells)):
+            yield skipped(where, Reason.BROKEN_ROW, "It has no id and no url")
+
+
+def _rows(text: str, header: Header) -> Iterator[tuple[int, list[str] | None]]:
+    """Each row from the header on, with its first line; None, and no more, where its quotes are broken."""
     csv.field_size_limit(max(csv.field_size_limit(), len(text)))  # a page in a cell is longer than the default
     lines = islice(io.StringIO(text, newline=""), header.line - 1, None)
     rows, line = csv.reader(lines, delimiter=header.delimiter, skipinitialspace=True, strict=True), header.line
     try:
-        columns = list(map(_column, next(rows)))
-        if twice := next((one for one in _COLUMNS.values() if columns.count(one) > 1), None):
-            yield skipped(name, Reason.COLUMN_TWICE, f"It has two columns for `{twice}`")
-            return
-        line += rows.line_num
         for cells in rows:
-            row, where, line = dict(zip(columns, cells, strict=False)), f"{name}:{line}", header.line + rows.line_num
-            if cells == header.names:  # files were joined
-                continue
-            if any(cells[len(columns) :]):
-                yield skipped(where, Reason.BROKEN_ROW, "It has more cells than there are columns")
-            elif key := field(row, "id") or address_as_id(row):
-                yield read_row(row, key, where, declared, parse)
-            elif any(map(str.strip, cells)):
-                yield skipped(where, Reason.BROKEN_ROW, "It has no id and no url")
+            yield line, cells
+            line = header.line + rows.line_num
     except csv.Error:  # nobody knows where the next row begins
-        yield skipped(
-            f"{name}:{line}", Reason.BROKEN_ROW, "A quote is left open or not doubled, so no row below was read"
-        )
+        yield line, None
 
 
 def _column(cell: str) -> str:

@@ -45,6 +45,28 @@ def test_columns_that_are_not_read_may_share_a_name() -> None:
     assert [type(one) for one in read(b"id,text,note,note,,\n7,Milan want Perin.,a,b,,\n")] == [Document]
 
 
+@pytest.mark.parametrize(
+    ("other", "published"),
+    [("16/07/2025", "2025-07-06T14:30Z"), ("07/16/2025", "2025-06-07T14:30Z"), ("05/07/2025", None)],
+)
+def test_a_later_row_shows_whether_the_day_comes_first_and_an_article_does_not(
+    other: str, published: str | None
+) -> None:
+    table = f"id,date,text\n7,06/07/2025 14:30,Milan want Perin by 31/08/2025.\n8,{other},Roma want Dybala.\n"
+    first, _ = read(table.encode())
+    if published:
+        assert isinstance(first, Document)
+        assert str(first.published) == published
+    else:
+        assert Reason.UNREADABLE_DATE.value in str(first)
+
+
+def test_a_columns_name_may_run_over_two_lines() -> None:
+    (document,) = read(b'id,text,"read\nby",date\n7,Milan want Perin.,me,2025-06-09\n')
+    assert isinstance(document, Document)
+    assert str(document.published) == "2025-06-09"
+
+
 def test_a_columns_name_may_have_a_space() -> None:
     (document,) = read(b"ID,Publish Date,Text\n7,2025-06-09,Milan want Perin.\n")
     assert isinstance(document, Document)

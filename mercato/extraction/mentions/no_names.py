@@ -1,4 +1,4 @@
-"""Words with a capital that name nobody: regions, platforms, compounds, a nickname for one man, a sentence's first word.
+"""Words with a capital that name nobody: regions, platforms, compounds, epithets, a sentence's first word.
 
 Any other strange word may be a person or a club, and "in Bavaria" would become the seller.
 """
