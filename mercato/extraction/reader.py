@@ -156,7 +156,7 @@ class RuleReader:
         home = self.register.country_of(document.outlet, document.address)
         namer.name(text, rows, self.register.club_behind(document.outlet), home)
         outlets.name(text, rows)
-        rows = without_bylines(text, rows, namer.parts)
+        rows = without_bylines(document, rows, namer.parts)
         anaphors_of(language.code).settle(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:
             document = replace(document, text=text)

@@ -1,87 +1,128 @@
-"""A writer or a photographer whose name stands on a line of its own, without "By" or "Photo".
+"""Lines that name a text's writer or a photographer, in forms that only the names in them give away.
 
-Under the headline he is the last one named, and "the winger" of the first paragraph would be he. A heading with a
-player's name looks the same; but a text comes back to its player, or has such a heading for each.
+Under the headline he is the last one named: "the winger" of the first paragraph would be he, and "à Marseille" his
+move. A heading with a player's name looks the same; but a text comes back to its player, or has one for each.
 """
 
 import re
-from collections import Counter
-from collections.abc import Sequence, Set
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence, Set
 
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.word_lists import any_of
+from mercato.extraction.mentions.date_lines import is_town
 from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
-from mercato.model import BlockKind
-from mercato.register import NameKind
+from mercato.model import BlockKind, Document
 
 _LONGEST = 80  # characters
 _TOP = 3  # blocks above it: a kicker, the headline, the standfirst
 _TITLE_WORDS = 5  # "Chief football correspondent in Madrid"
+_MOST_WORDS = 2  # that are not small, beside names and titles: "2 hours ago"
 _LINES = (BlockKind.STANDFIRST, BlockKind.HEADING, BlockKind.PARAGRAPH)
+_OF_NEWS = (ItemKind.MONEY, ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT, ItemKind.DEMONYM)
+_LONG_WORD = re.compile(r"[^\W\d_]{4,}")
 _CREDITED = re.compile(r" ?/(?: ?[A-ZÀ-Þ][\w.-]*+| ?/| [a-z]{1,3}(?= )){1,5}")  # "/Ag. Palmeiras", " / Vasco da Gama"
-_BEFORE_TITLE = re.compile(r"(?:,| [-–|•·]) ")
-_BEFORE_TOWN = re.compile(r" (?:[|•·] )?")  # no word: "to Valencia" is news
-_STATE = re.compile(r"(?: \([A-Z]{2,3}\))?")
+_BEFORE_TOWN = re.compile(r" \(?|(?:,| [-–—|•·]) (?:\w{1,5} )?")  # without a mark no word: "to Valencia" is news
 
 
-def without_bylines(text: str, rows: list[Sentence], parts: WordParts) -> list[Sentence]:
-    """The sentences but for such lines, and the title or the town on the line below one."""
-    sizes = Counter(row.block for row in rows)
+def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) -> list[Sentence]:
+    """The sentences but for such lines, and for the title or the town on the line below a writer's name."""
+    text, sizes = document.text, Counter(row.block for row in rows)
     lines = {row.block: row for row in rows if sizes[row.block] == 1 and _is_line(text, row)}
-    named = [row for row in lines.values() if isinstance(row.items[0].value, PersonName)]
-    if not named:
+    if not lines:
         return rows
-    credits = {row for row in named if _CREDITED.fullmatch(text, row.items[0].end, row.end)}
-    signed = {row for row in named if _is_signed(text, row, parts)}
-    blocks = list(sizes)
-    is_placed = {row.block for row in signed} <= {*blocks[1 : _TOP + 1], blocks[-1]}
-    groups = (credits, signed) if is_placed else (credits,)
-    unread = {row.block for some in groups if _are_of_a_stranger(some, rows, parts) for row in some}
-    unread.update([at + 1 for at in unread if at + 1 in lines and _is_desk(text, lines[at + 1], parts)])
+    alike: dict[tuple[ItemKind, ...], set[Sentence]] = defaultdict(set)
+    for row in lines.values():
+        if _is_credit(text, row) or _only_names(text, row, parts):
+            alike[tuple(item.kind for item in row.items)].add(row)
+    last = max(
+        (row.block for row in rows if text[row.end - 1] == "."), default=0
+    )  # below the news a name is its source
+    top = [block for block in list(sizes)[1 : _TOP + 1] if block < last]
+    placed = (some for some in alike.values() if all(row.block in top or _is_credit(text, row) for row in some))
+    unread = {row.block for some in placed if _are_of_strangers(text, some, rows, parts) for row in some}
+    below = (at + 1 for at in (*unread, *_signed_blocks(document)))
+    unread.update(at for at in below if at in lines and _is_desk(text, lines[at], parts))
     return [row for row in rows if row.block not in unread]
 
 
 def _is_line(text: str, row: Sentence) -> bool:
     is_short = row.end - row.start <= _LONGEST and text[row.end - 1] not in ".!?:"
-    return row.kind in _LINES and is_short and bool(row.items) and row.items[0].start == row.start
+    return row.kind in _LINES and is_short and bool(row.items)
 
 
-def _is_signed(text: str, row: Sentence, parts: WordParts) -> bool:
-    """Whether nothing follows the name but a reporter's title, or where he is."""
-    name, *rest = row.items
-    mark = _BEFORE_TITLE.match(text, name.end)
-    if name.end == row.end or (mark and _is_title(text[mark.end() : row.end], parts)):
-        return True
-    place = next(filter(_is_place, rest), None)
-    return bool(
-        place and _BEFORE_TOWN.fullmatch(text, name.end, place.start) and _STATE.fullmatch(text, place.end, row.end)
+def _signed_blocks(document: Document) -> Iterable[int]:
+    """The bylines that a label has given away."""
+    dated = ((at, block) for at, block in enumerate(document.blocks) if block.kind is BlockKind.DATELINE)
+    return [at for at, block in dated if document.author and document.author in document.text[block.start : block.end]]
+
+
+def _is_credit(text: str, row: Sentence) -> bool:
+    name = row.items[0]
+    return name.kind is ItemKind.PERSON and _CREDITED.fullmatch(text, name.end, row.end) is not None
+
+
+def _only_names(text: str, row: Sentence, parts: WordParts) -> bool:
+    """Whether a line has people and no news of them: no step, no terms, no club but as a town or in a title."""
+    people, keys = [item for item in row.items if item.kind is ItemKind.PERSON], [item.key for item in row.items]
+    if not people or any(item.kind in _OF_NEWS or parts.opens_step(keys, at) for at, item in enumerate(row.items)):
+        return False
+    names = [item for item in row.items if item.kind not in (ItemKind.WORD, ItemKind.MARK)]
+    words = [word for word in _LONG_WORD.finditer(text, row.start, row.end) if not _is_inside(word.start(), names)]
+    if _has_title(text, row, parts):
+        return len(words) < _TITLE_WORDS
+    # "By" may open it; "via" or "Source:" would make him a source, "also" a further target.
+    first = row.items[0]
+    is_opened = first.start == row.start and (
+        first in names or parts.language.preposition_roles.get(first.key) == "agent"
     )
+    clubs = (at for at, item in enumerate(row.items) if item.kind is ItemKind.CLUB)
+    return (
+        is_opened
+        and len(words) <= _MOST_WORDS
+        and all(_is_where(text, row.items, at, people[-1], parts) for at in clubs)
+    )
+
+
+def _is_where(text: str, items: list[Item], at: int, writer: Item, parts: WordParts) -> bool:
+    """Whether a club's name is the town where he writes. With an article it is none: "Ortega, al Valencia"."""
+    is_set_off = _BEFORE_TOWN.fullmatch(text, writer.end, items[at].start) is not None
+    return is_set_off and is_town(items[at]) and not parts.is_definite(items, at)
+
+
+def _is_inside(place: int, items: Iterable[Item]) -> bool:
+    return any(item.start <= place < item.end for item in items)
+
+
+def _has_title(text: str, row: Sentence, parts: WordParts) -> bool:
+    return any_of(parts.language.words["reporter_nouns"]).search(text, row.start, row.end) is not None
 
 
 def _is_desk(text: str, row: Sentence, parts: WordParts) -> bool:
     """Whether a line is a reporter's title or his town."""
-    return _is_title(text[row.start : row.end], parts) or (_is_place(row.items[0]) and row.items[0].end == row.end)
+    first = row.items[0]
+    is_title = text.count(" ", row.start, row.end) < _TITLE_WORDS and _has_title(text, row, parts)
+    return is_title or (is_town(first) and (first.start, first.end) == (row.start, row.end))
 
 
-def _is_title(words: str, parts: WordParts) -> bool:
-    return words.count(" ") < _TITLE_WORDS and any_of(parts.language.words["reporter_nouns"]).search(words) is not None
-
-
-def _is_place(item: Item) -> bool:
-    return item.kind is ItemKind.CITY or any(name.kind is NameKind.CITY for name in item.names)
-
-
-def _are_of_a_stranger(lines: Set[Sentence], rows: Sequence[Sentence], parts: WordParts) -> bool:
-    """Whether they all have one full name that the text has nowhere else."""
-    names = [name for row in lines if isinstance(name := row.items[0].value, PersonName)]
-    if len({name.name.casefold() for name in names}) != 1 or names[0].is_well_known:
+def _are_of_strangers(text: str, lines: Set[Sentence], rows: Sequence[Sentence], parts: WordParts) -> bool:
+    """Whether they all have the same full names, which the text has nowhere else."""
+    first = next(iter(lines))
+    names = _names(text, [first])
+    is_known = any(isinstance(item.value, PersonName) and item.value.is_well_known for item in first.items)
+    if is_known or any(len(name) < 2 for name in names) or any(_names(text, [row]) != names for row in lines):
         return False
-    words = names[0].name.casefold().split()
-    values = (item.value for row in rows if row not in lines for item in row.items)
-    others = {name.name.casefold().rpartition(" ")[2] for name in values if isinstance(name, PersonName)}
-    # With nothing behind it the name may be a strange club's, or that of the only one whom the text could be about.
-    is_bare = all(row.items[0].end == row.end for row in lines)
-    may_be_subject = is_bare and not (others and parts.is_given_name(words[0].capitalize()))
-    return len(words) > 1 and others.isdisjoint(words) and not may_be_subject
+    others = {name[-1] for name in _names(text, (row for row in rows if row not in lines))}
+    if not others.isdisjoint(word for name in names for word in name):
+        return False
+    # A name and nothing else may be a strange club's, or that of the only one whom the text could be about.
+    given = names[0][0]
+    return len(first.items) > 1 or (bool(others) and (given.endswith(".") or parts.is_given_name(given)))
+
+
+def _names(text: str, rows: Iterable[Sentence]) -> list[list[str]]:
+    """The words of each person's name as it is written, in one case."""
+    people = (item for row in rows for item in row.items if item.kind is ItemKind.PERSON)
+    return [text[item.start : item.end].title().split() for item in people]

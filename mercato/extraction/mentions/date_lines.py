@@ -59,7 +59,7 @@ def settle_date_line(text: str, rows: Sequence[Sentence]) -> None:
     if len(heads) != 1 or not heads.keys() <= set(sorted(paragraphs)[:_EARLY]):
         return
     (town,) = heads.values()
-    if not _is_town(town):
+    if not is_town(town):
         return
     others = (item.value for row in rows for item in row.items if item is not town)
     clubs = {club.key for club in others if isinstance(club, ClubName)}
@@ -73,9 +73,10 @@ def _head(text: str, row: Sentence) -> Item | None:
     """The town or club at a paragraph's head, or behind its keywords: "CALCIOMERCATO MILAN / ROMA –"."""
     behind = next((at + 1 for at, item in enumerate(row.items[:-1]) if item.key == "/"), 0)
     first = row.items[behind if text[row.start : row.items[behind].start].isupper() else 0]
-    is_named = first.kind is ItemKind.CLUB or _is_town(first)
+    is_named = first.kind is ItemKind.CLUB or is_town(first)
     return first if is_named and _BEHIND_TOWN.match(text, first.end) else None
 
 
-def _is_town(item: Item) -> bool:
+def is_town(item: Item) -> bool:
+    """Whether its words are the name of a town, though they may have been taken for a club."""
     return item.kind in (ItemKind.CLUB, ItemKind.CITY) and any(name.kind is NameKind.CITY for name in item.names)
