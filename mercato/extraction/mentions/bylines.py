@@ -17,14 +17,14 @@ from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import BlockKind, Document
 
 _LONGEST = 80  # characters
-_TOP = 3  # blocks above it: a kicker, the headline, the standfirst
+_TOP = 4  # blocks: a kicker, the headline and the standfirst may stand above it
 _TITLE_WORDS = 5  # "Chief football correspondent in Madrid"
 _MOST_WORDS = 2  # that are not small, beside names and titles: "2 hours ago"
 _LINES = (BlockKind.STANDFIRST, BlockKind.HEADING, BlockKind.PARAGRAPH)
 _OF_NEWS = (ItemKind.MONEY, ItemKind.AGE, ItemKind.LENGTH, ItemKind.PERCENT, ItemKind.DEMONYM)
 _LONG_WORD = re.compile(r"[^\W\d_]{4,}")
 _CREDITED = re.compile(r" ?/(?: ?[A-ZÀ-Þ][\w.-]*+| ?/| [a-z]{1,3}(?= )){1,5}")  # "/Ag. Palmeiras", " / Vasco da Gama"
-_BEFORE_TOWN = re.compile(r" \(?|(?:,| [-–—|•·]) (?:\w{1,5} )?")  # without a mark no word: "to Valencia" is news
+_BEFORE_TOWN = re.compile(r" |(?:,| [-–—|•·]) (?:\w{1,5} )?")  # without a mark no word: "to Valencia" is news
 
 
 def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) -> list[Sentence]:
@@ -33,16 +33,18 @@ def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) 
     lines = {row.block: row for row in rows if sizes[row.block] == 1 and _is_line(text, row)}
     if not lines:
         return rows
-    alike: dict[tuple[ItemKind, ...], set[Sentence]] = defaultdict(set)
+    alike: dict[tuple[str, ...], set[Sentence]] = defaultdict(set)
     for row in lines.values():
-        if _is_credit(text, row) or _only_names(text, row, parts):
-            alike[tuple(item.kind for item in row.items)].add(row)
-    last = max(
-        (row.block for row in rows if text[row.end - 1] == "."), default=0
-    )  # below the news a name is its source
-    top = [block for block in list(sizes)[1 : _TOP + 1] if block < last]
-    placed = (some for some in alike.values() if all(row.block in top or _is_credit(text, row) for row in some))
-    unread = {row.block for some in placed if _are_of_strangers(text, some, rows, parts) for row in some}
+        alike[tuple(item.key for item in row.items[:2])].add(row)  # the headings of a list begin alike
+    # Below the news a name is its source.
+    last = max((row.block for row in rows if text[row.end - 1] == "."), default=0)
+    top = [block for block in list(sizes)[:_TOP] if block < last]
+
+    def may_be_one(row: Sentence) -> bool:
+        return _is_credit(text, row) or (row.block in top and _only_names(text, row, parts))
+
+    found = (some for some in alike.values() if all(map(may_be_one, some)))
+    unread = {row.block for some in found if _are_of_strangers(text, some, rows, parts) for row in some}
     below = (at + 1 for at in (*unread, *_signed_blocks(document)))
     unread.update(at for at in below if at in lines and _is_desk(text, lines[at], parts))
     return [row for row in rows if row.block not in unread]
@@ -71,19 +73,15 @@ def _only_names(text: str, row: Sentence, parts: WordParts) -> bool:
         return False
     names = [item for item in row.items if item.kind not in (ItemKind.WORD, ItemKind.MARK)]
     words = [word for word in _LONG_WORD.finditer(text, row.start, row.end) if not _is_inside(word.start(), names)]
-    if _has_title(text, row, parts):
+    # "By" or "From our correspondent" may open it; "via" or "Source:" would make him a source, "also" a further target.
+    first, is_titled = row.items[0], _has_title(text, row, parts)
+    role = parts.language.preposition_roles.get(first.key)
+    if first.start > row.start or not (first in names or role == "agent" or (role == "source" and is_titled)):
+        return False
+    if is_titled:
         return len(words) < _TITLE_WORDS
-    # "By" may open it; "via" or "Source:" would make him a source, "also" a further target.
-    first = row.items[0]
-    is_opened = first.start == row.start and (
-        first in names or parts.language.preposition_roles.get(first.key) == "agent"
-    )
     clubs = (at for at, item in enumerate(row.items) if item.kind is ItemKind.CLUB)
-    return (
-        is_opened
-        and len(words) <= _MOST_WORDS
-        and all(_is_where(text, row.items, at, people[-1], parts) for at in clubs)
-    )
+    return len(words) <= _MOST_WORDS and all(_is_where(text, row.items, at, people[-1], parts) for at in clubs)
 
 
 def _is_where(text: str, items: list[Item], at: int, writer: Item, parts: WordParts) -> bool:

@@ -146,12 +146,9 @@ months:
   december: 12
   jan: 1
   feb: 2
-  mar: 3
   apr: 4
-  jun: 6
   jul: 7
   aug: 8
-  sep: 9
   sept: 9
   oct: 10
   nov: 11
@@ -177,7 +174,7 @@ times:
   year_end: ["at the end of the year", "end of the year"]
   past: ["last month", "last summer", "last year", "last season", "last january", "in the past", "years ago"]
 # Months that are a first name before a word with a capital.
-months_as_names: ["Jan", "Mar", "Jun", "Sep"]
+months_as_names: ["Jan"]
 # "two more years" is a length only between words that make it the rest of a contract: else it is mostly a renewal's.
 years_to_run:
   before: ["has", "have", "has only", "has just"]
