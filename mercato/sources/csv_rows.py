@@ -49,15 +49,16 @@ def read_csv(text: str, name: str, declared: Declared, parse: Parse) -> Iterator
         yield skipped(name, Reason.NO_COLUMNS)
         return
     yield from (skipped(f"{name}:{line}", Reason.BROKEN_ROW, "It stands above the header") for line in header.strays)
-    _, names = next(_rows(text, header))  # a name may run over several lines, of which the header knows the first
+    rows = list(_rows(text, header))
+    _, names = rows[0]  # a name may run over several lines, of which the header knows the first
     columns = list(map(_column, names or ()))
     if twice := next((one for one in _COLUMNS.values() if columns.count(one) > 1), None):
         yield skipped(name, Reason.COLUMN_TWICE, f"It has two columns for `{twice}`")
         return
     # Only the column of dates shows their order: an article may quote a day as another country writes it.
     dated = [at for at, column in enumerate(columns) if column in FIELDS["date"]]
-    day_first = is_day_first(cells[at] for _, cells in _rows(text, header) if cells for at in dated if at < len(cells))
-    for line, cells in _rows(text, header):
+    day_first = is_day_first(cells[at] for _, cells in rows if cells for at in dated if at < len(cells))
+    for line, cells in rows:
         where = f"{name}:{line}"
         if cells is None:
             yield skipped(where, Reason.BROKEN_ROW, "A quote is left open or not doubled, so no row below was read")
