@@ -93,7 +93,7 @@ class OutletNamer:
             if is_numbered or opening in words["outlet_openings"]:
                 yield run, None
             elif len(run) == 2 and isinstance(last.value, Outlet) and ending in words["local_titles"]:
-                is_town = text[first.end] == " " and any(entry.kind is NameKind.CITY for entry in first.names)
+                is_town = text[first.end] == " " and first.may_be_town
                 if (
                     is_town
                     and opening != last.value.city.lower()
@@ -162,7 +162,7 @@ class OutletNamer:
         if "local_outlets" not in self.language.words["switches"]:
             return
         for run in capitalised:
-            rest = [item for item in run if all(entry.kind is not NameKind.CITY for entry in item.names)]
+            rest = [item for item in run if not item.may_be_town]
             if not rest or len(rest) != len(run) - 1:
                 continue
             at = items.index(run[0])

@@ -5,7 +5,7 @@ from enum import IntEnum, auto
 import msgspec
 
 from mercato.model import Money
-from mercato.register import NameEntry
+from mercato.register import NameEntry, NameKind
 
 
 class ItemKind(IntEnum):
@@ -66,6 +66,11 @@ class Item(msgspec.Struct, eq=False, gc=False):
     value: object = None
     # Whether its words are not the name, and only point back to it: "the latter".
     is_anaphor: bool = False
+
+    @property
+    def may_be_town(self) -> bool:
+        """Whether the register has a town of this name, whatever it was taken for."""
+        return any(entry.kind is NameKind.CITY for entry in self.names)
 
     def become(self, kind: ItemKind, value: object) -> None:
         """Makes it stand for a thing of that kind."""

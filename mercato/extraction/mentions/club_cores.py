@@ -5,7 +5,6 @@ from mercato.extraction.grammar.word_lists import club_words, name_words, towns
 from mercato.extraction.mentions.designators import designator_at, is_link, touches
 from mercato.extraction.mentions.name_shapes import opens
 from mercato.extraction.mentions.word_parts import WordParts
-from mercato.register import NameKind
 
 _LONGEST = 4  # items: "São Pedro da Cova"
 _IN_CORES = frozenset(
@@ -74,7 +73,7 @@ class Cores:
             if items[at].key in ("-", "/", ".") or (is_link(self._text, items[at]) and self._is_prefix(first)):
                 continue
             is_bound = self._is_prefix(end) and not is_link(self._text, items[at - 1])
-            is_seat = at == first + 1 and any(entry.kind is NameKind.CITY for entry in items[at].names)
+            is_seat = at == first + 1 and items[at].may_be_town
             if not (is_bound or is_seat or (self.is_town(at) and items[at - 1].key != ".")):
                 break
             end = at

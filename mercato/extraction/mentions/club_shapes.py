@@ -101,7 +101,7 @@ class _Shapes:
             return False
         if any(entry.id == club.id for entry in self._items[run.first].names):  # "le Sporting Bastia"
             return False
-        return parts.is_definite(self._items, run.first) and any(entry.kind is NameKind.CITY for entry in core.names)
+        return parts.is_definite(self._items, run.first) and core.may_be_town
 
     def _start(self, run: Run, floor: int) -> int:
         """The first item of a name that closes with the designators; their own where there is none."""

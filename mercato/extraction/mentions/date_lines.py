@@ -79,4 +79,4 @@ def _head(text: str, row: Sentence) -> Item | None:
 
 def is_town(item: Item) -> bool:
     """Whether its words are the name of a town, though they may have been taken for a club."""
-    return item.kind in (ItemKind.CLUB, ItemKind.CITY) and any(name.kind is NameKind.CITY for name in item.names)
+    return item.kind in (ItemKind.CLUB, ItemKind.CITY) and item.may_be_town

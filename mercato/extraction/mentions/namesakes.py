@@ -113,7 +113,7 @@ def _other_town(text: str, items: list[Item], at: int, parts: WordParts) -> int 
     is_own_word = link.key in parts.language.words.get("before_seats", ()) and parts.is_definite(items, at)
     if not text[items[first].start].isupper() or (is_linked and not (is_foreign or is_own_word)):
         return None
-    is_town = any(entry.kind is NameKind.CITY for entry in items[at].names)
+    is_town = items[at].may_be_town
     if not is_linked and (is_town or parts.is_given_name(text[items[at].start : items[at].end])):
         return None  # two towns in a row are no name, and "Everton Itabuna" is a man
     if items[first].kind is ItemKind.CITY and "capitalised_nouns" in parts.language.words["switches"] and not is_linked:

@@ -87,7 +87,7 @@ def _is_home_town(item: Item, written: str, parts: WordParts) -> bool:
     """Whether a name is that of a town in one of the countries from which such surnames come."""
     clubs = (parts.register.clubs[entry.id] for entry in item.names if entry.kind in (NameKind.CITY, NameKind.CLUB))
     countries = {club.country.lower() for club in clubs}
-    is_town = written in towns(parts.language.code) or any(entry.kind is NameKind.CITY for entry in item.names)
+    is_town = written in towns(parts.language.code) or item.may_be_town
     return is_town and (not countries or not countries.isdisjoint(name_words()["surname_countries"]))
 
 
