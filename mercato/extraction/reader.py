@@ -25,6 +25,7 @@ from mercato.extraction.mentions.beings import Being
 from mercato.extraction.mentions.bylines import without_bylines
 from mercato.extraction.mentions.capitals import as_written, plainly
 from mercato.extraction.mentions.glued import Unglued, unglued
+from mercato.extraction.mentions.lead_ins import without_lead_ins
 from mercato.extraction.mentions.members import name_members
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.naming import Namer
@@ -144,7 +145,7 @@ class RuleReader:
     def _named(self, document: Document) -> tuple[Document, list[Sentence]]:
         """The document as it is read, and its sentences with their names and figures."""
         language, namer, outlets, *_ = self._for(document.language or "en")
-        if (text := with_plain_quotes(document.text)) != document.text:
+        if (text := with_plain_quotes(without_lead_ins(document, namer.parts))) != document.text:
             document = replace(document, text=text)
         rows = sentences(document, language, namer.parts.clipped)
         if not rows:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from itertools import islice
 
 from mercato.model import Block, BlockKind
-from mercato.sources.bylines import is_top_line, stamp_at
+from mercato.sources.bylines import MAX_LINE, is_byline, is_top_line, stamp_at
 from mercato.sources.cues import Cues, cues
 from mercato.sources.furniture import mark_furniture
 from mercato.sources.pieces import MAX_CAPTION, MAX_REQUEST, Piece, cut, is_credit, may_be_caption
@@ -27,6 +27,7 @@ _FULL_STOP = re.compile(r"[.!…;:,](?:[\"”»'’)\]]*| ?[\u2190-\u2bff\ufe0f\
 # A sentence that ends inside the line, other than after an abbreviation ("St. Pauli"); or one before a bracket.
 _PROSE = re.compile(r"\w{4}\.(?: +\W?[A-ZÀ-Þ]| ?\([^()]{1,80}\)$)")
 _AROUND_LABEL = " .:·|…-–—"
+_CLOSING = "\"”“»'’"
 _QUOTED = "\"“«„'‘"
 
 
@@ -59,6 +60,7 @@ def classify(text: str, pieces: Sequence[Piece]) -> tuple[Block, ...]:
     _mark_items(text, pieces, kinds)
     mark_furniture(text, pieces, kinds, words)
     _mark_date_lines(text, pieces, kinds)  # those that a menu has pushed down
+    _mark_signature(text, pieces, kinds)
     _mark_stamps(text, pieces, kinds)
     _mark_links(text, pieces, kinds, words)
     _mark_top(text, pieces, kinds)
@@ -122,6 +124,16 @@ def _mark_date_lines(text: str, pieces: Sequence[Piece], kinds: list[BlockKind |
             kinds[at] = BlockKind.DATELINE
         else:
             is_in_body = is_in_body or line.endswith(".")
+
+
+def _mark_signature(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:
+    """A byline below the last paragraph."""
+    untold = [at for at, kind in enumerate(kinds) if kind is None]
+    if len(untold) < 2:
+        return
+    before, last = (text[pieces[at].start : pieces[at].end] for at in untold[-2:])
+    if len(last) <= MAX_LINE and before.rstrip(_CLOSING).endswith(".") and not last.endswith(".") and is_byline(last):
+        kinds[untold[-1]] = BlockKind.DATELINE
 
 
 def _mark_stamps(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | None]) -> None:

@@ -23,14 +23,15 @@ def publisher(outlet: str | None, author: str | None) -> str | None:
 
 
 def is_top_line(line: str, first: bool = False) -> bool:
-    """Whether a line is a date, a byline, or both. Behind a name may stand a post or an outlet, but no sentence.
+    """Whether a line is a date, a byline, or both."""
+    return len(line) <= MAX_LINE and (moment_of(line) is not None or is_byline(line, first))
+
+
+def is_byline(line: str, first: bool = False) -> bool:
+    """Whether a line is a label and names. Behind them may stand a post or an outlet, but no sentence.
 
     The `first` line of a text may be a headline with a capital on each word: a byline there has one name of two words.
     """
-    if len(line) > MAX_LINE:
-        return False
-    if moment_of(line):
-        return True
     byline = cues().byline.match(line)
     if byline is None or (first and byline[1].count(" ") > 1):
         return False
@@ -64,7 +65,7 @@ def _top_lines(text: str, blocks: tuple[Block, ...]) -> Iterator[str]:
 
 
 def moment_of(line: str) -> Moment | None:
-    """The day or finer moment that a line begins with, but for a byline and a word such as "Published".
+    """The day or finer moment that a line begins with, but for a byline, a town and a word such as "Published".
 
     A month is enough only as crawls write it: "date 2019-11".
     """
@@ -73,7 +74,7 @@ def moment_of(line: str) -> Moment | None:
     if dated := cues().dated.fullmatch(line):
         return parse_moment(dated[1])
     line = _CLOCK_FIRST.sub(r"\2 \1", line)
-    first = _PARTS.split(cues().byline.sub("", line).strip(_BETWEEN))[0]
+    first = _PARTS.split(cues().town.sub("", cues().byline.sub("", line).strip(_BETWEEN)))[0]
     label = cues().date_label.match(first)
     written = first[label.end() :] if label else first
     if label and (second := cues().date_label.search(written)):  # "Published ... Updated ..."

@@ -26,8 +26,8 @@ _SMALL_PRICE = r"(?:[€£$] ?\d\d?(?:[.,]\d\d)?|(?<![\d.,])\d\d?(?:[.,]\d\d)? ?
 class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
-    `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `place_date` and `dated` are
-    matched at a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets),
+    `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `town`, `place_date` and
+    `dated` are matched at a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets),
     `closing_credit` (one that ends a line), `footer` and `behind_date` are searched.
     `comments`, `names_line`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
@@ -51,6 +51,7 @@ class Cues:
     photo: re.Pattern[str]
     date_label: re.Pattern[str]
     behind_date: re.Pattern[str]
+    town: re.Pattern[str]
     credit: re.Pattern[str]
     place_date: re.Pattern[str]
     dated: re.Pattern[str]
@@ -167,7 +168,8 @@ def _byline(labels: list[str], joiners: list[str], pairing: list[str]) -> re.Pat
     word = r"[A-ZÀ-ÞĀ-Ž][^\W\d_]*(?:[-'’][^\W\d_]+)*\.?"
     name = rf"{word}(?: (?:(?:{_either(joiners)}) ){{0,2}}{word}){{1,6}}"
     # Not in capitals, where every word looks like a name.
-    label = "|".join(re.escape(form) for one in labels for form in (one, one.lower()))
+    forms = (form.split(" ... ") for one in labels for form in (one, one.lower()))
+    label = "|".join(r" [^\n,.:]{3,60}? ".join(map(re.escape, form)) for form in forms)
     return re.compile(rf"(?:^|(?<=[\d|·•] ))(?:{label}):? ({name}(?: (?:{_either(pairing)}) {name})?)(?!\w)")
 
 
@@ -218,6 +220,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"|(?:,| [-–—])? \(?{_edge(every['date_labels'])}:? (?:\w+ )?\d.{{0,30}})$",
             re.IGNORECASE,
         ),
+        town=re.compile(rf"^(?:{_either(every['towns'])}) [-–—|·•] (?=\d)", re.IGNORECASE),
         credit=re.compile(
             rf"[(\[]\s?(?:(?:{photo})[^()\[\]\n]{{0,160}}|[^()\[\]\n]{{0,100}}\b(?:{agency})\b[^()\[\]\n]{{0,60}})[)\]]",
             re.IGNORECASE,

@@ -194,6 +194,10 @@ class FigureReader:
         behind = match.string[match.end() : match.end() + _MONTH_REACH].lower().split()[:2]
         return int(match[2]) - int(match[1]) == 1 and not any(word.strip(".,") in self.months for word in behind)
 
+    def is_month(self, word: str) -> bool:
+        """Whether a word of three letters or more is the name of a month, or the beginning of one."""
+        return word.lower() in self.months or self._is_clipped(word)
+
     def _is_clipped(self, month: str) -> bool:
         return any(name.startswith(month.lower()) for name in self.months if len(name) > len(month))
 

@@ -29,6 +29,8 @@ _BEFORE_TOWN = re.compile(r" |(?:,| [-–—|•·]) (?:\w{1,5} )?")  # without 
 
 def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) -> list[Sentence]:
     """The sentences but for such lines, and for the title or the town on the line below a writer's name."""
+    if _ends_in_signature(document.text, rows, parts):
+        rows = rows[:-1]
     text, sizes = document.text, Counter(row.block for row in rows)
     lines = {row.block: row for row in rows if sizes[row.block] == 1 and _is_line(text, row)}
     if not lines:
@@ -36,7 +38,7 @@ def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) 
     alike: dict[tuple[str, ...], set[Sentence]] = defaultdict(set)
     for row in lines.values():
         alike[tuple(item.key for item in row.items[:2])].add(row)  # the headings of a list begin alike
-    # Below the news a name is its source.
+    # Below the news a name may be its source.
     last = max((row.block for row in rows if text[row.end - 1] == "."), default=0)
     top = [block for block in list(sizes)[:_TOP] if block < last]
 
@@ -48,6 +50,21 @@ def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) 
     below = (at + 1 for at in (*unread, *_signed_blocks(document)))
     unread.update(at for at in below if at in lines and _is_desk(text, lines[at], parts))
     return [row for row in rows if row.block not in unread]
+
+
+def _ends_in_signature(text: str, rows: Sequence[Sentence], parts: WordParts) -> bool:
+    """Whether a stranger's name and no more follows the last full stop of an article."""
+    if len(rows) < 3 or rows[0].kind is not BlockKind.HEADLINE or not _is_line(text, rows[-1]):
+        return False
+    *_, before, last = rows
+    is_name = [item.kind for item in last.items] == [ItemKind.PERSON] and last.items[0].end == last.end
+    is_below_prose = before.kind is BlockKind.PARAGRAPH and text[before.start : before.end].rstrip('"”»“').endswith(".")
+    return (
+        is_name
+        and is_below_prose
+        and last.items[0].start == last.start
+        and _are_of_strangers(text, {last}, rows, parts)
+    )
 
 
 def _is_line(text: str, row: Sentence) -> bool:

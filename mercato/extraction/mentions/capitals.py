@@ -9,7 +9,6 @@ from typing import Any, cast
 from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.grammar.language import Language, load_language
 from mercato.extraction.grammar.tokens import LINK, one_of
-from mercato.extraction.mentions.date_lines import without_places
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.site_names import without_site
 from mercato.extraction.mentions.spelling import with_accents
@@ -30,9 +29,8 @@ _NO_PEOPLE = (NameKind.CLUB, NameKind.CLUB_NICKNAME, NameKind.OUTLET, NameKind.C
 
 
 def plainly(document: Document, rows: Sequence[Sentence], parts: WordParts) -> Document:
-    """The document with plain capitals and accents, without date line and site's name. All characters stay put."""
-    text = without_places(without_site(document, parts.register), parts)
-    text = _quiet(with_accents(text, parts), rows, parts)
+    """The document with plain capitals and accents, without its site's name. All characters stay put."""
+    text = _quiet(with_accents(without_site(document, parts.register), parts), rows, parts)
     text = _with_quiet_names(text, parts)
     return document if text == document.text else replace(document, text=text)
 

@@ -1,4 +1,4 @@
-"""Where a report is filed is no club of the story: "München (dpa) -", "(ANSA) - MILANO, 12 GEN -", "Bremen."."""
+"""A bare town that opens a report is no club of the story: "TORINO -", "Bremen.". Fuller date lines: `lead_ins`."""
 
 import re
 from collections.abc import Sequence
@@ -7,45 +7,12 @@ from mercato.extraction.grammar.items import Item, ItemKind
 from mercato.extraction.mentions.names import ClubName
 from mercato.extraction.mentions.passing import NO_CLUB
 from mercato.extraction.mentions.sentences import Sentence
-from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import BlockKind
-from mercato.register import NameKind
-from mercato.register.records import OutletKind
 
-_PLACE = r"[^\W\d_][^\n(),.:]{1,30}?"
-_WHERE = rf"{_PLACE}(?:, {_PLACE})?"  # a town, and its country
-_DAY = r"(?:, (?:\d[\w .]{3,20}?|\w{3,9}\.? \d\d?))"
-_DASH = r"\.? ?[-–—]"
-_DATE_LINE = re.compile(
-    rf"^(?P<before>{_WHERE}{_DAY}? )?\((?P<agency>[\w /]{{2,20}})\){_DASH}(?P<behind> {_PLACE}{_DAY}{_DASH})?", re.M
-)
-_OPENS = re.compile(rf"\){_DASH}")
-_NAME = r"[A-ZÀ-Þ][\w.]{0,15}(?: (?:[a-z]{2,3} )?[A-ZÀ-Þ][\w.]{0,15}){0,2}"
-_WITH_STATE = re.compile(rf"^{_NAME}, {_NAME}{_DAY}?\.-(?= )", re.M)  # "Monterrey, Nuevo León.-", as in Mexico
 _BEHIND_TOWN = re.compile(r"(?:, [A-Z]\w{1,15})?(?: ?(?:--|[-–—]) |\.-|\. |/)[ \"“«„]?[A-ZÀ-Þ¿¡]")
+_COLON = re.compile(r": [A-ZÀ-Þ]")
 _EARLY = 2  # paragraphs, of which one may be the standfirst
 _BRIEF = 6  # sentences, the town's own among them
-
-
-def without_places(text: str, parts: WordParts) -> str:
-    """The text with spaces for the place and the day of its date lines. The agency stays: it is a source."""
-    if ".- " in text:
-        text = _WITH_STATE.sub(lambda line: " " * len(line[0]), text)
-    if not _OPENS.search(text):
-        return text
-
-    def blanked(line: re.Match[str]) -> str:
-        if not any(_is_agency(name, parts) for name in line["agency"].split("/")):
-            return line[0]
-        before, behind = len(line["before"] or ""), len(line["behind"] or "")
-        return " " * before + line[0][before : len(line[0]) - behind] + " " * behind
-
-    return _DATE_LINE.sub(blanked, text)
-
-
-def _is_agency(name: str, parts: WordParts) -> bool:
-    outlets = (entry for entry in parts.register.index.lookup(name) if entry.kind is NameKind.OUTLET)
-    return any(parts.register.outlets[entry.id].kind is OutletKind.AGENCY for entry in outlets)
 
 
 def settle_date_line(text: str, rows: Sequence[Sentence]) -> None:
@@ -74,7 +41,13 @@ def _head(text: str, row: Sentence) -> Item | None:
     behind = next((at + 1 for at, item in enumerate(row.items[:-1]) if item.key == "/"), 0)
     first = row.items[behind if text[row.start : row.items[behind].start].isupper() else 0]
     is_named = first.kind is ItemKind.CLUB or is_town(first)
-    return first if is_named and _BEHIND_TOWN.match(text, first.end) else None
+    return first if is_named and _is_set_off(text, first) else None
+
+
+def _is_set_off(text: str, name: Item) -> bool:
+    """Before a colon only in capitals and in a report, as in Asia's papers: "Napoli: ..." is a rubric."""
+    is_loud = name.start > 0 and text[name.start : name.end].isupper()
+    return bool(_BEHIND_TOWN.match(text, name.end) or (is_loud and _COLON.match(text, name.end)))
 
 
 def is_town(item: Item) -> bool:

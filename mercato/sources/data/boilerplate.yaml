@@ -12,7 +12,7 @@
 #   walls        words by which a page says that its article is for those who pay
 #   offers       words behind a small price, by which a line near those `walls` is the paywall's offer, and boilerplate
 #   notices      words at the top of a page that is sent in an article's place: maintenance, a check for robots, consent
-#   bylines      words before the author's name on a line at the top
+#   bylines      words before the author's name on a line at the top or the end; dots stand for where he is
 #   photo        words that open a photo credit: in brackets, or at the start of a block
 #   date_labels  words before the publication date on a line at the top ("date 2025-06-09", "Stand: 15.02.2024")
 #   weekdays     the days of the week and their short forms, as they stand before a date in figures
@@ -364,6 +364,7 @@ languages:
       - Temas relacionados
       - Archivado en
       - Comparte por
+      - Compartir en
       - Comparte esta noticia
       - Seguir leyendo
       - Sigue leyendo
@@ -388,7 +389,7 @@ languages:
       - publicidad personalizada
       - fuente preferida en Google
       - fuentes preferidas en Google
-    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Cargando, En esta nota, Ver comentarios, Mostrar comentarios]
+    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Copiar enlace, Cargando, En esta nota, Ver comentarios, Mostrar comentarios]
     boxes: [Relacionado, Relacionadas, Lo más leído, Lo más visto, Las más leídas, Más noticias]
     adverts: [Publicidad]
     homes: [Inicio, Portada]
@@ -482,7 +483,7 @@ languages:
     walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
     offers: [pro Woche, pro Monat, pro Jahr, im Monat, monatlich, /Woche, /Monat, im ersten Monat]
     notices: [Wartungsmodus, wegen Wartungsarbeiten, kein Roboter sind, wir und unsere Partner, Seite nicht gefunden]
-    bylines: [Von, Ein Artikel von, Autor, Autorin]
+    bylines: [Von, Ein Artikel von, Autor, Autorin, Aus ... berichtet, Aus ... berichten]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
     date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
     weekdays: [Montag, Dienstag, Mittwoch, Donnerstag, Freitag, Samstag, Sonnabend, Sonntag, Mo, Di, Mi, Do, Fr, Sa, So]

@@ -18,6 +18,8 @@ subject_after_verb: true
 parts_before_verb: true
 # "der Trainer der Eintracht", "der Stürmer des FC Augsburg": what describes somebody stands behind the noun too.
 describes_after: true
+# Before a writer's name that runs into the first paragraph. With a capital it may open news of a player.
+byline_labels: ["von"]
 articles: ["der", "die", "das", "den", "ein", "eine", "einen", "kein", "keine", "keinen", "dieser", "diese", "dieses", "diesen"]
 # Articles that speak of somebody new.
 indefinite: ["ein", "eine", "einen", "einem", "einer", "eines", "kein", "keine", "keinen", "keinem", "weitere", "weiterer", "weiteren", "zwei", "drei"]

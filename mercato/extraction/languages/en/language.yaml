@@ -11,6 +11,8 @@ abbreviations: ["st", "mr", "mrs", "dr", "jr", "sr", "no", "vs", "v", "approx", 
 abbreviations_before_numbers: ["no", "gen", "co", "ft"]
 # Endings written to a word with an apostrophe that make it a possessor.
 possessive: ["s"]
+# Before a writer's name that runs into the first paragraph.
+byline_labels: ["By", "BY", "by"]
 articles: ["the", "a", "an"]
 # Whom somebody has, who is not that somebody: "sign Wootton's **heir**".
 stand_ins: ["heir", "successor", "replacement", "understudy", "deputy", "brother", "son", "cousin", "team-mate", "teammate", "namesake", "compatriot"]

@@ -6,6 +6,10 @@ country: ESP
 dropped_accents: true
 abbreviations: ["sr", "sra", "dr", "dra", "d", "ud", "uds", "etc", "ej", "núm", "n", "pág", "art", "aprox", "mill", "mlls", "c", "f", "vs", "st", "ee", "uu", "gral", "máx", "mín", "jr", "at", "atl"]
 possessive: []
+# Before a writer's name that runs into the first paragraph. With a capital it may open news of a player.
+byline_labels: ["por"]
+# Who signs a report in a writer's place, before the town.
+desks: ["redacción", "agencias", "redacción deportes"]
 articles: ["el", "la", "los", "las", "un", "una", "unos", "unas", "lo"]
 # Articles that leave open who is meant.
 indefinite: ["un", "una", "unos", "unas", "otro", "otra", "algún", "alguna", "ningún", "ninguna"]

@@ -8,6 +8,8 @@ abbreviations: ["m", "mm", "mme", "mlle", "st", "ste", "dr", "me", "pr", "etc", 
 possessive: []
 # Words that lose their end before a vowel.
 elisions: ["l'", "d'", "s'", "n'", "c'", "j'", "m'", "t'", "qu'", "jusqu'", "lorsqu'", "puisqu'", "quoiqu'", "quelqu'", "presqu'"]
+# Before a writer's name that runs into the first paragraph.
+byline_labels: ["Par", "par"]
 articles: ["le", "la", "l'", "les", "un", "une"]
 # Articles that speak of somebody new.
 indefinite: ["un", "une", "autre", "un autre", "une autre", "quelques", "plusieurs", "certains", "aucun", "aucune", "deux", "trois", "d'autres"]

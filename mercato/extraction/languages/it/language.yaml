@@ -11,6 +11,8 @@ abbreviations: ["sig", "dott", "avv", "ing", "prof", "st", "vs", "ecc", "es", "a
 possessive: []
 # Words that lose their end before a vowel.
 elisions: ["l'", "un'", "d'", "c'", "dell'", "all'", "dall'", "nell'", "sull'", "coll'", "s'", "n'", "v'", "quell'", "quest'", "com'", "dov'", "cos'", "ex'", "bell'", "nessun'", "qualcun'", "tutt'", "mezz'", "anch'"]
+# Before a writer's name that runs into the first paragraph. With a capital it may open a surname.
+byline_labels: ["di"]
 articles: ["il", "lo", "la", "l'", "i", "gli", "le", "un", "uno", "una", "un'"]
 # Articles that speak of somebody new.
 indefinite: ["un", "uno", "una", "un'", "altro", "un altro", "qualche", "nessun", "nessuno", "alcuni", "diversi", "vari", "due", "tre"]

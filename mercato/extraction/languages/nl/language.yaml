@@ -14,6 +14,8 @@ parts_before_verb: true
 compound_heads: ["spits", "verdediger", "middenvelder", "doelman", "aanvaller", "international", "trainer", "coach", "directeur", "speler", "transfer", "akkoord", "bod", "contract"]
 # "de trainer van Ajax": what describes somebody stands behind the noun too.
 describes_after: true
+# Before a writer's name that runs into the first paragraph.
+byline_labels: ["Door", "door"]
 articles: ["de", "het", "een", "geen", "deze", "dit", "die", "dat", "'t"]
 # Articles that speak of somebody new.
 indefinite: ["een", "geen", "andere", "nog een", "twee", "drie", "meerdere"]

@@ -6,6 +6,8 @@ dropped_accents: true
 abbreviations: ["sr", "sra", "dr", "dra", "d", "etc", "ex", "nº", "n", "pág", "art", "aprox", "st", "sto", "sta", "vs", "min", "jr", "jan", "fev", "mar", "abr", "jun", "jul", "ago", "set", "out", "nov", "dez", "f.c", "s.c", "sp", "atl", "Man", "at"]
 possessive: []
 elisions: ["d'"]
+# Before a writer's name that runs into the first paragraph. With a capital it may open news of a player.
+byline_labels: ["por"]
 articles: ["o", "a", "os", "as", "um", "uma", "uns", "umas"]
 # Articles that speak of somebody new.
 indefinite: ["um", "uma", "uns", "umas", "outro", "outra", "outros", "algum", "alguns", "nenhum", "qualquer", "vários", "diversos", "dois", "três"]
