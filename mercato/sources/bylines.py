@@ -13,6 +13,7 @@ _CLOCK = r"\d\d?:\d\d(?: [AaPp]\.? ?[Mm]\.?)?"
 _CLOCK_FIRST = re.compile(rf"^({_CLOCK}) · ([^·]+?)(?= ·|$)")  # as under a post
 # Behind time and day may stand how often a post was seen: "1.2M Views", "3,4 Mio. Mal angezeigt".
 _STAMP = re.compile(rf"(?<!\S){_CLOCK} · [^·]{{6,30}}?(?: ·(?: \d\S*(?: [^\s·]+){{0,3}})?)? *$")
+_SITE = re.compile(r"^[\w-]+(?:\.[a-z]{2,4}){1,2} [|·•] ")
 _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
 
@@ -23,8 +24,8 @@ def publisher(outlet: str | None, author: str | None) -> str | None:
 
 
 def is_top_line(line: str, first: bool = False) -> bool:
-    """Whether a line is a date, a byline, or both."""
-    return len(line) <= MAX_LINE and (moment_of(line) is not None or is_byline(line, first))
+    """Whether a line is a date, a byline, both, or the text's age."""
+    return len(line) <= MAX_LINE and bool(moment_of(line) or is_byline(line, first) or cues().ago.fullmatch(line))
 
 
 def is_byline(line: str, first: bool = False) -> bool:
@@ -65,7 +66,7 @@ def _top_lines(text: str, blocks: tuple[Block, ...]) -> Iterator[str]:
 
 
 def moment_of(line: str) -> Moment | None:
-    """The day or finer moment that a line begins with, but for a byline, a town and a word such as "Published".
+    """The day or finer moment that a line begins with, but for a byline, a site, a town and a word such as "Published".
 
     A month is enough only as crawls write it: "date 2019-11".
     """
@@ -74,7 +75,9 @@ def moment_of(line: str) -> Moment | None:
     if dated := cues().dated.fullmatch(line):
         return parse_moment(dated[1])
     line = _CLOCK_FIRST.sub(r"\2 \1", line)
-    first = _PARTS.split(cues().town.sub("", cues().byline.sub("", line).strip(_BETWEEN)))[0]
+    if byline := cues().byline.search(line):
+        line = line[: byline.start()] if _DIGIT.search(line, 0, byline.start()) else line[byline.end() :]
+    first = _PARTS.split(cues().town.sub("", _SITE.sub("", line.strip(_BETWEEN))))[0]
     label = cues().date_label.match(first)
     written = first[label.end() :] if label else first
     if label and (second := cues().date_label.search(written)):  # "Published ... Updated ..."

@@ -13,6 +13,7 @@ CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
     "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers", "before_names",
+    "caption_openers", "pictures", "whole_credits", "neighbours", "ago",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -26,12 +27,12 @@ _SMALL_PRICE = r"(?:[€£$] ?\d\d?(?:[.,]\d\d)?|(?<![\d.,])\d\d?(?:[.,]\d\d)? ?
 class Cues:
     """All languages' cue words, ready for use. `months` gives the number of a month by name, in lower case.
 
-    `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`, `date_label`, `town`, `place_date` and
-    `dated` are matched at a block's start; `wall`, `offer`, `byline`, `advert`, `credit` (a photo credit in brackets),
-    `closing_credit` (one that ends a line), `footer` and `behind_date` are searched.
-    `comments`, `names_line`, `named_dates` and `further_page` (the end of an address) are matched whole.
+    Matched at a block's start are `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`,
+    `date_label`, `town`, `place_date` and `dated`. Searched are `wall`, `offer`, `byline`, `advert`, `credit` (a photo
+    credit in brackets), `closing_credit` (one that ends a line), `footer`, `neighbours` and `behind_date`.
+    `comments`, `names_line`, `ago`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
-    The words that are no patterns are in lower case.
+    The words that are no patterns are in lower case, but for `caption_openers`.
     """
 
     links: re.Pattern[str]
@@ -42,6 +43,8 @@ class Cues:
     comments: re.Pattern[str]
     follow: re.Pattern[str]
     footer: re.Pattern[str]
+    neighbours: re.Pattern[str]
+    ago: re.Pattern[str]
     wall: re.Pattern[str]
     offer: re.Pattern[str]
     notice: re.Pattern[str]
@@ -60,6 +63,7 @@ class Cues:
     caption_class: re.Pattern[str]
     standfirst_class: re.Pattern[str]
     caption_label: re.Pattern[str]
+    caption_openers: tuple[str, ...]
     inside: tuple[str, ...]
     whole: frozenset[str]
     boxes: frozenset[str]
@@ -133,24 +137,50 @@ def _edge(words: list[str]) -> str:
     return rf"(?:{_either(words)})(?!\w)"
 
 
+def _link_label(words: list[str]) -> str:
+    """One of the words, whole. A headline may cling to it in a page without its tags: "Next articleLeeds ..."."""
+    return rf"(?:{_either(words)})(?:(?!\w)|(?-i:(?<=[a-zß-ÿ])(?=[A-ZÀ-Þ])))"
+
+
+def _neighbours(labels: list[str]) -> re.Pattern[str]:
+    """Two headlines, each behind a label, or between arrows that point apart."""
+    headline = r"\W?[A-ZÀ-Þ\d][^\s«»]{0,40}(?: [^\s«»]{1,40}){3,30}"
+    labelled = rf"(?:{_as_label(labels)})(?: ?:)?\s{{0,3}}{headline}"
+    return re.compile(rf"^(?:{labelled}\n+{labelled}|← ?{headline}\s+{headline} ?→|« {headline}\n+{headline} »)$", re.M)
+
+
+def _ago(forms: list[str], labels: list[str]) -> re.Pattern[str]:
+    """ "3 years ago", "Published 2 hours ago"."""
+    ages = (r"\d\d? [^\W\d]{1,10}".join(map(re.escape, form.split("..."))) for form in forms)
+    return re.compile(rf"(?:(?:{_either(labels)}):? )?(?:{'|'.join(ages)})", re.IGNORECASE)
+
+
 def _as_label(words: list[str]) -> str:
     """One of the words with its capital, or all in capitals."""
     return "|".join(re.escape(form) for word in words for form in (word, word.upper()))
 
 
-def _closing_credit(labels: list[str], also_outlets: list[str], wire: str, agency: str) -> re.Pattern[str]:
-    """ "... Photo: A. Nother", "... / EFE", and "... (ANSA) - site.it", as networks of sites sign their pictures.
+def _closing_credit(labels: list[str], shared: dict[str, list[str]]) -> re.Pattern[str]:
+    """How a caption ends in its credit.
 
     Without a mark before it a label needs its capital, and must cling to the caption or have nothing but names behind.
+    Names with a slash in brackets may be the sources of news: there one must be a person's and the last an agency.
     """
-    label = _as_label([one for one in labels if one not in also_outlets])
-    names = r"(?: [A-ZÀ-Þ@/|]\S{0,30}){1,6}"
-    return re.compile(
-        rf"(?:(?<=[-–—.!?|/] )(?:{_either(labels)}|©)[^:]{{2,80}}|/ ?(?:{wire})\.?"
-        rf"|(?-i:(?=[A-Z])(?:(?<=[a-zß-ÿ\d])(?:{label})[^:]{{2,80}}|(?<=\w )(?:{label})(?<=:){names}))"
-        rf"|\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}})$",
-        re.IGNORECASE,
+    label = _as_label([one for one in labels if one not in shared["also_outlets"]])
+    wire, agency, whole = (_either(shared[name]) for name in ("wires", "agencies", "whole_credits"))
+    names, mark = r"(?-i:(?: [A-ZÀ-Þ@/|]\S{0,30}){1,6})", r"(?<=[-–—.!?|/] )"
+    word, picture = r"(?-i:[A-ZÀ-Þ])[\w.'’-]{0,30}", "|".join(map(re.escape, shared["pictures"]))
+    forms = (
+        rf"{mark}(?:{_either(labels)}|©)[^:]{{2,80}}",  # "... Photo: A. Nother"
+        rf"(?-i:(?=[A-Z])(?:(?<=[a-zß-ÿ\d])(?:{label})[^:]{{2,80}}|(?<=\w )(?:{label})(?<=:){names}))",
+        rf"(?:{mark}|(?<=. )\()(?-i:{picture}){names}",  # "... (Foto A. Nother)"
+        rf"(?<=[-–—] )(?:{whole})\.?|\((?:{whole})\)\.?",  # "... (File photo)"
+        rf"/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE"
+        rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/){word}(?:[ /]{word}){{0,3}}",  # "... REUTERS/A. Nother"
+        rf"\((?:\w+: )?{word}(?: {word}){{1,2}}/(?:{wire})\)",  # "... (A. Nother/dpa)"
+        rf"\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}}",  # as networks of sites: "(ANSA) - site.it"
     )
+    return re.compile(rf"(?:{'|'.join(forms)})$", re.IGNORECASE)
 
 
 def _footer(forms: list[str], labels: list[str], marks: list[str]) -> re.Pattern[str]:
@@ -170,7 +200,7 @@ def _byline(labels: list[str], joiners: list[str], pairing: list[str]) -> re.Pat
     # Not in capitals, where every word looks like a name.
     forms = (form.split(" ... ") for one in labels for form in (one, one.lower()))
     label = "|".join(r" [^\n,.:]{3,60}? ".join(map(re.escape, form)) for form in forms)
-    return re.compile(rf"(?:^|(?<=[\d|·•] ))(?:{label}):? ({name}(?: (?:{_either(pairing)}) {name})?)(?!\w)")
+    return re.compile(rf"(?:^|(?<=[\d|·•] ))(?:{label}):? ({name}(?: (?:{_either(pairing)}) {name})?)(?![\w:])")
 
 
 def _names_line(labels: list[str]) -> re.Pattern[str]:
@@ -194,11 +224,11 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
     every = {field: [word for section in sections for word in section[field]] for field in _LISTS}
     agencies, platform = shared["agencies"], _edge(shared["platforms"])
     month = _either(tuple(months))
-    photo, agency, wire = _either(every["photo"]), _either(agencies), _either(shared["wires"])
+    photo, agency = _either(every["photo"]), _either(agencies)
     return Cues(
-        links=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'])}", re.IGNORECASE),
+        links=re.compile(rf"[\W_]{{0,3}}{_link_label(every['links'])}", re.IGNORECASE),
         pointer=re.compile(rf"[\W_]{{0,3}}{_edge(shared['pointers'])}", re.IGNORECASE),
-        starts=re.compile(rf"[\W_]{{0,3}}{_edge(every['links'] + every['starts'])}", re.IGNORECASE),
+        starts=re.compile(rf"[\W_]{{0,3}}{_link_label(every['links'] + every['starts'])}", re.IGNORECASE),
         path=re.compile(rf"(?:{_either(every['homes'])}) ?[»›>] (?!.{{0,300}}\w\w\. )", re.IGNORECASE),
         advert=re.compile(rf"(?:{_as_label(every['adverts'])})(?= [A-ZÀ-Þ\"“«„])"),
         comments=re.compile(rf"\d{{1,4}} (?:{_either(every['comments'])})(?: ?:| [\"“«„].{{1,200}})?", re.IGNORECASE),
@@ -206,12 +236,14 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"[\W_]{{0,3}}(?:{_either(every['follow'])})(?= )[^.!?]*? (?:@\w|{platform}(?!-))", re.IGNORECASE
         ),
         footer=_footer(shared["footers"], shared["footer_links"], shared["footer_marks"]),
+        neighbours=_neighbours(shared["neighbours"]),
+        ago=_ago(shared["ago"], every["date_labels"]),
         wall=re.compile(_either(every["walls"]), re.IGNORECASE),
         offer=re.compile(rf"{_SMALL_PRICE} ?{_edge(every['offers'])}", re.IGNORECASE),
         notice=re.compile(_either(every["notices"]), re.IGNORECASE),
         byline=_byline(every["bylines"], shared["joiners"], shared["pairing"]),
         names_line=_names_line(shared["before_names"]),
-        closing_credit=_closing_credit(every["photo"], shared["also_outlets"], wire, agency),
+        closing_credit=_closing_credit(every["photo"], shared),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),
         # "by admin", "Updated 2 hours ago"
@@ -240,6 +272,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         caption_class=re.compile(rf"(?i:caption)|(?i:{_either(shared['captions'])})(?![a-z])"),
         standfirst_class=re.compile(rf"(?<![a-z])(?i:{_either(shared['standfirsts'])})(?![a-z])"),
         caption_label=re.compile(_either(shared["caption_labels"]), re.IGNORECASE),
+        caption_openers=tuple(shared["caption_openers"]),
         inside=tuple(sorted({word.lower() for word in every["inside"]})),
         whole=frozenset(word.lower() for word in every["whole"] + every["boxes"] + every["adverts"]),
         boxes=frozenset(word.lower() for word in every["boxes"]),

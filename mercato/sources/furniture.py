@@ -17,6 +17,7 @@ _ENTRY = re.compile(r"(?:[-•*·] |\d\d?\. )?((?:[A-ZÀ-Þ\d&][\w'’-]{0,20}+ 
 _LEAST_ENTRIES, _LEAST_SECTIONS = 4, 2
 _BREAKS_OFF = re.compile(r" [a-zß-ÿ]{1,30}(?:…|\.\.\.| \[…\])$")
 _LEAST_TEASERS = 3
+_MAX_TAIL = 3_000  # characters of comments and boxes below those links
 _LEAST_ARTICLE = 300  # characters of prose; fewer may be a standfirst
 _LEAST_PARAGRAPH = 100  # characters; a shorter sentence may announce a list
 _FIRST_COMMENT = re.compile(r"1\. .{1,40} [a-z]{2,10} ?:")  # "1. Somebody says:"
@@ -29,7 +30,7 @@ SENTENCE_END = re.compile(r"[.!?…]\s|\n")
 
 def mark_furniture(text: str, pieces: Sequence[Piece], kinds: Kinds, words: Cues) -> None:
     """Makes boilerplate of such lines."""
-    for at in _offers(text, pieces, words):
+    for at in (*_offers(text, pieces, words), *_neighbours(text, pieces, words)):
         if kinds[at] is not BlockKind.HEADLINE:
             kinds[at] = BlockKind.BOILERPLATE
     if len(pieces) <= _LEAST_TEASERS:
@@ -52,6 +53,12 @@ def _offers(text: str, pieces: Sequence[Piece], words: Cues) -> Iterator[int]:
             may_begin_with_news = SENTENCE_END.search(text, piece.start, min(price.start(), wall.start()))
             if not may_begin_with_news:
                 yield at
+
+
+def _neighbours(text: str, pieces: Sequence[Piece], words: Cues) -> Iterator[int]:
+    """A blog's links to the story before and the one after, below its first line."""
+    if pair := words.neighbours.search(text, max(1, len(text) - _MAX_TAIL)):
+        yield from (at for at, piece in enumerate(pieces) if pair.start() <= piece.start < pair.end())
 
 
 def _menus(lines: Sequence[str], pieces: Sequence[Piece], words: Cues) -> Iterator[int]:

@@ -136,7 +136,8 @@ def _captions(text: str, start: int, end: int, words: Cues) -> Iterator[Piece]:
     head = min(end, start + MAX_CAPTION)
     # Both patterns are slow beside a search for the one character that each of them needs.
     placed = words.place_date.match(text, start, head) if text.find(":", start, start + 130) >= 0 else None
-    caption = BlockKind.CAPTION if placed and placed.group(1).isupper() else None
+    is_opened = end == head and text.startswith(words.caption_openers, start)
+    caption = BlockKind.CAPTION if is_opened or (placed and placed.group(1).isupper()) else None
     bracket = max(text.find("(", start, head), text.find("[", start, head))
     credit = words.credit.search(text, start, head) if bracket >= 0 else None
     if credit is None:

@@ -30,7 +30,7 @@ def test_every_cue_of_every_language_is_found_by_the_patterns() -> None:
         for cue in section["follow"]:
             assert found.follow.match(f"{cue} Ugo Penna, Instagram"), cue
         for cue in section["bylines"]:
-            assert found.byline.fullmatch(f"{cue} Ugo Penna"), cue
+            assert found.byline.fullmatch(f"{cue} Ugo Penna".replace("...", "Bochum")), cue
         for cue in section["photo"]:
             assert found.credit.search(f"x ({cue} A. Nother)"), cue
         for label in section["date_labels"]:

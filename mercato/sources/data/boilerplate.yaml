@@ -30,6 +30,8 @@
 #   footer_links labels of the link that ends such an item; only where nothing follows
 #   footer_marks what platforms and news interfaces hang on an item, behind any word; dots stand for a name or a number
 #   pointers     labels of a link where they open a line without a stop below a paragraph; at a text's top they open its news
+#   neighbours   labels of the links to the story before and the one after; they count only as a pair
+#   ago          how a line at the top tells the text's age; dots stand for a number and its unit
 #   joiners      small words inside a name and between two names
 #   pairing      single letters and signs between the whole names of two authors
 #   ordinals     what is hung on the number of a day ("1st", "1er")
@@ -38,9 +40,13 @@
 #   captions     what templates call a caption in its class, other than by HTML's own word
 #   standfirsts  what they call the lines under a headline
 #   caption_labels  words that stand before a caption in a text that was copied from a page
-wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press]
+#   caption_openers  how agencies open their captions, as it is written here
+#   pictures     bare words for a picture: a credit where names follow them to the end of a line, in brackets or behind a stop
+#   whole_credits  what is a credit by itself, in brackets or behind a dash at the end of a line
+wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press, APA, EPA-EFE, LP]
 also_outlets: ["Bild:"]
 before_names: [
+  Posted in, Tagged, Tagged with, Tags,
   Redazione, Dal nostro inviato, Dalla nostra inviata, Un post condiviso da,
   Redacción, Por Redacción, Más sobre, Una publicación compartida de, Una publicación compartida por,
   De notre envoyé spécial, De notre envoyée spéciale, De notre correspondant, Une publication partagée par,
@@ -55,7 +61,14 @@ date_joiners: [de, del, of]
 pages: [page, comment-page, pagina, seite]
 captions: [cutline, didascalia, bildunterschrift, bildtext, pie-de-foto, pie-foto, piefoto, legende, legenda, bijschrift, onderschrift, spip_doc_titre, spip_doc_descriptif]
 standfirsts: [standfirst, subtitle, sub-title, subhead, subheading, subheadline, sub-headline, subline, lead, lede, dek, deck, excerpt, summary, intro, sommario, sottotitolo, catenaccio, entradilla, subtitulo, bajada, vorspann, dachtext, chapo, chapeau, linha-fina]
-caption_labels: ["Image caption,", "Media caption,", "Figure caption,", "Pie de foto,", "Légende image,", "Legenda da foto,"]
+caption_labels: ["Image caption,", "Media caption,", "Figure caption,", "Pie de foto,", "Légende image,", "Legenda da foto,", "Nella foto:", "In foto:", "En la foto:", "Na foto:", "Im Bild:"]
+caption_openers: ["FILE PHOTO:", "FILE -", "(FILES)", "Soccer Football -", "ARCHIV -", "ARCHIVO -", "Foto de archivo:"]
+pictures: [Photo, Foto, Fonte foto, Crediti]
+whole_credits: [
+  File photo, File pic, File picture, AFP photo, AFP pic, AFP file photo, Reuters photo, Reuters pic, Reuters file photo,
+  Foto d'archivio, Foto di repertorio, Foto de archivo, Imagen de archivo, Archivfoto, Symbolbild, Symbolfoto,
+  Photo d'archives, Photo d'illustration, Divulgação, Reprodução, Archieffoto,
+]
 agencies:
   - Getty Images
   - Getty
@@ -90,7 +103,20 @@ agencies:
   - Mexsport
   - Photosport
   - Archivbild
+  - Press Association Images
+  - Imagn Images
+  - USA TODAY Sports
+  - SNS Group
+  - Sportsfile
+  - INPHO
+  - SIPA
+  - GEPA pictures
+  - Insidefoto
+  - Fotobaires
+  - Fotoarena
 pointers: ["Read:", "Must read:", "Check out:", "More :", "Watch:", "Listen:", "Im Video:", "Mehr News:"]
+neighbours: [Previous, Prev, Next, Up Next, Don't Miss, Precedente, Successivo, Anterior, Siguiente, Próximo, Seguinte, Précédent, Suivant, Zurück, Weiter, Vorige, Volgende]
+ago: [... ago, ... fa, hace ..., vor ..., il y a ..., há ..., ... atrás, ... geleden]
 footer_marks: [
   submitted by /u/..., submitted by /u/... to r/..., "[link]", "[comments]", "[... chars]",
   View Full Coverage on Google News, "[contains quote post or other embedded content]", ONLY AVAILABLE IN PAID PLANS,
@@ -140,6 +166,14 @@ languages:
       - You might also like
       - Related posts
       - More related news
+      - Don't miss
+      - Previous article
+      - Next article
+      - Previous post
+      - Next post
+      - Previous story
+      - Next story
+      - Post navigation
     starts:
       - More from
       - Sign up to
@@ -150,7 +184,6 @@ languages:
       - Click here
       - Download our app
       - Download the app
-      - Don't miss
       - Get the latest
       - Listen to our
       - Watch on
@@ -170,10 +203,7 @@ languages:
       - "Categories:"
       - Be sure to follow
       - View this post on Instagram
-      - Previous article
-      - Next article
-      - Previous post
-      - Next post
+      - Embed from Getty Images
       - Continue reading
       - Additional reporting by
       - A post shared by
@@ -220,8 +250,8 @@ languages:
       - previous version of this article
       - previous version of this story
       - this article was amended
-    whole: [Advertising, Share, Comments, Leave a comment, Loading, Skip to content, Leave a reply, Hide ad, Tweet placeholder, Quick links, Jump directly to the content]
-    boxes: [Related, Most read, Trending, Most popular, Recent posts, Recommended, Editor's picks]
+    whole: [Advertising, Connect with us, Click to comment, Exit mobile version, Published, By, Share, Comments, Leave a comment, Loading, Skip to content, Leave a reply, Hide ad, Tweet placeholder, Quick links, Jump directly to the content]
+    boxes: [Related, Most read, Trending, Most popular, Recent posts, Recommended, Editor's picks, Latest news, Latest posts, Popular posts]
     adverts: [Advertisement, Article continues below, Story continues below, Please use Chrome browser for a more accessible video player]
     homes: [Home, Homepage]
     sections: [News, Sport, Football, Video, Videos, Fixtures, Results, Tables, Tickets, Shop, Podcasts, Forum, Contact, Contact us, About, About us, Login, Log in, Sign in, Search, Menu]
@@ -260,6 +290,10 @@ languages:
       - Può interessarti
       - Forse ti interessa
       - Leggi pure
+      - Articolo precedente
+      - Articolo successivo
+      - Prossimo articolo
+      - Navigazione articoli
     starts:
       - Leggi tutto
       - Leggi di più
@@ -270,9 +304,8 @@ languages:
       - Continua a leggere
       - Leggi tutti i commenti
       - "Argomenti:"
+      - Argomenti correlati
       - "Sezione:"
-      - Articolo precedente
-      - Articolo successivo
       - Visualizza questo post su Instagram
       - Abbonati ora
       - Resta aggiornato su
@@ -301,7 +334,7 @@ languages:
       - registro stampa tribunale
       - testata giornalistica registrata
     whole: [Condividi, Commenti, Lascia un commento, Sponsorizzate, Contenuto sponsorizzato]
-    boxes: [Correlati, I più letti, Le più lette, Notizie correlate, Approfondimenti, Articoli recenti]
+    boxes: [Correlati, I più letti, Le più lette, Notizie correlate, Approfondimenti, Articoli recenti, Altre notizie, Ultime notizie]
     adverts: [Pubblicità, Continua dopo la pubblicità]
     homes: [Home page]
     sections: [Notizie, Calcio, Calciomercato, Classifica, Calendario, Risultati, Contatti, Chi siamo, Redazione, Accedi, Cerca]
@@ -353,6 +386,13 @@ languages:
       - "Ver más:"
       - No dejes de leer
       - "No te pierdas:"
+      - Artículo anterior
+      - Artículo siguiente
+      - Entrada anterior
+      - Entrada siguiente
+      - Noticia anterior
+      - Noticia siguiente
+      - Navegación de entradas
     starts:
       - Leer más
       - Suscríbete
@@ -368,8 +408,6 @@ languages:
       - Comparte esta noticia
       - Seguir leyendo
       - Sigue leyendo
-      - Artículo anterior
-      - Artículo siguiente
       - Ver esta publicación en Instagram
       - "Es tendencia:"
       - Lleva el deporte contigo
@@ -389,8 +427,8 @@ languages:
       - publicidad personalizada
       - fuente preferida en Google
       - fuentes preferidas en Google
-    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Copiar enlace, Cargando, En esta nota, Ver comentarios, Mostrar comentarios]
-    boxes: [Relacionado, Relacionadas, Lo más leído, Lo más visto, Las más leídas, Más noticias]
+    whole: [Compartir, Comentarios, Deja un comentario, Deja una respuesta, Copiar enlace, Escrito por, Cargando, En esta nota, Ver comentarios, Mostrar comentarios]
+    boxes: [Relacionado, Relacionadas, Lo más leído, Lo más visto, Las más leídas, Más noticias, Últimas noticias]
     adverts: [Publicidad]
     homes: [Inicio, Portada]
     sections: [Noticias, Deportes, Fútbol, Vídeos, Resultados, Clasificación, Opinión, Contacto, Buscar, Iniciar sesión]
@@ -437,6 +475,11 @@ languages:
       - "Weitere News:"
       - Mehr Nachrichten für dich
       - Verwendete Quellen
+      - Vorheriger Artikel
+      - Nächster Artikel
+      - Vorheriger Beitrag
+      - Nächster Beitrag
+      - Beitragsnavigation
     starts:
       - Weiterlesen
       - Folgen Sie uns
@@ -447,8 +490,6 @@ languages:
       - "Schlagworte:"
       - "Themen:"
       - Lesen Sie den ganzen Artikel
-      - Vorheriger Artikel
-      - Nächster Artikel
       - Jetzt kostenlos testen
       - Dieses Thema im Programm
       - "Sendung:"
@@ -483,9 +524,9 @@ languages:
     walls: [nur für Abonnenten, exklusiv für Abonnenten, mit einem Abo weiterlesen, bereits Abonnent, Sie haben bereits ein Abo]
     offers: [pro Woche, pro Monat, pro Jahr, im Monat, monatlich, /Woche, /Monat, im ersten Monat]
     notices: [Wartungsmodus, wegen Wartungsarbeiten, kein Roboter sind, wir und unsere Partner, Seite nicht gefunden]
-    bylines: [Von, Ein Artikel von, Autor, Autorin, Aus ... berichtet, Aus ... berichten]
+    bylines: [Von, Ein Artikel von, Erstellt von, Autor, Autorin, Aus ... berichtet, Aus ... berichten]
     photo: ["Foto:", "Foto von", "Fotos:", "Bild:", "Bildquelle:"]
-    date_labels: [datum, stand, veröffentlicht, veröffentlicht am, aktualisiert, aktualisiert am]
+    date_labels: [datum, stand, veröffentlicht, veröffentlicht am, erstellt, erstellt am, aktualisiert, aktualisiert am]
     weekdays: [Montag, Dienstag, Mittwoch, Donnerstag, Freitag, Samstag, Sonnabend, Sonntag, Mo, Di, Mi, Do, Fr, Sa, So]
     towns: [Berlin, München, Hamburg, Köln, Frankfurt, Stuttgart, Dortmund, Gelsenkirchen, Leipzig, Leverkusen, Bremen, Düsseldorf, Mönchengladbach, Wolfsburg, Freiburg, Mainz, Augsburg, Hannover, Nürnberg, Wien, Salzburg, Graz, Zürich, Basel, Bern]
     months:
@@ -518,6 +559,10 @@ languages:
       - "Aussi intéressant :"
       - Vous aimerez aussi
       - Sur le même thème
+      - Article précédent
+      - Article suivant
+      - Navigation de l'article
+      - Navigation de l’article
     starts:
       - Lire la suite
       - Abonnez-vous
@@ -535,8 +580,6 @@ languages:
       - Retrouvez tous
       - Retrouvez toute
       - Partager sur
-      - Article précédent
-      - Article suivant
       - Voir cette publication sur Instagram
       - Recevez
       - Ce contenu est bloqué
@@ -592,6 +635,13 @@ languages:
       - Leia ainda
       - Ler também
       - Notícias relacionadas
+      - Artigo anterior
+      - Próximo artigo
+      - Artigo seguinte
+      - Notícia anterior
+      - Próxima notícia
+      - Navegação de Post
+      - Navegação de artigos
     starts:
       - Ler mais
       - Siga-nos
@@ -606,8 +656,6 @@ languages:
       - "Assuntos:"
       - Já é assinante
       - Continue lendo
-      - Artigo anterior
-      - Próximo artigo
       - Ver essa foto no Instagram
       - "Assista: tudo sobre"
       - Ouça o podcast
@@ -630,7 +678,7 @@ languages:
       - fonte preferida no Google
       - fontes preferidas no Google
     whole: [Compartilhar, Partilhar, Comentários, Pub, Deixe um comentário, Deixe seu comentário, Deixe sua opinião, Enviar comentário]
-    boxes: [Relacionadas, Mais lidas, Notícias mais lidas, Mais notícias]
+    boxes: [Relacionadas, Mais lidas, Notícias mais lidas, Mais notícias, Últimas notícias]
     adverts: [Publicidade, Continua após a publicidade, Continua após publicidade, Continua depois da publicidade]
     homes: [Início, Página inicial]
     sections: [Notícias, Futebol, Esportes, Desporto, Modalidades, Classificação, Opinião, Contato, Entrar, Pesquisar]
@@ -663,6 +711,8 @@ languages:
       - Lees meer
       - Meer nieuws
       - Bekijk ook
+      - Vorig artikel
+      - Volgend artikel
     starts:
       - Lees verder
       - Meer over
