@@ -89,6 +89,8 @@ awards: ["ballon d'or", pallone d'oro, balón de oro, bola de ouro, golden boot,
 club_links: [and, of, the, "&", en, sur, am, im, an]
 # Labels, with their colon: the transfer section of any site, though an outlet is called so, and the word before a credit.
 labels: ["calciomercato:", "fichajes:", "fonte:", "fuente:", "source:", "quelle:", "bron:"]
+# Before the source of a whole text, on its last line.
+source_labels: ["source:", "sources:", "fonte:", "fonti:", "fuente:", "quelle:", "bron:"]
 # What stands before the relay in a credit of any language: "(Bild, via Goal)".
 credits: [via]
 # Languages whose nicknames are adjectives, and stand with an "s" or without: "el club colchonero".

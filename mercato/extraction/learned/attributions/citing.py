@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from mercato.extraction.citations.attribution import ends_in_brackets
-from mercato.extraction.learned.attributions.credits import first_outlets, refuted_outlets
+from mercato.extraction.learned.attributions.credits import closing_credit, first_outlets, refuted_outlets
 from mercato.extraction.learned.attributions.no_sources import is_title
 from mercato.extraction.learned.attributions.reach import Reach
 from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
@@ -24,6 +24,7 @@ class Citing:
         self._candidates = candidates
         self._refuted = refuted_outlets(candidates.wordings, candidates.trace.text)
         self._first = first_outlets(candidates.wordings)
+        self._closing = closing_credit(candidates.trace)
         self._chains = candidates.trace.attribution.chains
 
     def chain(
@@ -45,9 +46,10 @@ class Citing:
         sources = [one for one in sources if not self._is_for_others(candidate.being, one)] or sources
         possible = [one for one, (cited, _) in named.items() if cited >= _POSSIBLE and self._is_plain(one)]
         sources = self._reach.within(candidate, sources, possible)
+        sources += [one for one in self._closing if one not in sources]
         first = {one.start: -1 for one in sources if one in self._first}
         ranks = self._chains.said_ranks | first
-        sources.sort(key=lambda one: (ranks.get(one.start, 0), -named[one][1]))
+        sources.sort(key=lambda one: (one in self._closing, ranks.get(one.start, 0), -named.get(one, (0, 0))[1]))
         chain = self._chains.of([one.value for one in sources if isinstance(one.value, Link)])
         agreed = {link.name for link in chain} == {link.name for link in ruled.chain}
         return Attribution(ruled.chain if agreed and not first else tuple(chain))

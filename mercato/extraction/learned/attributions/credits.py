@@ -1,15 +1,17 @@
-"""What a text says of an outlet's report beside citing it: that it is untrue, or that it was the first.
+"""What a text says of an outlet's report beside citing it: that it is untrue, was the first, or is behind all of it.
 
 The network credits a denial to the outlet that has told the opposite, and mostly takes names in the order of the text.
 """
 
 from collections.abc import Sequence
 
-from mercato.extraction.learned.inputs.trace import Mention
+from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.learned.inputs.trace import Mention, Trace
 from mercato.extraction.learned.inputs.wordings import Wording, meets
 from mercato.model import Link
 
 _PARTING = frozenset(",:;")
+_LABEL = 20  # characters that hold any
 
 
 def refuted_outlets(wordings: Sequence[Wording], text: str) -> set[Mention]:
@@ -28,6 +30,18 @@ def refuted_outlets(wordings: Sequence[Wording], text: str) -> set[Mention]:
 def first_outlets(wordings: Sequence[Wording]) -> set[Mention]:
     """Where an outlet is cited or confirmed by another, or said to have had it first."""
     return {outlet for one in wordings if one.name == "origins" for outlet in _outlets(one)[-1:]}
+
+
+def closing_credit(trace: Trace) -> list[Mention]:
+    """Who is named in a last line "Source: ...", and so for all of the text. Several such lines close its items."""
+    rows, labels = [sentence.row for sentence in trace.sentences], tuple(name_words()["source_labels"])
+    openings = (trace.text[row.start : row.start + _LABEL].lower().lstrip("(").replace(" :", ":") for row in rows)
+    credits = [at for at, opening in enumerate(openings) if opening.startswith(labels)]
+    if len(rows) < 2 or credits != [len(rows) - 1] or rows[-2].block == rows[-1].block:
+        return []
+    cited = trace.attribution.citations.get(credits[0])
+    spans = {link.span for link in cited.links} if cited else set()
+    return [one for one in trace.mentions if isinstance(one.value, Link) and one.value.span in spans]
 
 
 def _outlets(wording: Wording) -> list[Mention]:
