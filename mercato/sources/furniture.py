@@ -22,7 +22,7 @@ _LEAST_ARTICLE = 300  # characters of prose; fewer may be a standfirst
 _LEAST_PARAGRAPH = 100  # characters; a shorter sentence may announce a list
 _FIRST_COMMENT = re.compile(r"1\. .{1,40} [a-z]{2,10} ?:")  # "1. Somebody says:"
 # A headline, and no entry of a list: that has brackets or fewer words.
-_PLUS_LINK = re.compile(r"\+ [\"“'‘]?[A-ZÀ-Þ][^\s()]*(?: [^\s()]+){4,25}(?<!\.)")
+_PLUS_LINK = re.compile(r"(?:\+|>>>?) [\"“'‘]?[A-ZÀ-Þ][^\s()]*(?: [^\s()]+){4,25}(?<!\.)")
 MAX_WALL = 1_000
 """Characters that a wall spends on its notice and its offers; behind a longer one the article goes on."""
 SENTENCE_END = re.compile(r"[.!?…]\s|\n")
@@ -93,7 +93,7 @@ def _teasers(lines: Sequence[str], kinds: Kinds) -> list[int]:
 
 
 def _plus_links(lines: Sequence[str], kinds: Kinds) -> Iterator[int]:
-    """Headlines behind a plus, as Brazil's sites put them between paragraphs. Under a label it marks an arrival."""
+    """Headlines behind a plus or ">>", as sites put them between paragraphs. Under a label a plus marks an arrival."""
     is_below_prose = False
     for at, line in enumerate(lines):
         if is_below_prose and _PLUS_LINK.fullmatch(line):

@@ -90,7 +90,7 @@ class OutletNamer:
             first, last = run[0], run[-1]
             opening, ending = (text[item.start : item.end].lower() for item in (first, last))
             is_numbered = opening in words["outlet_kinds"] and len(run) == 2 and last.kind is ItemKind.NUMBER  # "TV2"
-            if is_numbered or opening in words["outlet_openings"]:
+            if is_numbered or opening in words["outlet_openings"] or self._is_of_a_place(opening, run):
                 yield run, None
             elif len(run) == 2 and isinstance(last.value, Outlet) and ending in words["local_titles"]:
                 is_town = text[first.end] == " " and first.may_be_town
@@ -100,6 +100,13 @@ class OutletNamer:
                     and self._parts.is_definite(items, items.index(first))
                 ):
                     yield run, None
+
+    def _is_of_a_place(self, opening: str, run: _Run) -> bool:
+        """ "Gazzetta di Siena", "Gazzetta del Salento"; not "le parole alla Gazzetta di Mancini"."""
+        if len(run) < 3 or opening.split()[-1] not in name_words()["titles_of_places"]:
+            return False
+        joint, place = run[1:3]
+        return place.kind is not ItemKind.CLUB if joint.key in self._joined else place.may_be_town
 
     def _behind_articles(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
         """Names whose own article is dropped or the sentence's, or that are declined, where a source would stand."""

@@ -26,6 +26,8 @@ _SITE = re.compile(r"(?<![\w./@-])\w[\w-]{3,40}(?:\.(?:com|net|org|info|[a-z]{2}
 _BRACKET = re.compile(r"[(\[]")
 _LABELS = re.compile(r" ?: \w")
 _CLINGS = re.compile(r"[A-Z][a-z]{2}")
+_LONGEST_LABEL = 20  # characters
+_ENDING = 5  # characters of a site behind its dot, which may be a sentence's last item
 _INITIALS = 3  # letters
 _LONGEST = 6  # items of a name
 
@@ -45,7 +47,8 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
         for item in items
         if (item.start - 1 in leads or item.end + 1 in follows) and _is_small_outlet(text, item)
     )
-    sites = list(_sites(text, items)) if leads or follows or credited else []
+    is_labelled = bool(items) and opens_credit(text, items[0].start)
+    sites = list(_sites(text, items)) if leads or follows or credited or is_labelled else []
     plain = items
     for (site,) in sites:
         plain = [item for item in plain if not site.start <= item.start < site.end]
@@ -65,6 +68,7 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             any(start - _BEHIND_CUE <= lead < end for lead in leads)
             or any(0 <= follow - end <= _BEFORE_CUE and text[end] != "," for follow in follows)
             or (credited and text[start - 1] == "(")
+            or (is_labelled and run in sites)
             or _is_label(text, run, items)
             or (len(run) > 1 and not name_words()["outlet"].isdisjoint(text[start:end].lower().split()))
             or (text[start - 1 : start] in QUOTES and text[end : end + 1] in QUOTES)
@@ -76,6 +80,12 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
                 yield run
         elif placed:
             yield run
+
+
+def opens_credit(text: str, start: int) -> bool:
+    """Whether "Source:" or the like stands at a character, in brackets or not."""
+    opening = text[start : start + _LONGEST_LABEL].lower().lstrip("(").replace(" :", ":")
+    return opening.startswith(tuple(name_words()["source_labels"]))
 
 
 def _may_be_a_name(run: list[Item], led: bool, language: Language) -> bool:
@@ -177,8 +187,9 @@ def _is_epithet(text: str, run: list[Item], items: list[Item], language: Languag
 
 def _sites(text: str, items: list[Item]) -> Iterator[list[Item]]:
     """Addresses that the register does not have, each as one item: "footballghana.com"."""
-    for found in _SITE.finditer(text, items[0].start, items[-1].end):
-        if not any(item.kind is ItemKind.OUTLET and item.start <= found.start() < item.end for item in items):
+    for found in _SITE.finditer(text, items[0].start, items[-1].end + _ENDING):
+        is_known = any(item.kind is ItemKind.OUTLET and item.start <= found.start() < item.end for item in items)
+        if found.start() < items[-1].end and not is_known:
             yield [Item(ItemKind.WORD, *found.span(), found[0].lower())]
 
 

@@ -57,6 +57,8 @@ outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian,
 local_titles: [times, mail, express, record, telegraph, star, guardian, standard, observer, echo, herald, chronicle, independent, canal]
 # or before it.
 outlet_openings: [canal, folha]
+# or before "of" and a place.
+titles_of_places: [gazzetta]
 # Words that are put beside an outlet's name, and name no second one: "DSports Radio".
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Known for their figures on players more than for their news.

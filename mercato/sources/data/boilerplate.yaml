@@ -114,7 +114,7 @@ agencies:
   - Insidefoto
   - Fotobaires
   - Fotoarena
-pointers: ["Read:", "Must read:", "Check out:", "More :", "Watch:", "Listen:", "Im Video:", "Mehr News:"]
+pointers: ["Read:", "Must read:", "Check out:", "More :", "Watch:", "Listen:", "Im Video:", "Mehr News:", "Read |", "Related |", "ICYMI:", "Leggi:", "Mira:", "(Además:", "Leia:"]
 neighbours: [Previous, Prev, Next, Up Next, Don't Miss, Precedente, Successivo, Anterior, Siguiente, Próximo, Seguinte, Précédent, Suivant, Zurück, Weiter, Vorige, Volgende]
 ago: [... ago, ... fa, hace ..., vor ..., il y a ..., há ..., ... atrás, ... geleden]
 footer_marks: [
@@ -174,6 +174,10 @@ languages:
       - Previous story
       - Next story
       - Post navigation
+      - Related article
+      - Related news
+      - "Read this:"
+      - "Suggested:"
     starts:
       - More from
       - Sign up to
@@ -251,7 +255,7 @@ languages:
       - previous version of this story
       - this article was amended
     whole: [Advertising, Connect with us, Click to comment, Exit mobile version, Published, By, Share, Comments, Leave a comment, Loading, Skip to content, Leave a reply, Hide ad, Tweet placeholder, Quick links, Jump directly to the content]
-    boxes: [Related, Most read, Trending, Most popular, Recent posts, Recommended, Editor's picks, Latest news, Latest posts, Popular posts]
+    boxes: [Related, Most read, Trending, Most popular, Recent posts, Recommended, Editor's picks, Latest news, Latest posts, Popular posts, You may like, Most read in football, Most read in sport]
     adverts: [Advertisement, Article continues below, Story continues below, Please use Chrome browser for a more accessible video player]
     homes: [Home, Homepage]
     sections: [News, Sport, Football, Video, Videos, Fixtures, Results, Tables, Tickets, Shop, Podcasts, Forum, Contact, Contact us, About, About us, Login, Log in, Sign in, Search, Menu]
@@ -294,6 +298,11 @@ languages:
       - Articolo successivo
       - Prossimo articolo
       - Navigazione articoli
+      - Non perderti anche
+      - "Da leggere:"
+      - Potrebbero interessarti
+      - Ti potrebbero interessare
+      - "Per approfondire:"
     starts:
       - Leggi tutto
       - Leggi di più
@@ -393,6 +402,13 @@ languages:
       - Noticia anterior
       - Noticia siguiente
       - Navegación de entradas
+      - También puedes leer
+      - "Puedes leer:"
+      - "Lee más:"
+      - "Lea aquí:"
+      - Quizás te interese
+      - Revisa también
+      - Noticias del tema
     starts:
       - Leer más
       - Suscríbete
@@ -480,6 +496,8 @@ languages:
       - Vorheriger Beitrag
       - Nächster Beitrag
       - Beitragsnavigation
+      - "Mehr lesen:"
+      - Das könnte Sie interessieren
     starts:
       - Weiterlesen
       - Folgen Sie uns
@@ -563,6 +581,7 @@ languages:
       - Article suivant
       - Navigation de l'article
       - Navigation de l’article
+      - À découvrir aussi
     starts:
       - Lire la suite
       - Abonnez-vous
@@ -642,6 +661,7 @@ languages:
       - Próxima notícia
       - Navegação de Post
       - Navegação de artigos
+      - Você também pode gostar
     starts:
       - Ler mais
       - Siga-nos

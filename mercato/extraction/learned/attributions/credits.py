@@ -5,13 +5,12 @@ The network credits a denial to the outlet that has told the opposite, and mostl
 
 from collections.abc import Sequence
 
-from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.citations.source_names import opens_credit
 from mercato.extraction.learned.inputs.trace import Mention, Trace
 from mercato.extraction.learned.inputs.wordings import Wording, meets
 from mercato.model import Link
 
 _PARTING = frozenset(",:;")
-_LABEL = 20  # characters that hold any
 
 
 def refuted_outlets(wordings: Sequence[Wording], text: str) -> set[Mention]:
@@ -34,14 +33,12 @@ def first_outlets(wordings: Sequence[Wording]) -> set[Mention]:
 
 def closing_credit(trace: Trace) -> list[Mention]:
     """Who is named in a last line "Source: ...", and so for all of the text. Several such lines close its items."""
-    rows, labels = [sentence.row for sentence in trace.sentences], tuple(name_words()["source_labels"])
-    openings = (trace.text[row.start : row.start + _LABEL].lower().lstrip("(").replace(" :", ":") for row in rows)
-    credits = [at for at, opening in enumerate(openings) if opening.startswith(labels)]
+    rows = [sentence.row for sentence in trace.sentences]
+    credits = [at for at, row in enumerate(rows) if opens_credit(trace.text, row.start)]
     if len(rows) < 2 or credits != [len(rows) - 1] or rows[-2].block == rows[-1].block:
         return []
-    cited = trace.attribution.citations.get(credits[0])
-    spans = {link.span for link in cited.links} if cited else set()
-    return [one for one in trace.mentions if isinstance(one.value, Link) and one.value.span in spans]
+    is_news = bool(trace.sentences[-1].events)  # "Source: he has agreed terms, the Sun adds"
+    return [one for one in trace.mentions if one.sentence in credits and isinstance(one.value, Link) and not is_news]
 
 
 def _outlets(wording: Wording) -> list[Mention]:
