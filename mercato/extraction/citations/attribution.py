@@ -2,6 +2,7 @@
 
 import re
 from bisect import bisect_left
+from difflib import SequenceMatcher
 from itertools import pairwise
 
 import msgspec
@@ -322,6 +323,7 @@ def ends_in_brackets(row: Sentence) -> bool:
 SUBJECT = 1  # the rank of an outlet that is a sentence's subject: whoever it cites there comes before it
 REACH_BEFORE = 45  # characters between "according to" and its source: "the Italian newspaper", "a report in"
 REACH_AFTER = 30
+_MISSPELT = 0.88  # share of like letters: two may differ in a name of three words
 
 
 def _as_cited(outlet: Outlet, written: str) -> str:
@@ -332,7 +334,8 @@ def _as_cited(outlet: Outlet, written: str) -> str:
     if own != cited and "".join(own) == "".join(cited):
         return written if written[0].isalpha() else outlet.name
     declined = len(own) >= len(cited) and all(map(str.startswith, cited, own, strict=False))
-    if declined or set(own) <= set(cited) or set(cited) <= set(own):
+    is_misspelt = SequenceMatcher(None, "".join(own), "".join(cited)).ratio() > _MISSPELT
+    if declined or is_misspelt or set(own) <= set(cited) or set(cited) <= set(own):
         return outlet.name
     telling = set(cited) - outlet_articles() - name_words()["outlet_kinds"]
     sister = not telling.isdisjoint(own) and not telling.issubset(own)

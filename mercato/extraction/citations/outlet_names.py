@@ -155,12 +155,12 @@ class OutletNamer:
 
     def _in_pieces(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
         """A known outlet with a word that outlets have: "Rai Sports" is that one, "Radio Sport Valencia" another."""
-        if not any(item.kind is ItemKind.OUTLET and item.value is None for run in capitalised for item in run):
-            return
         for run in capitalised:
+            if len(run) < 2 or not run[0].kind is run[1].kind is ItemKind.OUTLET:
+                continue
             words = [text[item.start : item.end].lower() for item in run]
             rest = [item for item, word in zip(run, words, strict=True) if word not in name_words()["outlet_kinds"]]
-            if len(run) > 1 and run[0].kind is run[1].kind is ItemKind.OUTLET and len(rest) <= 1:
+            if len(rest) <= 1:
                 known = rest[0].value if rest else None
                 yield run, known if isinstance(known, Outlet) else None
 
