@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import pairwise
 
 from mercato.extraction.citations.source_names import LEADING, beside_report, runs
 from mercato.extraction.grammar.items import KEYS, NATIONS, Item, ItemKind
@@ -15,7 +16,7 @@ from mercato.extraction.phrases.cells import marks
 from mercato.extraction.phrases.nodes import Mark
 from mercato.register import NameKind, Outlet, Register
 from mercato.register.index import fold_name
-from mercato.register.matching import same_nation
+from mercato.register.matching import UNITED_KINGDOM, same_nation
 from mercato.register.titles import outlet_articles
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
@@ -62,6 +63,9 @@ class OutletNamer:
             capitalised = list(runs(text, row.items, self.language))
             found = [
                 *self._namesakes(text, row.items, capitalised),
+                *self._of_stations(text, capitalised),
+                *self._of_places(text, capitalised),
+                *self._of_other_nations(text, row.items),
                 *self._behind_articles(text, row.items, capitalised),
                 *self._in_pieces(text, capitalised),
                 *self._with_towns(text, row.items, capitalised),
@@ -90,7 +94,7 @@ class OutletNamer:
             first, last = run[0], run[-1]
             opening, ending = (text[item.start : item.end].lower() for item in (first, last))
             is_numbered = opening in words["outlet_kinds"] and len(run) == 2 and last.kind is ItemKind.NUMBER  # "TV2"
-            if is_numbered or opening in words["outlet_openings"] or self._is_of_a_place(opening, run):
+            if is_numbered or opening in words["outlet_openings"]:
                 yield run, None
             elif len(run) == 2 and isinstance(last.value, Outlet) and ending in words["local_titles"]:
                 is_town = text[first.end] == " " and first.may_be_town
@@ -101,12 +105,57 @@ class OutletNamer:
                 ):
                     yield run, None
 
-    def _is_of_a_place(self, opening: str, run: _Run) -> bool:
-        """ "Gazzetta di Siena", "Gazzetta del Salento"; not "le parole alla Gazzetta di Mancini"."""
-        if len(run) < 3 or opening.split()[-1] not in name_words()["titles_of_places"]:
-            return False
-        joint, place = run[1:3]
-        return place.kind is not ItemKind.CLUB if joint.key in self._joined else place.may_be_town
+    def _of_stations(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
+        """ "BBC Radio Stoke", "told BBC Leeds:": the place is no club. But "according to the BBC Leeds want him"."""
+        words = name_words()
+        for run in (run for run in capitalised if len(run) > 1):
+            first, last = run[0], run[-1]
+            if not (isinstance(first.value, Outlet) and (last.may_be_town or last.kind is ItemKind.CLUB)):
+                continue
+            before = text[first.start : last.start].lower().split()[-1]
+            is_ended = text.startswith((",", ".", ":", ")"), last.end)
+            if before in words["stations"] or (before in words["networks"] and is_ended):
+                yield run, first.value
+
+    def _of_places(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
+        """ "La Stampa di Novara": the town is no club. "Gazzetta del Salento" is a paper of its own.
+
+        Not so "le parole alla Gazzetta di Mancini".
+        """
+        for first, joint, place in (run for run in capitalised if len(run) == 3):
+            if not (isinstance(outlet := first.value, Outlet) and text[joint.start].islower()):
+                continue
+            title = text[first.start : first.end].lower().split()[-1]
+            is_another = title in name_words()["titles_of_places"] and not self._is_its_town(outlet, place)
+            is_region = is_another and place.kind is not ItemKind.CLUB  # behind an article a town's name is a club's
+            if is_region if joint.key in self._joined else place.may_be_town:
+                yield [first, joint, place], None if is_another else outlet
+
+    def _is_its_town(self, outlet: Outlet, place: Item) -> bool:
+        """Towns are known by their clubs: "Napoli" is Naples."""
+        there = self.register.index.ids(outlet.city, NameKind.CITY)
+        return any(entry.kind is NameKind.CITY and entry.id in there for entry in place.names)
+
+    def _of_other_nations(self, text: str, items: list[Item]) -> Iterator[_Found]:
+        """ "the Indian Express", "the Times of Malta", "the Guardian Nigeria,": none is the paper known by that word."""
+        for at, item in enumerate(items):
+            if not isinstance(outlet := item.value, Outlet):
+                continue
+            if text[item.start : item.end].lower().split()[-1] not in name_words()["local_titles"]:
+                continue
+            behind = items[at + 1 : at + 4]
+            forms = [items[at - 1 : at + 1]] if at and items[at - 1].kind is ItemKind.DEMONYM else []
+            if len(behind) > 1 and self.language.preposition_roles.get(behind[0].key) == "of":
+                forms.append([item, *behind[:2]])
+            elif len(behind) > 1 and behind[1].key in (",", ".", ")"):
+                forms.append([item, behind[0]])
+            for run in forms:
+                nations = {one.value for one in run if one.kind in NATIONS and text[one.start].isupper()}
+                is_one_name = all(text[one.end : following.start] == " " for one, following in pairwise(run))
+                word = text[item.start : item.end]
+                meant = self._abroad(self._meant(outlet, word, nations, set()), word, nations)
+                if nations and is_one_name and not any(_same_state(meant.country, str(one)) for one in nations):
+                    yield run, None
 
     def _behind_articles(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:
         """Names whose own article is dropped or the sentence's, or that are declined, where a source would stand."""
@@ -268,3 +317,8 @@ class OutletNamer:
         called = {outlet.id: outlet} | {id_: self.register.outlets[id_] for id_ in ids}
         there = [one for one in called.values() if any(same_nation(one.country, str(nation)) for nation in nations)]
         return there[0] if len(there) == 1 else outlet
+
+
+def _same_state(one: str, other: str) -> bool:
+    """England's papers have their Scottish editions."""
+    return one == other or (same_nation(one, UNITED_KINGDOM) and same_nation(other, UNITED_KINGDOM))

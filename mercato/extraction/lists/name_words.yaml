@@ -58,7 +58,11 @@ local_titles: [times, mail, express, record, telegraph, star, guardian, standard
 # or before it.
 outlet_openings: [canal, folha]
 # or before "of" and a place.
-titles_of_places: [gazzetta]
+titles_of_places: [gazzetta, giornale, mattino]
+# With a town behind it, a local station,
+stations: [radio]
+# or so where the clause ends there.
+networks: [bbc, bleu]
 # Words that are put beside an outlet's name, and name no second one: "DSports Radio".
 outlet_kinds: [radio, tv, sport, sports, football, news, online, podcast, magazine]
 # Known for their figures on players more than for their news.
