@@ -334,12 +334,17 @@ def _as_cited(outlet: Outlet, written: str) -> str:
     if own != cited and "".join(own) == "".join(cited):
         return written if written[0].isalpha() else outlet.name
     declined = len(own) >= len(cited) and all(map(str.startswith, cited, own, strict=False))
-    is_misspelt = SequenceMatcher(None, "".join(own), "".join(cited)).ratio() > _MISSPELT
-    if declined or is_misspelt or set(own) <= set(cited) or set(cited) <= set(own):
+    if declined or _is_misspelt(" ".join(own), " ".join(cited)) or set(own) <= set(cited) or set(cited) <= set(own):
         return outlet.name
     telling = set(cited) - outlet_articles() - name_words()["outlet_kinds"]
     sister = not telling.isdisjoint(own) and not telling.issubset(own)
     return written if sister or own[:1] == cited[:1] else outlet.name
+
+
+def _is_misspelt(own: str, cited: str) -> bool:
+    """ "gazzetta della sport". In a shorter name a letter may make a sister: "yahoo sport"."""
+    is_as_long = own.count(" ") > 1 and abs(len(own) - len(cited)) <= 1
+    return is_as_long and SequenceMatcher(None, own, cited).ratio() > _MISSPELT
 
 
 def _from_handle(handle: str) -> str:

@@ -120,9 +120,9 @@ class OutletNamer:
     def _of_places(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
         """ "La Stampa di Novara": the town is no club. "Gazzetta del Salento" is a paper of its own.
 
-        Not so "le parole alla Gazzetta di Mancini".
+        Not so "le parole alla Gazzetta di Mancini", nor where any noun looks like a title: "ein Bild von Luzern".
         """
-        for first, joint, place in (run for run in capitalised if len(run) == 3):
+        for first, joint, place in (run for run in capitalised if len(run) == 3 and not self._parts.nouns):
             if not (isinstance(outlet := first.value, Outlet) and text[joint.start].islower()):
                 continue
             title = text[first.start : first.end].lower().split()[-1]
@@ -137,7 +137,7 @@ class OutletNamer:
         return any(entry.kind is NameKind.CITY and entry.id in there for entry in place.names)
 
     def _of_other_nations(self, text: str, items: list[Item]) -> Iterator[_Found]:
-        """ "the Indian Express", "the Times of Malta", "the Guardian Nigeria,": none is the paper known by that word."""
+        """ "the Indian Express", "the Times of Malta", "the Guardian Nigeria,": none is the paper known by the word."""
         for at, item in enumerate(items):
             if not isinstance(outlet := item.value, Outlet):
                 continue
