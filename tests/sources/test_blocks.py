@@ -41,6 +41,23 @@ ALONE = [
     ("credit behind a dash", "Perin em treino — Foto: N. Ninguém/Juventus", "caption"),
     ("news agency behind a slash", "Perin, en un partido. / EFE", "caption"),
     ("news agency and a site", "Perin in campo (ANSA) - Notte.it", "caption"),
+    ("news agency before a slash", "Perin celebrates a save. REUTERS/Ann Nother", "caption"),
+    ("two news agencies before a slash", "Perin jubelt. APA/AFP/ANN NOTHER", "caption"),
+    ("photographer and news agency in brackets", "Perin jubelt. (Quelle: Ann Nother/dpa)", "caption"),
+    ("two news agencies as sources", "Milan will Perin. (sda/dpa)", "paragraph"),
+    ("two papers as sources", "Milan want Perin. (Sky Sports/The Athletic)", "paragraph"),
+    ("photographer behind a slash", "Perin, en un partido. / ANA PRADO", "caption"),
+    ("copyright sign without a stop", "Perin celebrates a save ©INPHO/Ann Nother", "caption"),
+    ("bare word and a name", "Perin em ação pela Juventus (Foto Ana Prado Jr)", "caption"),
+    ("bare word behind a stop", "Perin sous le maillot de la Juventus. Photo Anne Autre", "caption"),
+    ("a picture is promised", "Perin ha firmato con il Milan. (FOTO E VIDEO)", "paragraph"),
+    ("credit without a name", "Perin celebrates a save. (File photo)", "caption"),
+    ("credit behind a dash, without a name", "Perin celebrates a save. — AFP pic", "caption"),
+    ("an agency's opening", "FILE PHOTO: Mattia Perin warms up before a match, May 5, 2021", "caption"),
+    ("label of a caption", "Nella foto: Mattia Perin con la maglia della Juventus", "caption"),
+    ("plug for a club's news", "Want more on Fulham? Our desk has it all.", "boilerplate"),
+    ("plug for a channel", "Siamo anche su WhatsApp, con tutte le notizie sul Lecce.", "boilerplate"),
+    ("names of categories", "Posted in Chelsea, Transfers", "boilerplate"),
     ("news agency as a source", "Milan have asked for Perin. (Reuters)", "paragraph"),
     ("copyright sign", "© Reuters", "credit"),
     ("one word and an agency", "Foto LaPresse", "credit"),
@@ -160,6 +177,12 @@ def test_a_list_of_lines_alike_in_width_is_not_wrapped_text() -> None:
         ("10.06.2025 23:40 di Ugo Penna", "Ugo Penna"),
         ("Par Léa Martin - Publié le 1 juillet 2025 à 18h30", "Léa Martin"),
         ("Door Jan van der Pen", "Jan van der Pen"),
+        ("Exclusive by Ada Bright", "Ada Bright"),
+        ("Autore: Ugo Penna", "Ugo Penna"),
+        ("10.06.2025 23:40 di Ugo Penna Twitter: vedi letture", "Ugo Penna"),
+        ("Aus dem Trainingslager in Marbella berichtet Jan Feder", "Jan Feder"),
+        ("Aus Italien berichtet Sky Sport, dass Perin geht", None),
+        ("Auteur de douze arrêts à Turin", None),
         ("Von Real Madrid zu Milan", None),
         ("Por Mattia Perin, el Milan ofrece cinco millones", None),
         ("DI GREGORIO RESTA ALLA JUVE", None),
@@ -180,6 +203,18 @@ def test_a_post_is_its_authors_and_not_the_platforms(outlet: str, author: str | 
     assert (
         document_from_html(page.encode(), key="a", declared=Declared(outlet=outlet, author=author)).outlet == publisher
     )
+
+
+@pytest.mark.parametrize(("line", "author"), [("Von Jan Feder", "Jan Feder"), ("Von Real Madrid zu Milan", None)])
+def test_a_byline_below_a_long_article(line: str, author: str | None) -> None:
+    document = document_from_text("\n\n".join([*[PROSE, MORE] * 4, line]), key="a", language="en")
+    assert (document.author, document.blocks[-1].kind.is_read) == (author, author is None)
+
+
+@pytest.mark.parametrize("line", ["3 years ago", "Published 2 hours ago", "hace 5 horas"])
+def test_a_texts_age_is_not_read_at_its_top_alone(line: str) -> None:
+    assert ("dateline", line) in kinds(f"Milan think of Perin\n{line}\n\n{PROSE}")
+    assert ("dateline", line) not in kinds("\n\n".join([*[PROSE, MORE] * 4, line, PROSE]))
 
 
 def test_a_headline_that_begins_like_a_byline() -> None:

@@ -157,3 +157,33 @@ def test_a_paywalls_offer_is_not_read(wall: str) -> None:
 )
 def test_news_beside_a_paywall_is_read(end: str) -> None:
     assert read(f"{ARTICLE}\n{end}").endswith(end.rpartition("\n")[2])
+
+
+BEFORE, AFTER = "Chelsea sign Nico Varenga from Celtic", "Everton want Jack Moss in January"
+
+
+@pytest.mark.parametrize(
+    "links",
+    [
+        f"Previous article{BEFORE}\nNext article{AFTER}",
+        f"Previous article\n{BEFORE}\nNext article\n{AFTER}",
+        f"Articolo precedente{BEFORE}",
+        f"Previous: {BEFORE}\nNext: {AFTER}",
+        f"Up Next\n\n{BEFORE}\n\nDon't Miss\n\n{AFTER}",
+        f"Post navigation\n\n{BEFORE}\n{AFTER}",
+        f"← {BEFORE}\n{AFTER} →",
+        f"« {BEFORE}\n{AFTER} »",
+        f">>> {BEFORE}",
+    ],
+)
+def test_links_to_the_stories_before_and_after_are_not_read(links: str) -> None:
+    document = document_from_text(f"{ARTICLE}\n\n{links}", key="a", language="en")
+    assert max(block.end for block in document.blocks if block.kind.is_read) == len(ARTICLE)
+
+
+@pytest.mark.parametrize(
+    "news",
+    [f"Next: {AFTER}", "Previous: Celtic\nNext: Chelsea", f"← {BEFORE}\n→ {AFTER}", f"« {BEFORE} »\n« {AFTER} »"],
+)
+def test_news_that_looks_like_those_links_is_read(news: str) -> None:
+    assert all(block.kind.is_read for block in document_from_text(f"{ARTICLE}\n\n{news}", key="a").blocks)

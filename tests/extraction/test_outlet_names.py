@@ -1,0 +1,44 @@
+"""An outlet's record is kept by its name: a namesake's report is not its own, and the town in a title wants nobody."""
+
+import pytest
+
+from tests.extraction.reading import steps
+
+CITING = {
+    "en": "According to {}, Lecce have offered €5m to Frosinone for Tom Harkin.",
+    "it": "Secondo {}, il Lecce ha offerto 5 milioni al Frosinone per Tom Harkin.",
+    "fr": "Selon {}, Lens a offert 5 M€ à Metz pour Tom Harkin.",
+}
+
+
+@pytest.mark.parametrize(
+    ("language", "written", "name", "outlet"),
+    [
+        ("en", "Gazzetta della Sport", "Gazzetta dello Sport", "gazzetta"),
+        ("en", "Corriere dello Sera", "Corriere della Sera", "corriere-della-sera"),
+        ("en", "Bild Sport", "Bild", "bild"),
+        ("en", "BBC Radio Leeds", "BBC Radio Leeds", "bbc"),
+        ("en", "BBC Radio Stoke", "BBC Radio Stoke", "bbc"),
+        ("en", "BBC Newcastle", "BBC Newcastle", "bbc"),
+        ("en", "the Times of Malta", "Times of Malta", None),
+        ("en", "the Indian Express", "Indian Express", None),
+        ("en", "the Guardian Nigeria", "Guardian Nigeria", None),
+        ("en", "the Scottish Daily Mail", "Daily Mail", "daily-mail"),
+        ("en", "the Portuguese Record", "Record", "record-pt"),
+        ("it", "la Gazzetta del Salento", "Gazzetta del Salento", None),
+        ("it", "Il Giornale di Lecco", "Il Giornale di Lecco", None),
+        ("it", "Il Mattino di Napoli", "Il Mattino", "il-mattino"),
+        ("it", "La Stampa di Novara", "La Stampa", "la-stampa"),
+        ("it", "la Gazzetta di Mancini", "Gazzetta dello Sport", "gazzetta"),
+        ("fr", "France Bleu Nantes", "France Bleu", "france-bleu"),
+    ],
+)
+def test_one_claim_has_one_source(language: str, written: str, name: str, outlet: str | None) -> None:
+    (claim,) = steps(CITING[language].format(written), language=language)
+    assert [(link.name, link.id) for link in claim.attribution.chain] == [(name, outlet)]
+
+
+def test_a_club_behind_a_network_is_a_club_where_its_clause_goes_on() -> None:
+    (claim,) = steps("According to the BBC Leeds have bid for Burnley winger Tom Harkin.")
+    assert claim.to is not None
+    assert claim.to.name == "Leeds United"
