@@ -81,6 +81,11 @@ def test_an_advertisement_or_a_credit_on_a_paragraphs_line_costs_itself_alone() 
         (" date 2019-11 Published 14 November 2019\n", "2019-11-14"),
         ("Posted on July 14, 2022 by admin\n", "2022-07-14"),
         ("14/07/2022 18h05 Atualizado há 2 anos\n", "2022-07-14T18:05Z"),
+        ("Madrid - 20 abr 2021 - 14:00 CEST\n", "2021-04-20T12:00Z"),
+        ("Desk24.com | Apr 12, 2020\n", "2020-04-12"),
+        ("13.05.2019 12:00 di Ugo Penna vedi letture\n", "2019-05-13T12:00Z"),
+        ("Erstellt: 12.06.2024, 10:15 Uhr\n", "2024-06-12T10:15Z"),
+        ("Published 3 Jul 2025\n", "2025-07-03"),
         ("09h15 22/01/2017\n", "2017-01-22T09:15Z"),
     ],
 )
