@@ -26,6 +26,9 @@ Damage = Callable[[str, re.Pattern[str]], str]
 """Changes a text; the pattern finds the people of its claims, in a group, with the spaces around them."""
 FIGURES = ("move pairs", "stage", "sources")
 MENU = "Home\nNews\nArsenal\nJuventus\nBarcelona\nBenfica\nVideo"
+LEAD_IN = "Marco Lindauer.- Valencia, 12 (XNS) -"
+CAPTION = "Nico Varenga, Everton - Fulham. REUTERS/Marco Lindauer"
+NEIGHBOURS = "Previous articleNico Varenga - Chelsea\nNext articleJack Moss - Everton"
 PROSE = "Fulham would like to sign a goalkeeper before the season begins."
 
 
@@ -51,6 +54,9 @@ DAMAGES: dict[str, Damage] = {
     "names in capitals": lambda text, names: names.sub(lambda name: name[0].upper(), text),
     "a menu above, tags below": lambda text, _: f"{MENU}\n\n{text}\n\nTags: Arsenal, Harry Kane",
     "the writer's bare name under the headline": lambda text, _: text.replace("\n", "\n\nMarco Lindauer\n\n", 1),
+    "writer, town and day run into the text": lambda text, _: re.sub(r"\n+", f"\n\n{LEAD_IN} ", text, count=1),
+    "a caption with an agency's credit": lambda text, _: text.replace("\n", f"\n\n{CAPTION}\n\n", 1),
+    "links to the stories before and after": lambda text, _: f"{text}\n\n{NEIGHBOURS}",
     "all on one line (not mended)": lambda text, _: " ".join(text.split()),
     "no space around names": lambda text, names: names.sub(r"\1", text),
 }

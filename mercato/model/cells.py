@@ -57,6 +57,11 @@ def is_day_first(cells: Iterable[str]) -> bool | None:
     return shown.pop() if len(shown) == 1 else None
 
 
+def is_local_day(cell: str) -> bool:
+    """Whether a cell begins with a day whose year comes last."""
+    return _LOCAL_DAY.match(cell) is not None
+
+
 def with_iso_day(cell: str, day_first: bool | None) -> str:
     """The cell with the day that it begins with as YYYY-MM-DD, if the order is known. With dots the day comes first."""
     found = _LOCAL_DAY.match(cell)

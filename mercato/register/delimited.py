@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 
 from mercato.errors import DataFileError
-from mercato.model.cells import filled, header_in, is_day_first, with_iso_day
+from mercato.model.cells import filled, header_in, is_day_first, is_local_day, with_iso_day
 
 WESTERN = "Windows-1252"
 _LONGEST_ROW = 20  # lines: a quotation mark that is not closed within them was left open
@@ -59,7 +59,8 @@ class Delimited:
 
     def day(self, cell: str) -> str:
         """A day as YYYY-MM-DD where it is in a country's order and the file shows which; else the cell, less a time."""
-        return with_iso_day(_TIME.sub("", cell), self._day_first)
+        day = _TIME.sub("", cell)
+        return with_iso_day(day, self._day_first) if is_local_day(day) else day
 
     @cached_property
     def _day_first(self) -> bool | None:

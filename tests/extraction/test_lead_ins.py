@@ -92,14 +92,27 @@ def test_a_strangers_name_behind_an_article_is_its_signature(gap: str) -> None:
 
 
 @pytest.mark.parametrize(
+    ("language", "bio"),
+    [
+        ("en", "John Millward is a football writer at Football Transfers. Millward supports Everton."),
+        ("pt", "João Cardoso\n\nJornalista formado pela UFRJ, torcedor do Flamengo. Chegou ao site em 2020."),
+    ],
+)
+def test_a_paragraph_on_the_writer_is_not_read(language: str, bio: str) -> None:
+    assert seen("\n\n".join([*NEWS[language], bio]), language) == " ".join(NEWS[language])
+
+
+@pytest.mark.parametrize(
     "text",
     [
         "Leeds want a winger\n\nThey have bid for Burnley's best.\n\nBen Smithers",
         "Leeds want Tom Harkin\n\nThey have bid for him.\n\nFabrizio Romano",
         "Leeds want Tom Harkin\n\nThey have also bid for:\n\nBen Smithers",
         "Leeds want Tom Harkin. They have bid for him. John Millward",
+        "Leeds want Tom Harkin\n\nThey have bid.\n\nJohn Millward, a reporter in Leeds, says that Fulham have too.",
+        "Leeds want Tom Harkin\n\nThey have bid.\n\nJohn Millward is a reporter who links them with Ben Smithers too.",
     ],
-    ids=["the only one", "a journalist", "a list", "a post"],
+    ids=["the only one", "a journalist", "a list", "a post", "a reporter who is cited", "news of another"],
 )
 def test_other_last_names_are_read(text: str) -> None:
     assert seen(text, "en") == " ".join(text.split())

@@ -29,8 +29,8 @@ _BEFORE_TOWN = re.compile(r" |(?:,| [-–—|•·]) (?:\w{1,5} )?")  # without 
 
 def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) -> list[Sentence]:
     """The sentences but for such lines, and for the title or the town on the line below a writer's name."""
-    if _ends_in_signature(document.text, rows, parts):
-        rows = rows[:-1]
+    if rows and rows[0].kind is BlockKind.HEADLINE:
+        rows = rows[: len(rows) - len(_signature(document.text, rows, parts))]
     text, sizes = document.text, Counter(row.block for row in rows)
     lines = {row.block: row for row in rows if sizes[row.block] == 1 and _is_line(text, row)}
     if not lines:
@@ -52,19 +52,38 @@ def without_bylines(document: Document, rows: list[Sentence], parts: WordParts) 
     return [row for row in rows if row.block not in unread]
 
 
-def _ends_in_signature(text: str, rows: Sequence[Sentence], parts: WordParts) -> bool:
-    """Whether a stranger's name and no more follows the last full stop of an article."""
-    if len(rows) < 3 or rows[0].kind is not BlockKind.HEADLINE or not _is_line(text, rows[-1]):
+def _signature(text: str, rows: Sequence[Sentence], parts: WordParts) -> Sequence[Sentence]:
+    """What follows the last full stop of an article: a stranger's name, or a paragraph that calls him a reporter."""
+    paragraph = [row for row in rows if row.block == rows[-1].block]
+    above = rows[-len(paragraph) - 1 : -len(paragraph)]
+    if _is_name(text, rows[-1]):
+        found = rows[-1:]
+    elif above and _is_name(text, above[0]) and _is_titled_early(text, paragraph[0].start, parts):
+        found = [*above, *paragraph]
+    else:
+        found = paragraph if _introduces(text, paragraph[0], parts) else []
+    news = rows[: len(rows) - len(found)]
+    if not found or len(news) < 2 or not text[news[-1].start : news[-1].end].rstrip('"”»“').endswith("."):
+        return []
+    is_of_him_alone = {word for name in _names(text, found) for word in name} == set(_names(text, found)[0])
+    return found if is_of_him_alone and _are_of_strangers(text, {found[0]}, [*news, found[0]], parts) else []
+
+
+def _is_name(text: str, row: Sentence) -> bool:
+    places = [(item.kind, item.start, item.end) for item in row.items]
+    return _is_line(text, row) and places == [(ItemKind.PERSON, row.start, row.end)]
+
+
+def _introduces(text: str, row: Sentence, parts: WordParts) -> bool:
+    """ "Ana Prado is a football writer"; a reporter who is cited does something else."""
+    if len(row.items) < 2 or row.items[0].kind is not ItemKind.PERSON or row.items[0].start > row.start:
         return False
-    *_, before, last = rows
-    is_name = [item.kind for item in last.items] == [ItemKind.PERSON] and last.items[0].end == last.end
-    is_below_prose = before.kind is BlockKind.PARAGRAPH and text[before.start : before.end].rstrip('"”»“').endswith(".")
-    return (
-        is_name
-        and is_below_prose
-        and last.items[0].start == last.start
-        and _are_of_strangers(text, {last}, rows, parts)
-    )
+    return row.items[1].key in parts.language.words.get("be", ()) and _is_titled_early(text, row.items[1].end, parts)
+
+
+def _is_titled_early(text: str, start: int, parts: WordParts) -> bool:
+    words = text[start : start + _LONGEST].split()[:_TITLE_WORDS]
+    return any_of(parts.language.words["reporter_nouns"]).search(" ".join(words)) is not None
 
 
 def _is_line(text: str, row: Sentence) -> bool:
