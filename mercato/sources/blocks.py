@@ -9,7 +9,7 @@ from mercato.model import Block, BlockKind
 from mercato.sources.bylines import MAX_LINE, is_byline, is_top_line, stamp_at
 from mercato.sources.cues import Cues, cues
 from mercato.sources.furniture import mark_furniture
-from mercato.sources.pieces import MAX_CAPTION, MAX_REQUEST, Piece, cut, is_credit, may_be_caption
+from mercato.sources.pieces import MAX_CAPTION, MAX_CREDIT, MAX_REQUEST, Piece, cut, is_credit, may_be_caption
 from mercato.sources.tables import is_row
 
 # Widths in characters. Headlines of news sites stay under 150, headings inside a text under 100.
@@ -89,6 +89,11 @@ def _by_words(text: str, piece: Piece, words: Cues, found: _Found) -> BlockKind 
         return BlockKind.CAPTION
     if found.credits and width <= MAX_CAPTION and (kind := _by_credit(text, piece, words)):
         return kind
+    is_dated = width <= MAX_REQUEST and words.caption_end.search(
+        text, max(piece.start, piece.end - MAX_CREDIT), piece.end
+    )
+    if is_dated and not _PROSE.search(text, piece.start, piece.end):
+        return BlockKind.CAPTION
     if found.posts and width <= _MAX_POST and _POST_SIGNATURE.search(text, piece.start, piece.end):
         return BlockKind.QUOTED_POST
     return None

@@ -16,6 +16,7 @@ _STAMP = re.compile(rf"(?<!\S){_CLOCK} · [^·]{{6,30}}?(?: ·(?: \d\S*(?: [^\s�
 _SITE = re.compile(r"^[\w-]+(?:\.[a-z]{2,4}){1,2} [|·•] ")
 _DIGIT = re.compile(r"\d")
 _BETWEEN = " ,|·•-–—"
+_BEHIND_NAME = re.compile(r" ?[,|·•/–—-](?: |$)| [,|·•–—-]| \(?@")
 
 
 def publisher(outlet: str | None, author: str | None) -> str | None:
@@ -37,7 +38,11 @@ def is_byline(line: str, first: bool = False) -> bool:
     if byline is None or (first and byline[1].count(" ") > 1):
         return False
     rest = line[byline.end() :]
-    return not rest or (rest[:2].strip() in tuple(_BETWEEN) and all(not word.islower() for word in rest.split()))
+    return not rest or (_BEHIND_NAME.match(rest) is not None and not any(map(_is_small, rest.split())))
+
+
+def _is_small(word: str) -> bool:
+    return word.islower() and "@" not in word
 
 
 def stamp_at(text: str, start: int, end: int) -> int | None:

@@ -13,7 +13,7 @@ CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
     "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers", "before_names",
-    "caption_openers", "pictures", "whole_credits", "neighbours", "ago",
+    "caption_openers", "caption_ends", "pictures", "whole_credits", "neighbours", "ago",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -29,7 +29,7 @@ class Cues:
 
     Matched at a block's start are `links`, `pointer`, `starts`, `path`, `follow`, `photo`, `caption_label`,
     `date_label`, `town`, `place_date` and `dated`. Searched are `wall`, `offer`, `byline`, `advert`, `credit` (a photo
-    credit in brackets), `closing_credit` (one that ends a line), `footer`, `neighbours` and `behind_date`.
+    credit in brackets), `closing_credit` (one that ends a line), `caption_end`, `footer`, `neighbours`, `behind_date`.
     `comments`, `names_line`, `ago`, `named_dates` and `further_page` (the end of an address) are matched whole.
     `notice` is searched at a text's top, `caption_class` and `standfirst_class` in an element's class.
     The words that are no patterns are in lower case, but for `caption_openers`.
@@ -63,6 +63,7 @@ class Cues:
     caption_class: re.Pattern[str]
     standfirst_class: re.Pattern[str]
     caption_label: re.Pattern[str]
+    caption_end: re.Pattern[str]
     caption_openers: tuple[str, ...]
     inside: tuple[str, ...]
     whole: frozenset[str]
@@ -178,9 +179,15 @@ def _closing_credit(labels: list[str], shared: dict[str, list[str]]) -> re.Patte
         rf"/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE"
         rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/){word}(?:[ /]{word}){{0,3}}",  # "... REUTERS/A. Nother"
         rf"\((?:\w+: )?{word}(?: {word}){{1,2}}/(?:{wire})\)",  # "... (A. Nother/dpa)"
-        rf"\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}}",  # as networks of sites: "(ANSA) - site.it"
+        rf"\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}}\.?",  # "... (ANSA) - site.it"
     )
     return re.compile(rf"(?:{'|'.join(forms)})$", re.IGNORECASE)
+
+
+def _caption_end(forms: list[str], month: str) -> re.Pattern[str]:
+    """ "... on March 2, 2019 in London, United Kingdom."."""
+    dated = "|".join(rf" (?i:{month}) \d\d?, \d{{4}},? ".join(map(re.escape, form.split(" ... "))) for form in forms)
+    return re.compile(rf" (?:{dated}) [A-ZÀ-Þ][^,.]{{2,30}}, [A-Z][^,.]{{2,30}}\.?$")
 
 
 def _footer(forms: list[str], labels: list[str], marks: list[str]) -> re.Pattern[str]:
@@ -271,6 +278,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         further_page=re.compile(rf"(?:(?:{_either(shared['pages'])})[-/])?\d\d?"),
         caption_class=re.compile(rf"(?i:caption)|(?i:{_either(shared['captions'])})(?![a-z])"),
         standfirst_class=re.compile(rf"(?<![a-z])(?i:{_either(shared['standfirsts'])})(?![a-z])"),
+        caption_end=_caption_end(shared["caption_ends"], month),
         caption_label=re.compile(_either(shared["caption_labels"]), re.IGNORECASE),
         caption_openers=tuple(shared["caption_openers"]),
         inside=tuple(sorted({word.lower() for word in every["inside"]})),

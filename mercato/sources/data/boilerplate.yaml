@@ -41,6 +41,7 @@
 #   standfirsts  what they call the lines under a headline
 #   caption_labels  words that stand before a caption in a text that was copied from a page
 #   caption_openers  how agencies open their captions, as it is written here
+#   caption_ends  how they end their one sentence: dots stand for the day, town and country follow
 #   pictures     bare words for a picture: a credit where names follow them to the end of a line, in brackets or behind a stop
 #   whole_credits  what is a credit by itself, in brackets or behind a dash at the end of a line
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press, APA, EPA-EFE, LP]
@@ -63,6 +64,7 @@ captions: [cutline, didascalia, bildunterschrift, bildtext, pie-de-foto, pie-fot
 standfirsts: [standfirst, subtitle, sub-title, subhead, subheading, subheadline, sub-headline, subline, lead, lede, dek, deck, excerpt, summary, intro, sommario, sottotitolo, catenaccio, entradilla, subtitulo, bajada, vorspann, dachtext, chapo, chapeau, linha-fina]
 caption_labels: ["Image caption,", "Media caption,", "Figure caption,", "Pie de foto,", "Légende image,", "Legenda da foto,", "Nella foto:", "In foto:", "En la foto:", "Na foto:", "Im Bild:"]
 caption_openers: ["FILE PHOTO:", "FILE -", "(FILES)", "Soccer Football -", "ARCHIV -", "ARCHIVO -", "Foto de archivo:"]
+caption_ends: [on ... in]
 pictures: [Photo, Foto, Fonte foto, Crediti]
 whole_credits: [
   File photo, File pic, File picture, AFP photo, AFP pic, AFP file photo, Reuters photo, Reuters pic, Reuters file photo,
