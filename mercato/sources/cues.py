@@ -216,6 +216,23 @@ def _names_line(labels: list[str]) -> re.Pattern[str]:
     return re.compile(rf"\W{{0,2}}(?:{'|'.join(map(re.escape, labels))}),?(?: {word}){{0,8}}(?<![.!?])")
 
 
+def _behind_date(bylines: list[str], labels: list[str]) -> re.Pattern[str]:
+    """ "by admin", "Updated 2 hours ago"."""
+    return re.compile(
+        rf"(?<=\d)(?: {_edge(bylines)} \S+|(?:,| [-–—])? \(?{_edge(labels)}:? (?:\w+ )?\d.{{0,30}})$", re.IGNORECASE
+    )
+
+
+def _dated(labels: list[str]) -> re.Pattern[str]:
+    """A label and a date in ISO's form, as crawls put them before a text."""
+    return re.compile(
+        r"(?=(?-i:[a-z])|\D{1,40}\d{4}-\d\d-)"  # a crawl's "date 2011-12" is a month, "Updated 2011-12" a season
+        rf"(?:{_either(labels)})[ :]{{1,3}}"
+        r"(\d{4}-(?:0\d|1[012])(?:-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?(?:Z|[+-]\d{2}:?\d{2})?)?)?)(?!\S)",
+        re.IGNORECASE,
+    )
+
+
 def _named_dates(ordinals: list[str], joiners: list[str]) -> tuple[re.Pattern[str], ...]:
     """Dates with the `name` of a month: the `day` before it, behind it, or none. A weekday may stand first."""
     joiner, ordinal = rf" (?:{_either(joiners)})", _either(ordinals)
@@ -253,12 +270,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
         closing_credit=_closing_credit(every["photo"], shared),
         photo=re.compile(rf"\W?(?:{photo})", re.IGNORECASE),
         date_label=re.compile(rf"(?:{_either(every['date_labels'])})(?: *: *| +)", re.IGNORECASE),
-        # "by admin", "Updated 2 hours ago"
-        behind_date=re.compile(
-            rf"(?<=\d)(?: {_edge(every['bylines'])} \S+"
-            rf"|(?:,| [-–—])? \(?{_edge(every['date_labels'])}:? (?:\w+ )?\d.{{0,30}})$",
-            re.IGNORECASE,
-        ),
+        behind_date=_behind_date(every["bylines"], every["date_labels"]),
         town=re.compile(rf"^(?:{_either(every['towns'])}) [-–—|·•] (?=\d)", re.IGNORECASE),
         credit=re.compile(
             rf"[(\[]\s?(?:(?:{photo})[^()\[\]\n]{{0,160}}|[^()\[\]\n]{{0,100}}\b(?:{agency})\b[^()\[\]\n]{{0,60}})[)\]]",
@@ -268,12 +280,7 @@ def _compile(shared: dict[str, list[str]], sections: list[dict[str, Any]], month
             rf"([^\n:]{{3,80}}?) [-–—] (?:(?:{month})\.? \d{{1,2}}|\d{{1,2}}\.? (?:{month}))(?:,? \d{{4}})? ?:",
             re.IGNORECASE,
         ),
-        dated=re.compile(
-            r"(?=(?-i:[a-z])|\D{1,40}\d{4}-\d\d-)"  # a crawl's "date 2011-12" is a month, "Updated 2011-12" a season
-            rf"(?:{_either(every['date_labels'])})[ :]{{1,3}}"
-            r"(\d{4}-(?:0\d|1[012])(?:-\d{2}(?:[T ]\d{2}:\d{2}(?::\d{2})?(?:Z|[+-]\d{2}:?\d{2})?)?)?)(?!\S)",
-            re.IGNORECASE,
-        ),
+        dated=_dated(every["date_labels"]),
         named_dates=_named_dates(shared["ordinals"], shared["date_joiners"]),
         further_page=re.compile(rf"(?:(?:{_either(shared['pages'])})[-/])?\d\d?"),
         caption_class=re.compile(rf"(?i:caption)|(?i:{_either(shared['captions'])})(?![a-z])"),
