@@ -11,7 +11,10 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from mercato.ledger.search import document_at, moved_back, publications
+from mercato.model.folding import fold
+from mercato.model.reports import Report
 from mercato.rumours.entries import named_outlet
+from mercato.rumours.filters import has_words
 from mercato.rumours.names import Names
 from mercato.rumours.spellings import Spellings
 
@@ -110,3 +113,12 @@ class Publishers:
                 found[key] = Publisher(key, self.name(outlet, address))
             found[key].add(number, dated_at)
         return last
+
+
+def is_from(names: Names, outlet: str | None, report: Report) -> bool:
+    """Whether a report is a source's or rests on it: one of the register by any name, another by whole words."""
+    if not outlet:
+        return True
+    known = names.source_name(Publishers(names).key(outlet), "")
+    told = (report.outlet, *report.path)
+    return known in told if known else has_words(map(fold, told), outlet)

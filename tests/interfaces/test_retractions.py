@@ -68,6 +68,24 @@ def test_a_feed_tells_each_edit_in_an_entry_of_its_own(own_client: TestClient, t
         assert entries("02", other) == entries("03", other) == []
 
 
+def test_a_sources_feed_tells_its_own_edits(own_client: TestClient, tmp_path: Path) -> None:
+    def titles(source: str, day: str) -> list[str]:
+        feed = own_client.get(f"/feed/source/{source}?as_of=2025-07-{day}")
+        return [entry.title.partition(":")[0] for entry in feedparser.parse(feed.content).entries]
+
+    with Ledger.open(tmp_path / "own.sqlite") as ledger:
+        sees(ledger, "07-01T07", "Chelsea want Gus Arden.", page="bild.de/a")
+        for day, text in enumerate((WANTED, "Sorry.", WANTED), 1):
+            sees(ledger, f"07-0{day}T08", text)
+    assert [titles("AS", day) for day in ("01", "02", "03", "18")] == [
+        ["Ollie Watkins"],
+        ["Edited away"],
+        ["Back again", "Ollie Watkins"],
+        ["Ollie Watkins"],
+    ]
+    assert titles("Bild", "02") == ["Gus Arden"]
+
+
 def test_a_listener_hears_each_edit_once(own_client: TestClient, tmp_path: Path) -> None:
     desk = own_client.app.state.desk  # type: ignore[attr-defined]
     ids = set()

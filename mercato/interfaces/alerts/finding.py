@@ -13,7 +13,7 @@ from mercato.forecasting.chances import Chance
 from mercato.forecasting.kept import STAY, filed
 from mercato.interfaces.alerts.edits import Edit, edit_of
 from mercato.interfaces.alerts.rules import Event, Rule
-from mercato.interfaces.publishers import Publishers
+from mercato.interfaces.publishers import is_from
 from mercato.interfaces.wording.news import (
     called_off_line,
     change_line,
@@ -78,7 +78,7 @@ def from_rumours(book: RumourBook, rule: Rule, since: datetime) -> Iterator[Aler
         for rumour in book.rumours(asked)
         for report in rumour.reports
         if report.known_at >= since and since - report.when.latest <= OLD_NEWS
-        if (event := _event_of(rule, rumour, report)) and _is_from(book, rule.outlet, report)
+        if (event := _event_of(rule, rumour, report)) and is_from(book.names, rule.outlet, report)
     ]
     # Not as they were read: a feed lists the newest first.
     for rumour, report, event in sorted(found, key=lambda one: _out_by(book, one[1])):
@@ -92,7 +92,7 @@ def from_put_back(book: RumourBook, back: Sequence[PutBack], rule: Rule, since: 
     asked = RumourFilter(club=rule.club, person=rule.person, kinds=rule.kinds)
     for rumour, report, at in back:
         event = _event_of(rule, rumour, report)
-        if event and at >= since and book.fits(rumour, asked) and _is_from(book, rule.outlet, report):
+        if event and at >= since and book.fits(rumour, asked) and is_from(book.names, rule.outlet, report):
             alert = _on_report(book, rule, event, rumour, report, at)
             if alert.edit:
                 yield replace(alert, edit=replace(alert.edit, only_corrects=True))
@@ -143,7 +143,7 @@ def from_called_off(book: RumourBook, ended: Sequence[Change], rule: Rule, since
     for change in sorted(ended, key=lambda change: change.at):
         rumour, report, cause = change.rumour, change.report, change.cause
         is_new = report.seen_at >= since and since - report.when.latest <= OLD_NEWS
-        if not (cause and is_new and book.fits(rumour, asked) and _is_from(book, rule.outlet, report)):
+        if not (cause and is_new and book.fits(rumour, asked) and is_from(book.names, rule.outlet, report)):
             continue
         if cause.stage is not Stage.DONE:
             article = book.view.document(report.document_id).document.key
@@ -198,7 +198,7 @@ def _event_of_end(rule: Rule, *, came_true: bool = False) -> Event | None:
 
 def _hears_of_signing(book: RumourBook, rule: Rule, signing: Rumour) -> bool:
     words = words_of_signing(signing)
-    return any(_event_of(rule, signing, word) and _is_from(book, rule.outlet, word) for word in words)
+    return any(_event_of(rule, signing, word) and is_from(book.names, rule.outlet, word) for word in words)
 
 
 def _ending(book: RumourBook, key: str, rule: Rule, event: Event, changes: Sequence[Change]) -> Alert:
@@ -223,7 +223,7 @@ def from_retractions(book: RumourBook, retracted: Sequence[Change], rule: Rule, 
     his = those_on(book, rule.person, [change for change in retracted if change.at >= since])
     for change in sorted(his, key=lambda change: change.at):
         rumour, report = change.rumour, change.report
-        if book.fits(rumour, asked) and _reaches(rumour, report, rule) and _is_from(book, rule.outlet, report):
+        if book.fits(rumour, asked) and _reaches(rumour, report, rule) and is_from(book.names, rule.outlet, report):
             article = book.view.document(report.document_id).document.key
             key = _key(rule.name, Event.RETRACTION, article, *_about(book, rumour, report))
             alert = alert_on(key, rule, Event.RETRACTION, rumour, report, report_words(book.view, report))
@@ -266,15 +266,6 @@ def _event_of(rule: Rule, rumour: Rumour, report: Report) -> Event | None:
         if _happened(event, rumour, report) and (fits or (event is Event.DENIAL and rule.stage not in ENDS)):
             return event
     return None
-
-
-def _is_from(book: RumourBook, outlet: str | None, report: Report) -> bool:
-    """Whether a report is a source's or rests on it: one of the register by any name, another by whole words."""
-    if not outlet:
-        return True
-    known = book.names.source_name(Publishers(book.names).key(outlet), "")
-    names = (report.outlet, *report.path)
-    return known in names if known else has_words(map(fold, names), outlet)
 
 
 def alert_on(key: str, rule: Rule, event: Event, rumour: Rumour, report: Report, words: str) -> Alert:

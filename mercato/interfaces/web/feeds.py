@@ -15,6 +15,7 @@ from mercato.interfaces.api.answers import claim_record, source_claims
 from mercato.interfaces.api.envelope import answer
 from mercato.interfaces.api.reading import AsOf, AtDesk, Part
 from mercato.interfaces.desk import Desk
+from mercato.interfaces.publishers import is_from
 from mercato.interfaces.web.show import address, at_report
 from mercato.interfaces.wording.claims import clubs
 from mercato.interfaces.wording.harmless import one_line
@@ -66,13 +67,19 @@ def person(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form =
 
 @router.get("/feed/source/{name:path}")
 def source(request: Request, desk: AtDesk, name: Part, as_of: AsOf, form: Form = "atom") -> Response:
-    """The newest claims that a source published or is credited with. Raises NotFound for one that nobody knows."""
+    """The newest claims that a source published or is credited with, and in Atom the edits of such reports.
+
+    Raises NotFound for one that nobody knows.
+    """
     with desk.book(as_of) as book:
         _, claims = source_claims(book, desk.publishers, name, ClaimFilter(), _ENTRIES)
         if form == "json":
             return answer([claim_record(stored) for stored in claims])
         view = TextsAtHand(book.view, (stored.source.id for stored in claims))
-        return _atom(request, f"mercato: {name}", [_of_claim(view, stored) for stored in claims])
+        entries = [_of_claim(view, stored) for stored in claims]
+        edits = (one for one in edited(book, _lately(book), RumourFilter()) if is_from(book.names, name, one.report))
+        entries[:0] = (_of_change(book, book.view, one) for one in nlargest(_ENTRIES, edits, key=lambda one: one.at))
+        return _atom(request, f"mercato: {name}", entries)
 
 
 def _feed(request: Request, desk: Desk, as_of: datetime | None, form: str, asked: RumourFilter) -> Response:
@@ -103,8 +110,12 @@ def _with_endings(book: RumourBook, asked: RumourFilter, newest: list[Change]) -
 def _with_edits(book: RumourBook, asked: RumourFilter, newest: list[Change]) -> list[Change]:
     """Some entries with the reports that were edited away or are back: a reader of feeds keeps what has dropped out."""
     oldest = newest[-1].arrival[0] if len(newest) == _ENTRIES else _NEVER
-    found = edited(book, max(oldest, max(book.now, _NEVER) - _EDITS), asked)
+    found = edited(book, max(oldest, _lately(book)), asked)
     return nlargest(_ENTRIES, (*newest, *found), key=lambda change: change.arrival)
+
+
+def _lately(book: RumourBook) -> datetime:
+    return max(book.now, _NEVER) - _EDITS
 
 
 @dataclass(frozen=True, slots=True)
