@@ -165,20 +165,21 @@ def _closing_credit(labels: list[str], shared: dict[str, list[str]]) -> re.Patte
     """How a caption ends in its credit.
 
     Without a mark before it a label needs its capital, and must cling to the caption or have nothing but names behind.
-    Names with a slash in brackets may be the sources of news: there one must be a person's and the last an agency.
+    Names with a slash may be the sources of news ("dpa/SID"): one must be a person's, and one an agency.
     """
     label = _as_label([one for one in labels if one not in shared["also_outlets"]])
     wire, agency, whole = (_either(shared[name]) for name in ("wires", "agencies", "whole_credits"))
     names, mark = r"(?-i:(?: [A-ZÀ-Þ@/|]\S{0,30}){1,6})", r"(?<=[-–—.!?|/] )"
     word, picture = r"(?-i:[A-ZÀ-Þ])[\w.'’-]{0,30}", "|".join(map(re.escape, shared["pictures"]))
+    person = rf"{word}(?: {word}){{1,2}}"
     forms = (
         rf"{mark}(?:{_either(labels)}|©)[^:]{{2,80}}",  # "... Photo: A. Nother"
         rf"(?-i:(?=[A-Z])(?:(?<=[a-zß-ÿ\d])(?:{label})[^:]{{2,80}}|(?<=\w )(?:{label})(?<=:){names}))",
         rf"(?:{mark}|(?<=. )\()(?-i:{picture}){names}",  # "... (Foto A. Nother)"
         rf"(?<=[-–—] )(?:{whole})\.?|\((?:{whole})\)\.?",  # "... (File photo)"
-        rf"/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE"
-        rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/){word}(?:[ /]{word}){{0,3}}",  # "... REUTERS/A. Nother"
-        rf"\((?:\w+: )?{word}(?: {word}){{1,2}}/(?:{wire})\)",  # "... (A. Nother/dpa)"
+        rf"(?<!\. \w{{3}})/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE", not ". sid/dpa"
+        rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/)(?:{word}/){{0,2}}{person}",  # "... REUTERS/A. Nother"
+        rf"\((?:\w+: )?{person}/(?:{wire})\)",  # "... (A. Nother/dpa)"
         rf"\((?:{wire}|{agency})\) (?:[-–] )?[\w-]+(?:\.\w{{2,4}}){{1,2}}\.?",  # "... (ANSA) - site.it"
     )
     return re.compile(rf"(?:{'|'.join(forms)})$", re.IGNORECASE)

@@ -45,6 +45,8 @@ ALONE = [
     ("two news agencies before a slash", "Perin jubelt. APA/AFP/ANN NOTHER", "caption"),
     ("photographer and news agency in brackets", "Perin jubelt. (Quelle: Ann Nother/dpa)", "caption"),
     ("two news agencies as sources", "Milan will Perin. (sda/dpa)", "paragraph"),
+    ("two news agencies that sign", "Perin geht zu Milan. APA/Reuters", "paragraph"),
+    ("an agency's archive", "Perin, en un partido con la Juventus. EFE/Archivo", "caption"),
     ("two papers as sources", "Milan want Perin. (Sky Sports/The Athletic)", "paragraph"),
     ("photographer behind a slash", "Perin, en un partido. / ANA PRADO", "caption"),
     ("copyright sign without a stop", "Perin celebrates a save ©INPHO/Ann Nother", "caption"),

@@ -17,6 +17,7 @@ _PLACE = r"[^\W\d_][^\n(),.:]{1,30}?"
 _WHERE = rf"{_PLACE}(?:, {_PLACE})?"  # a town, and its country
 _DAY = r"(?:, (?:\d[\w .]{3,20}?|\w{3,9}\.? \d\d?))"
 _DASH = r"\.? ?[-–—]"
+# "München (dpa) -", "(ANSA) - MILANO, 12 GEN -"
 _WIRED = re.compile(
     rf"^(?P<before> *+(?:{_WHERE}{_DAY}? )?)\((?P<agency>[\w /]{{2,20}})\){_DASH}(?P<behind> {_PLACE}{_DAY}{_DASH})?",
     re.M,
@@ -24,21 +25,26 @@ _WIRED = re.compile(
 _OPENS = re.compile(rf"\){_DASH}")
 _NAME = r"[A-ZÀ-Þ][\w.]{0,15}(?: (?:[a-z]{2,3} )?[A-ZÀ-Þ][\w.]{0,15}){0,2}"
 _WITH_STATE = re.compile(rf"^{_NAME}, {_NAME}{_DAY}?\.-(?= )", re.M)  # "Monterrey, Nuevo León.-", as in Mexico
+# What follows a lead-in: the end of its line, or a sentence.
 _NEWS = r"(?=(?m:$)| +[\"“«„¿¡(]?[A-ZÀ-Þ\d])"
 _MONTH, _LINK = r"[^\W\d_]{3,10}\.?", r"(?: [a-z]{2})?"
+# "Madrid [Spain], June 5 (ANI):", "Accra, June 5, GNA -", "Bologna, 12 gennaio 2024 -", "BARCELONA, Spain --"
 _FILED = re.compile(
     rf" *(?P<place>{_NAME})(?:(?:, | \[)(?P<region>{_NAME})\]?)?"
     rf"(?:, (?P<day>(?:\d\d?\.?{_LINK} {_MONTH}|{_MONTH} \d\d?)(?:,?{_LINK} \d{{4}})?|\d\d?))?"
     r"(?: \((?P<agency>[A-Z][\w /]{1,19})\):?|, [A-Z]{3,4}(?= [-–—]))?"
     rf"(?:{_DASH}-?)?(?<=[-–—):]){_NEWS}"
 )
+# "EFE / Barcelona", "Agencias | Madrid.-"
 _DESK = re.compile(rf"(?P<desk>{_NAME})(?: ?[/|·] ?| [-–] |\n+)(?P<town>{_NAME}?)(?:(?:\.-?){_NEWS}|(?m:$))")
 _LETTERS = re.compile(r"[^\W\d_]{3,}")
 _WORD = r"(?:[A-ZÀ-Þ]\.|[A-ZÀ-Þ][^\W\d_]{1,20}(?:[-'’][^\W\d_]{1,20})?)"
 _WRITER = rf"(?P<name>{_WORD}(?: (?:[a-z]{{2,3}} )?{_WORD}){{1,3}})"
+# "By Ana Prado -", "(di Ana Prado)"
 _SET_OFF = re.compile(
     rf"(?P<bracket>\()?(?P<label>\w{{2,4}}) {_WRITER}(?(bracket)\)(?:{_DASH})?|(?:{_DASH}| \|)){_NEWS}"
 )
+# "By Ana Prado, Lagos Leeds have ...": nothing tells where a name ends, so it has two words.
 _RUN_IN = re.compile(rf"(?P<label>\w{{2,4}}) (?P<name>{_WORD} {_WORD})(?:, {_WORD})?(?= ){_NEWS}")
 _UNLABELLED = re.compile(rf"{_WRITER}(?: ?/ ?(?P<town>{_NAME}?)(?:{_DASH}|\.)|\.-){_NEWS}")
 
@@ -61,6 +67,7 @@ def without_lead_ins(document: Document, parts: WordParts) -> str:
 
 
 def _blanked(text: str, start: int, end: int) -> str:
+    """Line ends stay."""
     return text[:start] + re.sub(r".", " ", text[start:end]) + text[end:]
 
 
@@ -125,9 +132,8 @@ def _without_filed(text: str, starts: Sequence[int], parts: WordParts) -> str:
     """The text without a date line of any other form."""
     lines = [line for start in starts if (line := _FILED.match(text, start)) and _is_date_line(line, parts)]
     for line in _only_early(lines, starts):
-        text = _blanked(
-            text, line.start(), line.start("agency") - 1 if _is_agency(line["agency"], parts) else line.end()
-        )
+        end = line.start("agency") - len("(") if _is_agency(line["agency"], parts) else line.end()
+        text = _blanked(text, line.start(), end)
     return text
 
 

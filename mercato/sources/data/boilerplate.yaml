@@ -105,6 +105,7 @@ agencies:
   - Mexsport
   - Photosport
   - Archivbild
+  - EFE/Archivo
   - Press Association Images
   - Imagn Images
   - USA TODAY Sports
