@@ -47,7 +47,7 @@ def create_app(desk: Desk, token: str = "", hosts: Collection[str] = ()) -> Fast
     # The pages that FastAPI brings load scripts from elsewhere: they are off.
     app = FastAPI(
         title="mercato", version=__version__, description=_ABOUT, openapi_url=f"{PREFIX}/openapi.json",
-        docs_url=None, redoc_url=None, redirect_slashes=False,
+        docs=None, redirect_slashes=False,
     )  # fmt: skip
     app.state.desk, app.state.token = desk, token
     app.state.is_ending = lambda: False
