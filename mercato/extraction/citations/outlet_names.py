@@ -141,7 +141,8 @@ class OutletNamer:
         for at, item in enumerate(items):
             if not isinstance(outlet := item.value, Outlet):
                 continue
-            if text[item.start : item.end].lower().split()[-1] not in name_words()["local_titles"]:
+            word = text[item.start : item.end]
+            if word.lower().split()[-1] not in name_words()["local_titles"]:
                 continue
             behind = items[at + 1 : at + 4]
             forms = [items[at - 1 : at + 1]] if at and items[at - 1].kind is ItemKind.DEMONYM else []
@@ -151,10 +152,10 @@ class OutletNamer:
                 forms.append([item, behind[0]])
             for run in forms:
                 nations = {one.value for one in run if one.kind in NATIONS and text[one.start].isupper()}
-                is_one_name = all(text[one.end : following.start] == " " for one, following in pairwise(run))
-                word = text[item.start : item.end]
+                if not nations or any(text[one.end : following.start] != " " for one, following in pairwise(run)):
+                    continue
                 meant = self._abroad(self._meant(outlet, word, nations, set()), word, nations)
-                if nations and is_one_name and not any(_same_state(meant.country, str(one)) for one in nations):
+                if not any(_same_state(meant.country, str(one)) for one in nations):
                     yield run, None
 
     def _behind_articles(self, text: str, items: list[Item], capitalised: list[_Run]) -> Iterator[_Found]:

@@ -65,7 +65,8 @@ def _signature(text: str, rows: Sequence[Sentence], parts: WordParts) -> Sequenc
     news = rows[: len(rows) - len(found)]
     if not found or len(news) < 2 or not text[news[-1].start : news[-1].end].rstrip('"”»“').endswith("."):
         return []
-    is_of_him_alone = {word for name in _names(text, found) for word in name} == set(_names(text, found)[0])
+    writer, *others = _names(text, found)
+    is_of_him_alone = all(set(name) <= set(writer) for name in others)
     return found if is_of_him_alone and _are_of_strangers(text, {found[0]}, [*news, found[0]], parts) else []
 
 

@@ -152,11 +152,10 @@ def _is_date_line(line: re.Match[str], parts: WordParts) -> bool:
 
 
 def _is_a(kind: NameKind, name: str, parts: WordParts) -> bool:
-    return any(entry.kind is kind for entry in parts.register.index.lookup(name))
+    return bool(parts.register.index.ids(name, kind))
 
 
 def _is_agency(names: str | None, parts: WordParts) -> bool:
     """Whether the register has one of them as a news agency: "dpa/lsw"."""
-    found = (entry for name in (names or "").split("/") for entry in parts.register.index.lookup(name))
-    outlets = (parts.register.outlets[entry.id] for entry in found if entry.kind is NameKind.OUTLET)
-    return any(outlet.kind is OutletKind.AGENCY for outlet in outlets)
+    ids = (id_ for name in (names or "").split("/") for id_ in parts.register.index.ids(name, NameKind.OUTLET))
+    return any(parts.register.outlets[id_].kind is OutletKind.AGENCY for id_ in ids)
