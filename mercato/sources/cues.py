@@ -175,7 +175,7 @@ def _closing_credit(labels: list[str], shared: dict[str, list[str]]) -> re.Patte
     forms = (
         rf"{mark}(?:{_either(labels)}|©)[^:]{{2,80}}",  # "... Photo: A. Nother"
         rf"(?-i:(?=[A-Z])(?:(?<=[a-zß-ÿ\d])(?:{label})[^:]{{2,80}}|(?<=\w )(?:{label})(?<=:){names}))",
-        rf"(?:{mark}|(?<=. )\()(?-i:{picture}){names}",  # "... (Foto A. Nother)"
+        rf"(?:{mark}|(?<=. )\()(?P<bare>(?-i:{picture})){names}",  # "... (Foto A. Nother)"
         rf"(?<=[-–—] )(?:{whole})\.?|\((?:{whole})\)\.?",  # "... (File photo)"
         rf"(?<!\. \w{{3}})/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE", not ". sid/dpa"
         rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/)(?:{word}/){{0,2}}{person}",  # "... REUTERS/A. Nother"

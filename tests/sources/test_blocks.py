@@ -222,6 +222,10 @@ def test_a_texts_age_is_not_read_at_its_top_alone(line: str) -> None:
     assert ("dateline", line) not in kinds("\n\n".join([*[PROSE, MORE] * 4, line, PROSE]))
 
 
+def test_a_headline_that_promises_pictures_is_no_caption() -> None:
+    assert kinds(f"Milan sign Mattia Perin from Juventus (Photo Gallery)\n\n{PROSE}\n\n{MORE}")[0][0] == "headline"
+
+
 def test_a_headline_that_begins_like_a_byline() -> None:
     assert read(f"Di Gregorio Set For Milan Move\n\n{PROSE}")[0][0] == "headline"
 
