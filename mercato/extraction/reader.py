@@ -19,6 +19,7 @@ from mercato.extraction.grammar.items import ItemKind
 from mercato.extraction.grammar.language import Language, languages, load_language
 from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.learned import LONGEST, Judge, Proposal, chosen_judge
+from mercato.extraction.learned.clubs import StrangeNames
 from mercato.extraction.learned.inputs.trace import Reading, Trace
 from mercato.extraction.mentions.anaphors import anaphors_of
 from mercato.extraction.mentions.beings import Being
@@ -142,6 +143,13 @@ class RuleReader:
         ruled = self._read(document, traced=True)
         return (ruled.claims, ruled.trace) if ruled else ([], None)
 
+    def strange_names(self, document: Document) -> StrangeNames | None:
+        """The names that may be clubs which the rules have not found: what that model is trained on."""
+        if not self.reads(document.language):
+            return None
+        read, rows = self._named(document)
+        return StrangeNames(read.text, rows, self._for(document.language or "en")[1].parts)
+
     def _named(self, document: Document) -> tuple[Document, list[Sentence]]:
         """The document as it is read, and its sentences with their names and figures."""
         language, namer, outlets, *_ = self._for(document.language or "en")
@@ -158,6 +166,8 @@ class RuleReader:
         namer.name(text, rows, self.register.club_behind(document.outlet), home)
         outlets.name(text, rows)
         rows = without_bylines(document, rows, namer.parts)
+        if self.judge and self.judge.clubs and len(text) <= LONGEST:
+            StrangeNames(text, rows, namer.parts).name_clubs(self.judge.clubs)
         anaphors_of(language.code).settle(text, rows)
         if (text := without_ornaments(text, rows, language)) != document.text:
             document = replace(document, text=text)

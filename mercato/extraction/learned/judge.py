@@ -11,6 +11,7 @@ from typing import NamedTuple
 from mercato import settings
 from mercato.errors import DataFileError
 from mercato.extraction.learned.briefs import BRIEFS_FILE, COLUMNS, corrected
+from mercato.extraction.learned.clubs import CLUBS_FILE
 from mercato.extraction.learned.decisions import Decisions, Record
 from mercato.extraction.learned.fields.expiries import without_new_contracts
 from mercato.extraction.learned.further.answers import with_terms
@@ -48,7 +49,8 @@ class Judge:
 
     Without a model of `terms` a claim keeps the wage and the like that the rules have given it. Without one of
     `conditions` the networks alone say what it hangs on, and without one of `briefs` their scores stand as they are.
-    That of `circumstances` is asked by the reader, once the rules have dated the claims.
+    Two are asked by the reader: that of `clubs` once the rules have found the names, and that of `circumstances` once
+    they have dated the claims.
     """
 
     ensemble: Ensemble
@@ -57,6 +59,7 @@ class Judge:
     conditions: LinearModel | None = None
     briefs: LinearModel | None = None
     circumstances: LinearModel | None = None
+    clubs: LinearModel | None = None
 
     def judged(self, proposals: Sequence[Proposal], least: float = 0.0) -> Iterator[list[Claim]]:
         """The claims of each document in the order of the text, each with the chance that it is what the text says.
@@ -115,9 +118,9 @@ def load_judge(folder: Path) -> Judge:
     A model of briefs fits only the networks that it lies beside. Raises DataFileError where a file can't be read.
     """
     ensemble, record = load_ensemble(folder), folder / RECORD
-    terms, conditions, circumstances = (
+    terms, conditions, circumstances, clubs = (
         load_linear_model((folder if (folder / name).exists() else SHIPPED) / name)
-        for name in (TERMS_FILE, CONDITIONS_FILE, CIRCUMSTANCES_FILE)
+        for name in (TERMS_FILE, CONDITIONS_FILE, CIRCUMSTANCES_FILE, CLUBS_FILE)
     )
     try:
         data = json.loads(record.read_text(encoding="utf-8"))
@@ -127,7 +130,7 @@ def load_judge(folder: Path) -> Judge:
             f"{record}: not the record of a network ({fault}). Write one with `mercato train-network --write`."
         ) from fault
     briefs = load_linear_model(folder / BRIEFS_FILE, (COLUMNS,)) if (folder / BRIEFS_FILE).exists() else None
-    return Judge(ensemble, fitted, TermModel(terms), conditions, briefs, circumstances)
+    return Judge(ensemble, fitted, TermModel(terms), conditions, briefs, circumstances, clubs)
 
 
 def chosen_judge() -> Judge | None:

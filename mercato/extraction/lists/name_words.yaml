@@ -93,6 +93,8 @@ sponsors: [airways, airlines, air, telecom, telekom, energy, insurance, seguros,
 awards: ["ballon d'or", pallone d'oro, balón de oro, bola de ouro, golden boot, golden shoe, golden glove, golden boy, golden ball, scarpa d'oro, bota de oro, soulier d'or, chuteira de ouro]
 # Small words inside the names of clubs, besides the particles.
 club_links: [and, of, the, "&", en, sur, am, im, an]
+# All that may stand inside the name of a club that no list has.
+club_joints: [de, del, della, di, da, do, dos, das, du, la, las, los, le, el, al, of, en, sur, am, im, an, der, "&"]
 # Labels, with their colon: the transfer section of any site, though an outlet is called so, and the word before a credit.
 labels: ["calciomercato:", "fichajes:", "fonte:", "fuente:", "source:", "quelle:", "bron:"]
 # Before the source of a whole text, on its last line.

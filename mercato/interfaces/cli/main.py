@@ -74,6 +74,7 @@ COMMANDS: dict[str, LazyCommand] = {
     "train-reader": LazyCommand(f"{_HERE}.train_reader", "train_reader", "Fit how sure the reader is of its claims."),
     "train-terms": LazyCommand(f"{_HERE}.train_terms", "train_terms", "Fit how wages and contracts are read."),
     "train-briefs": LazyCommand(f"{_HERE}.train_briefs", "train_briefs", "Fit how headlines and leads are read."),
+    "train-clubs": LazyCommand(f"{_HERE}.train_clubs", "train_clubs", "Fit which unknown names are those of clubs."),
     "train-conditions": LazyCommand(f"{_HERE}.train_conditions", "train_conditions", "Fit how conditions are read."),
     "train-circumstances": LazyCommand(
         f"{_HERE}.train_circumstances", "train_circumstances", "Fit how summer deals and recalls are read."

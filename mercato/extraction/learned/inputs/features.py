@@ -18,10 +18,15 @@ _ENDING = 3  # letters; tense, mood and number
 _SHARES = (0.15, 0.4, 0.7, 0.999, 1.001, 1.4, 2.5)
 
 
+def feature(name: str) -> int:
+    """A checksum; a model has weights for those that it was trained on."""
+    return zlib.crc32(name.encode(errors="replace"))
+
+
 @lru_cache(maxsize=_KEPT)
 def named(*names: str) -> Features:
-    """The features of these names. Each is a checksum; the network has weights for those that it was trained on."""
-    return tuple(zlib.crc32(name.encode(errors="replace")) for name in names)
+    """The features of these names."""
+    return tuple(map(feature, names))
 
 
 @lru_cache(maxsize=_KEPT)
