@@ -17,6 +17,7 @@ import re
 import zlib
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from labelled import REGISTER, ROOT
@@ -77,6 +78,7 @@ COUNTRIES = {
     "de": ("Germany", "Austria", "Switzerland"),
 }
 FOREIGN, BATCH, NAMES_FOR_EACH = 120, 50, 3
+UNAIDED = "all, without the model of clubs"
 FIGURES = ("all claims", "from")
 VERDICTS = WHOLE, CUT, MISTAKEN, LOST = "whole", "name cut", "taken for a known club", "not one move with it"
 _YEAR = re.compile(r" \d+$")
@@ -140,7 +142,7 @@ def renamed(texts: Sequence[Text], names: Sequence[str]) -> Iterator[tuple[Varia
 
 
 def print_items(clubs: Sequence[dict[str, str]], reader: RuleReader) -> None:
-    """A row for each language; in brackets the same items with their own clubs."""
+    """A row for each language, and one without the model of clubs; in brackets the same items with their own clubs."""
     (feeds,) = corpus_sets(ROOT / "retold" / "held_out" / "feeds")
     texts = [lesson.text for lesson in lessons_of(((one.document, one.gold) for one in feeds.texts()), reader)]
     pairs = [
@@ -148,10 +150,14 @@ def print_items(clubs: Sequence[dict[str, str]], reader: RuleReader) -> None:
         for code in COUNTRIES
         for pair in renamed([text for text in texts if text.document.language == code], short_names(clubs, code))
     ]
-    known, small = (_figures(variants, reader) for variants in zip(*pairs, strict=True))
+    unaided = RuleReader(REGISTER, judge=replace(reader.judge, clubs=None))
+    known, small = (
+        _figures(variants, reader) | {UNAIDED: _figures(variants, unaided)["all"]}
+        for variants in zip(*pairs, strict=True)
+    )
     counts = Counter(own.document.language for own, _ in pairs)
     print("| language | items | all claims, F1 | club left |\n|---|---:|---:|---:|")
-    for code, count in (*counts.items(), ("all", len(pairs))):
+    for code, count in (*counts.items(), ("all", len(pairs)), (UNAIDED, len(pairs))):
         cells = (f"{small[code][one]:.2f} ({known[code][one]:.2f})" for one in FIGURES)
         print(f"| {code} | {count:,} | {' | '.join(cells)} |")
 

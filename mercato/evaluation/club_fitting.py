@@ -89,7 +89,9 @@ def examples_of(
         yield from found
 
 
-def _examples(text: Annotated, knowing: RuleReader, forgetful: RuleReader, forgotten: Iterable[str]) -> Iterator[Example]:
+def _examples(
+    text: Annotated, knowing: RuleReader, forgetful: RuleReader, forgotten: Iterable[str]
+) -> Iterator[Example]:
     if (names := knowing.strange_names(text.document)) is None:
         return
     found = _found(names.rows)

@@ -14,6 +14,11 @@ _MARKS = re.compile(r"(?<=[^\W\d])\W+(?=\w)")  # not those of a figure: 4.5 is n
 _MEANT = re.compile(r"\w+|[?£€$%]")
 
 
+def ends_in_full_stop(line: str) -> bool:
+    """Whether a line closes as prose does, inside quotes or not."""
+    return line.rstrip("\"”“»«'’").endswith(".")
+
+
 class Sentences:
     """Those of one text. Two are the same where they differ only in commas, blanks, capitals and the like."""
 

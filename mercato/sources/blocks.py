@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import islice
 
 from mercato.model import Block, BlockKind
+from mercato.model.sentences import ends_in_full_stop
 from mercato.sources.bylines import MAX_LINE, is_byline, is_top_line, stamp_at
 from mercato.sources.cues import Cues, cues
 from mercato.sources.furniture import mark_furniture
@@ -27,7 +28,6 @@ _FULL_STOP = re.compile(r"[.!…;:,](?:[\"”»'’)\]]*| ?[\u2190-\u2bff\ufe0f\
 # A sentence that ends inside the line, other than after an abbreviation ("St. Pauli"); or one before a bracket.
 _PROSE = re.compile(r"\w{4}\.(?: +\W?[A-ZÀ-Þ]| ?\([^()]{1,80}\)$)")
 _AROUND_LABEL = " .:·|…-–—"
-_CLOSING = "\"”“»'’"
 _QUOTED = "\"“«„'‘"
 
 
@@ -137,7 +137,7 @@ def _mark_signature(text: str, pieces: Sequence[Piece], kinds: list[BlockKind | 
     if len(untold) < 2:
         return
     before, last = (text[pieces[at].start : pieces[at].end] for at in untold[-2:])
-    if len(last) <= MAX_LINE and before.rstrip(_CLOSING).endswith(".") and not last.endswith(".") and is_byline(last):
+    if len(last) <= MAX_LINE and ends_in_full_stop(before) and not last.endswith(".") and is_byline(last):
         kinds[untold[-1]] = BlockKind.DATELINE
 
 

@@ -13,7 +13,7 @@ CUES_FILE = Path(__file__).parent / "data" / "boilerplate.yaml"
 _SHARED = (
     "agencies", "wires", "also_outlets", "platforms", "joiners", "pairing", "ordinals", "date_joiners", "pages",
     "captions", "standfirsts", "caption_labels", "footers", "footer_links", "footer_marks", "pointers", "before_names",
-    "caption_openers", "caption_ends", "pictures", "whole_credits", "neighbours", "ago",
+    "caption_openers", "caption_ends", "pictures", "albums", "whole_credits", "neighbours", "ago",
 )  # fmt: skip
 _AROUND = ("boxes", "adverts", "homes", "sections", "comments")
 _DATES = ("date_labels", "weekdays", "towns")
@@ -171,11 +171,11 @@ def _closing_credit(labels: list[str], shared: dict[str, list[str]]) -> re.Patte
     wire, agency, whole = (_either(shared[name]) for name in ("wires", "agencies", "whole_credits"))
     names, mark = r"(?-i:(?: [A-ZÀ-Þ@/|]\S{0,30}){1,6})", r"(?<=[-–—.!?|/] )"
     word, picture = r"(?-i:[A-ZÀ-Þ])[\w.'’-]{0,30}", "|".join(map(re.escape, shared["pictures"]))
-    person = rf"{word}(?: {word}){{1,2}}"
+    person, album = rf"{word}(?: {word}){{1,2}}", _edge(shared["albums"])
     forms = (
         rf"{mark}(?:{_either(labels)}|©)[^:]{{2,80}}",  # "... Photo: A. Nother"
         rf"(?-i:(?=[A-Z])(?:(?<=[a-zß-ÿ\d])(?:{label})[^:]{{2,80}}|(?<=\w )(?:{label})(?<=:){names}))",
-        rf"(?:{mark}|(?<=. )\()(?P<bare>(?-i:{picture})){names}",  # "... (Foto A. Nother)"
+        rf"(?:{mark}|(?<=. )\()(?P<bare>(?-i:{picture}))(?! {album}){names}",  # "... (Foto A. Nother)"
         rf"(?<=[-–—] )(?:{whole})\.?|\((?:{whole})\)\.?",  # "... (File photo)"
         rf"(?<!\. \w{{3}})/ ?(?:{wire})\.?|(?<=\w\. )/(?: {word}){{1,3}}",  # "... / EFE", not ". sid/dpa"
         rf"(?<=[\w.] )(?:(?:{wire})/|© ?{word}/)(?:{word}/){{0,2}}{person}",  # "... REUTERS/A. Nother"

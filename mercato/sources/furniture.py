@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, takewhile
 
 from mercato.model import BlockKind
+from mercato.model.sentences import ends_in_full_stop
 from mercato.sources.cues import Cues
 from mercato.sources.pieces import MAX_REQUEST, Piece
 
@@ -99,7 +100,7 @@ def _plus_links(lines: Sequence[str], kinds: Kinds) -> Iterator[int]:
         if is_below_prose and _PLUS_LINK.fullmatch(line):
             yield at
         elif kinds[at] is None:
-            is_below_prose = len(line) > _LEAST_PARAGRAPH and line.rstrip('"”').endswith(".")
+            is_below_prose = len(line) > _LEAST_PARAGRAPH and ends_in_full_stop(line)
 
 
 def _comments(lines: Sequence[str], words: Cues) -> range:

@@ -97,7 +97,7 @@ def _without_trailer(text: str, piece: Piece, words: Cues) -> Iterator[Piece]:
             yield Piece(stop.end(), end, BlockKind.BOILERPLATE)
             return
     credit = words.closing_credit.search(text, max(start, end - MAX_CREDIT), end)
-    is_headline = start == 0 and credit is not None and credit["bare"]  # "... (Photo Gallery)"
+    is_headline = start == 0 and credit is not None and credit["bare"]  # "... (Foto Ufficiali)"
     if credit is None or is_headline or not is_credit(credit.group()) or words.photo.match(text, start, end):
         yield piece
     elif may_be_caption(text, piece, len(credit[0])):

@@ -25,6 +25,7 @@ CITING = {
         ("en", "the Guardian Nigeria", "Guardian Nigeria", None),
         ("en", "the Scottish Daily Mail", "Daily Mail", "daily-mail"),
         ("en", "the Portuguese Record", "Record", "record-pt"),
+        ("it", "l'Agi", "AGI", "agi"),
         ("it", "la Gazzetta del Salento", "Gazzetta del Salento", None),
         ("it", "Il Giornale di Lecco", "Il Giornale di Lecco", None),
         ("it", "Il Mattino di Napoli", "Il Mattino", "il-mattino"),

@@ -223,7 +223,12 @@ def test_a_texts_age_is_not_read_at_its_top_alone(line: str) -> None:
 
 
 def test_a_headline_that_promises_pictures_is_no_caption() -> None:
-    assert kinds(f"Milan sign Mattia Perin from Juventus (Photo Gallery)\n\n{PROSE}\n\n{MORE}")[0][0] == "headline"
+    assert kinds(f"Milan sign Mattia Perin from Juventus (Foto Ufficiali)\n\n{PROSE}\n\n{MORE}")[0][0] == "headline"
+
+
+def test_nor_is_a_heading_that_promises_an_album() -> None:
+    heading = "Milan sign Mattia Perin from Juventus (Photo Gallery)"
+    assert ("heading", heading) in kinds(f"{PROSE}\n\n{heading}\n\n{MORE}")
 
 
 def test_a_headline_that_begins_like_a_byline() -> None:

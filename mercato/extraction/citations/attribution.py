@@ -11,6 +11,7 @@ from mercato.extraction.citations.chains import Chains
 from mercato.extraction.citations.publisher import Publisher
 from mercato.extraction.citations.source_names import (
     LEADING,
+    is_label,
     is_platform,
     is_stranger,
     source_names,
@@ -228,7 +229,7 @@ class AttributionReader:
     def _link(self, item: Item) -> Link | None:
         written = " ".join(self.text[item.start : item.end].split())
         span = Span(item.start, item.end, self.text[item.start : item.end])
-        if is_platform(written) or self.text[item.start : item.end + 1].lower() in name_words()["labels"]:
+        if is_platform(written) or is_label(self.text[item.start : item.end + 1]):
             return None
         source = item.value
         if item.kind is ItemKind.CLUB:

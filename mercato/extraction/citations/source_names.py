@@ -69,7 +69,7 @@ def source_names(text: str, items: list[Item], cues: list[Mark], language: Langu
             or any(0 <= follow - end <= _BEFORE_CUE and text[end] != "," for follow in follows)
             or (credited and text[start - 1] == "(")
             or (is_labelled and run in sites)
-            or _is_label(text, run, items)
+            or _heads_news(text, run, items)
             or (len(run) > 1 and not name_words()["outlet"].isdisjoint(text[start:end].lower().split()))
             or (text[start - 1 : start] in QUOTES and text[end : end + 1] in QUOTES)
             or (_is_unknown(run[0], language) and beside_report(text, start, end, language))
@@ -118,7 +118,7 @@ def _has_outlet(text: str, run: list[Item], language: Language) -> bool:
     return bool(outlets) and not (endings and (is_called or _is_unknown(run[0], language)))
 
 
-def _is_label(text: str, run: list[Item], items: list[Item]) -> bool:
+def _heads_news(text: str, run: list[Item], items: list[Item]) -> bool:
     """ "Sportando: Everton want ...": a name before a headline, and no surname; who speaks is mostly quoted."""
     first, end = run[0], run[-1].end
     if first is not items[0] or not _LABELS.match(text, end):
@@ -147,6 +147,11 @@ def is_platform(name: str) -> bool:
     """Whether a name tells only where somebody has spoken: "Twitter", "YouTube-Kanal", "Podcast"."""
     words = set(name.lower().replace("-", " ").split()) - name_words()["channels"]
     return bool(words) and words <= name_words()["platforms"]
+
+
+def is_label(written: str) -> bool:
+    """Whether a word with its colon only heads what follows: "Fonte:", "Calciomercato:"."""
+    return any(written.lower() in name_words()[labels] for labels in ("section_labels", "source_labels"))
 
 
 def is_stranger(item: Item) -> bool:

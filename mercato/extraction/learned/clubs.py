@@ -1,4 +1,4 @@
-"""Which strange names are those of clubs: "Sestao River", "Lentigione, fuori Rossi", "signs from South Shore".
+"""Which strange names are those of clubs: "Harbour Mariners", "Ghiviborgo, fuori Rossi", "ao Estrela do Norte".
 
 By its shape such a name is a person's, or a known club's beside a word, and then its whole sentence is misread. A
 conditional logit (McFadden, 1974) chooses among the stretches of a run of capitals by the words in and around them.
@@ -9,6 +9,7 @@ from bisect import bisect
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
+from itertools import islice
 from statistics import fmean
 from typing import NamedTuple
 
@@ -30,6 +31,8 @@ from mercato.register.index import fold_name
 CLUBS_FILE = "clubs.npz"
 LIKELY = 0.7
 """The chance from which on a name is a club's. Below it the networks may still take it for one."""
+MOST_RUNS = 100
+"""That are weighed in one text, which bounds the time on hostile input; an article has about ten."""
 _MOST_PARTS, _LONGEST_RUN = 4, 8  # items with a capital
 _NEAR, _AROUND = 2, 5  # words on either side: each by its place, and all alike
 _REACH = 80  # characters that hold them
@@ -79,7 +82,7 @@ class StrangeNames:
     def name_clubs(self, model: LinearModel) -> None:
         """Makes a club of each name that is likely one, by all places where it stands."""
         of_name, likeliest = defaultdict(list), []
-        for run in self.runs():
+        for run in islice(self.runs(), MOST_RUNS):
             each = chances([one.keys for one in run], model)
             for one, chance in zip(run, each, strict=True):
                 of_name[one.name].append(chance)

@@ -95,9 +95,9 @@ awards: ["ballon d'or", pallone d'oro, balón de oro, bola de ouro, golden boot,
 club_links: [and, of, the, "&", en, sur, am, im, an]
 # All that may stand inside the name of a club that no list has.
 club_joints: [de, del, della, di, da, do, dos, das, du, la, las, los, le, el, al, of, en, sur, am, im, an, der, "&"]
-# Labels, with their colon: the transfer section of any site, though an outlet is called so, and the word before a credit.
-labels: ["calciomercato:", "fichajes:", "fonte:", "fuente:", "source:", "quelle:", "bron:"]
-# Before the source of a whole text, on its last line.
+# Labels, with their colon, that name no outlet: the transfer section of any site, though one is called so,
+section_labels: ["calciomercato:", "fichajes:"]
+# and the word before a credit; on a text's last line that is the source of it all.
 source_labels: ["source:", "sources:", "fonte:", "fonti:", "fuente:", "quelle:", "bron:"]
 # What stands before the relay in a credit of any language: "(Bild, via Goal)".
 credits: [via]

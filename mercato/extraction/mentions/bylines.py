@@ -15,6 +15,7 @@ from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import BlockKind, Document
+from mercato.model.sentences import ends_in_full_stop
 
 _LONGEST = 80  # characters
 _TOP = 4  # blocks: a kicker, the headline and the standfirst may stand above it
@@ -63,7 +64,7 @@ def _signature(text: str, rows: Sequence[Sentence], parts: WordParts) -> Sequenc
     else:
         found = paragraph if _introduces(text, paragraph[0], parts) else []
     news = rows[: len(rows) - len(found)]
-    if not found or len(news) < 2 or not text[news[-1].start : news[-1].end].rstrip('"”»“').endswith("."):
+    if not found or len(news) < 2 or not ends_in_full_stop(text[news[-1].start : news[-1].end]):
         return []
     writer, *others = _names(text, found)
     is_of_him_alone = all(set(name) <= set(writer) for name in others)

@@ -24,7 +24,8 @@ def train_clubs(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> 
     """Fit which names that the register lacks are those of clubs, on the samples and on annotated texts.
 
     Prints how a fifth of the names is read with what the others teach; a club that neither register nor annotation has
-    counts as wrong. What is written has learned from all, and reads beside the networks of its folder (MERCATO_NETWORK).
+    counts as wrong. What is written has learned from all, and reads beside the networks of its folder
+    (MERCATO_NETWORK).
     """
     with needing("Fitting", extra="forecast"):
         from mercato.evaluation.club_fitting import fit_clubs

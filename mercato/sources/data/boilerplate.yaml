@@ -43,6 +43,7 @@
 #   caption_openers  how agencies open their captions, as it is written here
 #   caption_ends  how they end their one sentence: dots stand for the day, town and country follow
 #   pictures     bare words for a picture: a credit where names follow them to the end of a line, in brackets or behind a stop
+#   albums       words behind those that make them a heading's label: "(Photo Gallery)"
 #   whole_credits  what is a credit by itself, in brackets or behind a dash at the end of a line
 wires: [Reuters, AP, AFP, EFE, EPA, ANSA, dpa, PA, Lusa, ANP, Europa Press, APA, EPA-EFE, LP]
 also_outlets: ["Bild:"]
@@ -66,6 +67,7 @@ caption_labels: ["Image caption,", "Media caption,", "Figure caption,", "Pie de 
 caption_openers: ["FILE PHOTO:", "FILE -", "(FILES)", "Soccer Football -", "ARCHIV -", "ARCHIVO -", "Foto de archivo:"]
 caption_ends: [on ... in]
 pictures: [Photo, Foto, Fonte foto, Crediti]
+albums: [Gallery, Galleria, Galería, Galerie, Galeria, Story, Notizia, Video, Special]
 whole_credits: [
   File photo, File pic, File picture, AFP photo, AFP pic, AFP file photo, Reuters photo, Reuters pic, Reuters file photo,
   Foto d'archivio, Foto di repertorio, Foto de archivo, Imagen de archivo, Archivfoto, Symbolbild, Symbolfoto,
