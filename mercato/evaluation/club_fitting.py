@@ -147,5 +147,5 @@ def _scales(keys: Ints) -> Floats:
 def judged(examples: Sequence[Example], model: LinearModel) -> Match:
     """In how many runs the right club is found, any is found, and there is one."""
     weighed = ((one, chances(one.keys, model)) for one in examples)
-    told = [one.right[each.argmax()] for one, each in weighed if each.max() >= LIKELY]
+    told = [one.right[int(each.argmax())] for one, each in weighed if each.max() >= LIKELY]
     return Match(sum(told), len(told), sum(any(one.right) for one in examples))

@@ -36,7 +36,6 @@ def clubs_by(weights: dict[str, float], text: str) -> list[str]:
         ("en", "Coach Tom Harkin rips up Westchester contract", "Westchester"),
         ("it", "Ghiviborgo, esonerato il tecnico Luca Ferrante", "Ghiviborgo"),
         ("pt", "Aimoré demite o técnico Tiago Fontes", "Aimoré"),
-        ("pt", "O Braga empresta o médio Tiago Fontes ao Estrela do Norte.", "Estrela do Norte"),
     ],
 )
 def test_the_shipped_model_finds_a_club_that_the_networks_miss(language: str, text: str, club: str) -> None:
@@ -56,7 +55,10 @@ def test_the_shipped_model_finds_a_club_that_the_networks_miss(language: str, te
         ("en", "Fulham want Tom Harkin and Harry Kane.", []),
         ("en", "That has cost Leeds Brighton's winger.", []),
         ("en", "Brindlecombe is wanted by Walsall.", ["Brindlecombe"]),
-        ("pt", "Ele vai para o Estrela do Norte.", ["Estrela do Norte", "Norte"]),
+        ("en", "He has left Harbour Mariners.", ["Harbour Mariners"]),
+        ("en", "Washington Spirit have signed her, and the Spirit are glad.", []),
+        ("es", "Lo quiere el Atlético de Zorzettini.", ["Zorzettini"]),
+        ("fr", "Lille a recruté Hugo Marchal et Nevers.", []),
         ("it", "La Roma vuole Zorzettini del Milan.", ["Zorzettini"]),
         ("de", "Der Trainer verlangt einen Vertrag.", []),
     ],

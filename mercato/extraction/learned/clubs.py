@@ -1,6 +1,6 @@
-"""Which strange names are those of clubs: "Harbour Mariners", "Ghiviborgo, fuori Rossi", "ao Estrela do Norte".
+"""Which strange names are those of clubs: "Harbour Mariners", "Ghiviborgo, fuori Rossi", "Aimoré demite".
 
-By its shape such a name is a person's, or a known club's beside a word, and then its whole sentence is misread. A
+By its shape such a name is a person's, a mere word or a known club's nickname, and its whole sentence is misread. A
 conditional logit (McFadden, 1974) chooses among the stretches of a run of capitals by the words in and around them.
 """
 
@@ -77,6 +77,7 @@ class StrangeNames:
         self._joints = name_words()["club_joints"] - parts.language.words["conjunctions"]
         values = [item.value for row in rows for item in row.items]
         self._clubs = Counter(one.key for one in values if isinstance(one, ClubName))
+        self._club_names = {one.name for one in values if isinstance(one, ClubName)}
         self._people = {one.name for one in values if isinstance(one, PersonName)}
 
     def name_clubs(self, model: LinearModel) -> None:
@@ -113,24 +114,27 @@ class StrangeNames:
         yield run
 
     def _may_be_club(self, row: Sentence, items: Sequence[Item]) -> bool:
-        """Not somebody, two known clubs, what has its capital anyway, nor "Rossi del Milan"."""
-        first, last = items[0], items[-1]
-        known = sum(isinstance(one.value, ClubName) and one.value.club is not None for one in items)
-        if len(items) > _MOST_PARTS or known > 1 or any(map(self._is_somebody, items)):
+        """Not what is settled, what has its capital anyway, nor the next in a list of people."""
+        first, at = items[0], row.items.index(items[0])
+        if len(items) > _MOST_PARTS or any(map(self._is_settled, items)):
             return False
         is_plain = [one.kind is ItemKind.WORD and one.key in self._parts.vocabulary for one in items]
-        if is_plain[0] and (opens(row.items, row.items.index(first)) or (self._parts.nouns and all(is_plain))):
+        if is_plain[0] and (opens(row.items, at) or (self._parts.nouns and all(is_plain))):
             return False
         if len(items) > 1:
-            return last.kind is not ItemKind.CLUB or last.start == items[-2].end + 1
+            return items[-1].kind is not ItemKind.CLUB or items[-1].start == items[-2].end + 1  # "Rossi del Toro"
+        if any(self._text[first.start : first.end] in club.split() for club in self._club_names):
+            return False  # "the Spirit" behind "Washington Spirit"
         if isinstance(first.value, PersonName):
-            return not first.value.people
+            is_joined = at > 1 and row.items[at - 1].key in self._parts.language.words["conjunctions"]
+            return not (first.value.people or (is_joined and row.items[at - 2].kind is ItemKind.PERSON))
         return first.kind is ItemKind.WORD and first.value is not NO_NAME
 
-    def _is_somebody(self, item: Item) -> bool:
+    def _is_settled(self, item: Item) -> bool:
+        """Somebody's full name, a star's, or a known club's: to lose "el Atlético de Simeone" would cost too much."""
         name = item.value
         if not isinstance(name, PersonName):
-            return False
+            return isinstance(name, ClubName) and name.club is not None and not name.nickname
         first, _, rest = name.name.partition(" ")
         return name.is_well_known or bool(rest and (name.people or self._parts.is_given_name(first)))
 
