@@ -90,7 +90,7 @@ def examples_of(
 
 
 def _examples(
-    text: Annotated, knowing: RuleReader, forgetful: RuleReader, forgotten: Iterable[str]
+    text: Annotated, knowing: RuleReader, forgetful: RuleReader, forgotten: frozenset[str]
 ) -> Iterator[Example]:
     if (names := knowing.strange_names(text.document)) is None:
         return
