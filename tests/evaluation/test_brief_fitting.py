@@ -21,7 +21,7 @@ from mercato.extraction.learned.briefs import (
     steps_of,
     with_votes,
 )
-from mercato.extraction.learned.judge import RECORD, SHIPPED, load_judge
+from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.linear import LinearModel
 from mercato.interfaces.cli.main import main
 from mercato.model import STEP_KINDS
@@ -44,14 +44,6 @@ def reading_with(model: LinearModel | None) -> RuleReader:
 
 def stages(some: RuleReader) -> list[str | None]:
     return [claim.stage for claim in some.read(document(TOLD, "2025-07-10"))]
-
-
-@pytest.fixture
-def mine(tmp_path: Path) -> Path:
-    """A folder of networks alone."""
-    for path in (*SHIPPED.glob("weights*.npz"), SHIPPED / RECORD):
-        shutil.copy(path, tmp_path)
-    return tmp_path
 
 
 def test_what_is_fitted_reads_as_its_annotations_say_and_is_the_same_each_time(tmp_path: Path) -> None:

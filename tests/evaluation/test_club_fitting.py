@@ -1,7 +1,6 @@
 """Clubs that the register is made to forget teach what a club's name stands beside."""
 
 import json
-import shutil
 from pathlib import Path
 
 import pytest
@@ -10,7 +9,7 @@ from mercato.errors import DataFileError, Misused
 from mercato.evaluation.club_fitting import examples_of, fit_clubs, judged, rare_clubs, without_names
 from mercato.evaluation.runner import Annotated, corpus_sets
 from mercato.extraction.learned.clubs import CLUBS_FILE
-from mercato.extraction.learned.judge import RECORD, SHIPPED, load_judge
+from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.extraction.learned.linear import load_linear_model
 from mercato.interfaces.cli.main import main
 from tests.extraction.reading import reader
@@ -38,14 +37,6 @@ def texts_in(folder: Path, *clubs: str) -> list[Annotated]:
 
 def id_of(club: str) -> str:
     return REGISTER.index.lookup(club)[0].id
-
-
-@pytest.fixture
-def mine(tmp_path: Path) -> Path:
-    """A folder of networks without a model of clubs."""
-    for path in (*SHIPPED.glob("weights*.npz"), SHIPPED / RECORD):
-        shutil.copy(path, tmp_path)
-    return tmp_path
 
 
 def test_a_club_that_many_texts_tell_of_is_not_forgotten(tmp_path: Path) -> None:

@@ -1,7 +1,6 @@
 """What is fitted on annotated conditions reads by them."""
 
 import json
-import shutil
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,7 @@ from mercato.evaluation.runner import Annotated, corpus_sets
 from mercato.evaluation.suppositions import suppositions_of, with_supposition
 from mercato.extraction import RuleReader
 from mercato.extraction.learned.hanging import CONDITIONS_FILE, MOST_CLAUSES
-from mercato.extraction.learned.judge import RECORD, SHIPPED, load_judge
+from mercato.extraction.learned.judge import SHIPPED, load_judge
 from mercato.interfaces.cli.main import main
 from tests.extraction.reading import document, reader
 
@@ -30,14 +29,6 @@ def texts_in(folder: Path, more: str, count: int = 1) -> list[Annotated]:
     text = f" | en | 2025-07-10 | Desk | news\n{TOLD}\n---\nmove | Tom Harkin | Celtic > Fulham | interest{more}\n"
     (folder / "texts.txt").write_text("\n".join(f"=== t{at}{text}" for at in range(count)), encoding="utf-8")
     return texts_of(folder)
-
-
-@pytest.fixture
-def mine(tmp_path: Path) -> Path:
-    """A folder of networks without a model of conditions."""
-    for path in (*SHIPPED.glob("weights*.npz"), SHIPPED / RECORD):
-        shutil.copy(path, tmp_path)
-    return tmp_path
 
 
 @pytest.mark.long

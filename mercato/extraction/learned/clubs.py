@@ -156,12 +156,12 @@ class StrangeNames:
         """Those between two characters, in small letters; a name or a figure stands as its kind."""
         found: list[str] = []
         for item in row.items:
-            if start <= item.start < end and (item.kind in KEYS or self._is_strange(item)):
+            if start <= item.start < end and (item.kind in KEYS or self._is_no_word(item)):
                 found += [*_WORDS.findall(self._text, start, item.start), KEYS.get(item.kind, KEYS[ItemKind.NAME])]
                 start = item.end
         return [word.lower() for word in (*found, *_WORDS.findall(self._text, start, end))]
 
-    def _is_strange(self, item: Item) -> bool:
+    def _is_no_word(self, item: Item) -> bool:
         return self._text[item.start].isupper() and not self._parts.is_word(item.key)
 
     def _features(self, words: Sequence[str]) -> Iterator[int]:
@@ -174,7 +174,7 @@ class StrangeNames:
         if isinstance(value, ClubName):
             return f"club {value.club is not None} {value.nickname} {is_several}"
         if item.kind is ItemKind.WORD:
-            return f"word {self._is_strange(item)} {item.key in self._parts.vocabulary} {value is NO_NAME}"
+            return f"word {self._is_no_word(item)} {item.key in self._parts.vocabulary} {value is NO_NAME}"
         return f"{item.kind.name} {is_several}"
 
     def _of_name(self, name: str, sorts: Sequence[str]) -> Iterator[str]:

@@ -108,6 +108,17 @@ def ledger_option[F: Callable[..., Any]](function: F) -> F:
     )(function)
 
 
+def gold_option[F: Callable[..., Any]](what: str) -> Callable[[F], F]:
+    """`--gold`, the folders that a model beside the networks is fitted on; `what` is its help."""
+    return click.option("--gold", "golds", multiple=True, required=True, type=FOLDER, help=what)
+
+
+def write_option[F: Callable[..., Any]](function: F) -> F:
+    """`--write`, where such a model goes."""
+    what = "Write what was fitted into this folder of networks."
+    return click.option("--write", "target", type=FOLDER, help=what)(function)
+
+
 def json_option[F: Callable[..., Any]](function: F) -> F:
     """`--json`."""
     return click.option("--json", "as_json", is_flag=True, help="Print JSON lines for other programs.")(function)

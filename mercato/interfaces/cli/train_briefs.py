@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import needing
-from mercato.interfaces.cli.options import FOLDER, json_option
+from mercato.interfaces.cli.options import FOLDER, gold_option, json_option, write_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import annotated_sets
 from mercato.interfaces.cli.train_terms import share
@@ -16,11 +16,11 @@ _SHOWN = ("all claims", "stage", "silent")
 
 
 @click.command()
-@click.option("--gold", "golds", multiple=True, required=True, type=FOLDER, help="A folder of annotated texts.")
+@gold_option("A folder of annotated texts.")
 @click.option("--texts", "elsewhere", type=FOLDER, help="A folder with the texts that the annotations are about.")
 @click.option("--new", metavar="SET", multiple=True, help="A set to learn whole; of others a sample is rehearsed.")
 @click.option("--stress", metavar="SET", multiple=True, help="A set to learn whole, with about thrice the weight.")
-@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@write_option
 @json_option
 def train_briefs(
     golds: tuple[Path, ...],

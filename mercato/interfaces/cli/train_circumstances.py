@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import needing
-from mercato.interfaces.cli.options import FOLDER, json_option
+from mercato.interfaces.cli.options import gold_option, json_option, write_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_terms import share
 lazy from mercato.extraction import RuleReader
@@ -14,11 +14,8 @@ lazy from mercato.register import load_register
 
 
 @click.command()
-@click.option(
-    "--gold", "golds", multiple=True, required=True, type=FOLDER,
-    help="A folder with a table circumstances.csv; may be given again.",
-)  # fmt: skip
-@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@gold_option("A folder with a table circumstances.csv; may be given again.")
+@write_option
 @json_option
 def train_circumstances(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> None:
     """Fit which deals of the winter are for the summer, and which moves are returns from loan.

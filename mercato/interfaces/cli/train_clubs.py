@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import needing
-from mercato.interfaces.cli.options import FOLDER, json_option
+from mercato.interfaces.cli.options import gold_option, json_option, write_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import annotated_sets
 from mercato.interfaces.cli.train_terms import share
@@ -14,11 +14,8 @@ lazy from mercato.register import load_register
 
 
 @click.command()
-@click.option(
-    "--gold", "golds", multiple=True, required=True, type=FOLDER,
-    help="A folder of annotated texts; may be given again.",
-)  # fmt: skip
-@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@gold_option("A folder of annotated texts; may be given again.")
+@write_option
 @json_option
 def train_clubs(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> None:
     """Fit which names that the register lacks are those of clubs, on the samples and on annotated texts.

@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import needing
-from mercato.interfaces.cli.options import FOLDER, json_option
+from mercato.interfaces.cli.options import FOLDER, gold_option, json_option, write_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 from mercato.interfaces.cli.train_reader import annotated_sets
 from mercato.interfaces.cli.train_terms import share
@@ -15,12 +15,9 @@ lazy from mercato.register import load_register
 
 
 @click.command()
-@click.option(
-    "--gold", "golds", multiple=True, required=True, type=FOLDER,
-    help="A folder of annotated texts; may be given again.",
-)  # fmt: skip
+@gold_option("A folder of annotated texts; may be given again.")
 @click.option("--texts", "elsewhere", type=FOLDER, help="A folder with the texts that the annotations are about.")
-@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@write_option
 @json_option
 def train_conditions(golds: tuple[Path, ...], elsewhere: Path | None, target: Path | None, as_json: bool) -> None:
     """Fit which clause of a text a claim hangs on, if any, on the samples and on annotated texts.

@@ -6,7 +6,7 @@ from pathlib import Path
 import click
 
 from mercato.errors import needing
-from mercato.interfaces.cli.options import FOLDER, json_option
+from mercato.interfaces.cli.options import gold_option, json_option, write_option
 from mercato.interfaces.cli.output import print_json, print_table, progress, say
 lazy from mercato.evaluation.term_labels import LabelledText, labelled_texts
 lazy from mercato.extraction import RuleReader
@@ -15,11 +15,8 @@ lazy from mercato.register import load_register
 
 
 @click.command()
-@click.option(
-    "--gold", "golds", multiple=True, required=True, type=FOLDER,
-    help="A folder of annotated texts with a table terms.csv; may be given again.",
-)  # fmt: skip
-@click.option("--write", "target", type=FOLDER, help="Write what was fitted into this folder of networks.")
+@gold_option("A folder of annotated texts with a table terms.csv; may be given again.")
+@write_option
 @json_option
 def train_terms(golds: tuple[Path, ...], target: Path | None, as_json: bool) -> None:
     """Fit which figures of a text are the length, the end and the wage of a new contract, or a sell-on, and whose.
