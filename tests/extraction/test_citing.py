@@ -35,6 +35,25 @@ def test_the_chain_of_a_claim(language: str, text: str, chain: list[str]) -> Non
     assert chains(language, text) == [chain]
 
 
+@pytest.mark.parametrize(
+    ("language", "text", "sources"),
+    [
+        ("de", "Laut Sportchef Brenner will Werder Bremen Tom Harkin holen.", []),
+        ("de", "Werder Bremen will Tom Harkin holen, bestätigt Kapitän Brenner.", []),
+        ("en", "According to Paul Brenner, his agent, Everton want Tom Harkin.", []),
+        ("es", "El Getafe sigue a Tom Harkin, del Elche, confirmó su agente, Paul Brenner.", []),
+        ("it", "Il Parma segue Tom Harkin del Modena, rivela Paul Brenner, ds del Modena.", []),
+        ("en", "According to Paul Brenner, the Everton chairman wants Fulham winger Tom Harkin.", ["Paul Brenner"]),
+        ("en", "According to Paul Brenner, the Everton chairman, Tom Marsh, wants Tom Harkin.", ["Paul Brenner"]),
+        ("en", "Everton have bid for Tom Harkin and spoken with his agent, Paul Brenner reports.", ["Paul Brenner"]),
+        ("en", "According to transfer expert Paul Brenner, Everton want Tom Harkin.", ["Paul Brenner"]),
+    ],
+)
+def test_who_holds_a_post_is_no_source(language: str, text: str, sources: list[str]) -> None:
+    (claim,) = steps(text, "2025-07-10", language)
+    assert list(claim.attribution.sources) == sources
+
+
 def test_each_side_of_a_contrast_has_its_own_source() -> None:
     text = "Marca say Fulham want Tom Harkin, while Bild report that Leeds want Joe Brindle."
     assert chains("en", text) == [["Marca"], ["Bild"]]

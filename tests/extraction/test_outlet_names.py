@@ -25,6 +25,13 @@ CITING = {
         ("en", "the Guardian Nigeria", "Guardian Nigeria", None),
         ("en", "the Scottish Daily Mail", "Daily Mail", "daily-mail"),
         ("en", "the Portuguese Record", "Record", "record-pt"),
+        ("en", "the Toronto Sun", "Toronto Sun", None),
+        ("en", "Toronto Star", "Toronto Star", None),
+        ("en", "the Surrey Mirror", "Surrey Mirror", None),
+        ("en", "the Saturday Mirror", "Daily Mirror", "daily-mirror"),
+        ("it", "Sport Parma", "Sport Parma", None),
+        ("it", "la Gazzetta Regionale", "Gazzetta Regionale", None),
+        ("it", "la Gazzetta dell'Irpinia", "Gazzetta dell'Irpinia", None),
         ("it", "l'Agi", "AGI", "agi"),
         ("it", "la Gazzetta del Salento", "Gazzetta del Salento", None),
         ("it", "Il Giornale di Lecco", "Il Giornale di Lecco", None),
@@ -37,6 +44,11 @@ CITING = {
 def test_one_claim_has_one_source(language: str, written: str, name: str, outlet: str | None) -> None:
     (claim,) = steps(CITING[language].format(written), language=language)
     assert [(link.name, link.id) for link in claim.attribution.chain] == [(name, outlet)]
+
+
+def test_a_club_behind_a_title_is_a_club_where_it_heads_a_list() -> None:
+    claims = steps("Secondo la Gazzetta Milan, Inter e Lazio seguono Tom Harkin.", language="it")
+    assert [list(claim.attribution.sources) for claim in claims] == [["Gazzetta dello Sport"]] * 3
 
 
 def test_a_club_behind_a_network_is_a_club_where_its_clause_goes_on() -> None:

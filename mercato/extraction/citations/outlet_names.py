@@ -8,7 +8,7 @@ from mercato.extraction.citations.source_names import LEADING, beside_report, ru
 from mercato.extraction.grammar.items import KEYS, NATIONS, Item, ItemKind
 from mercato.extraction.grammar.language import Language
 from mercato.extraction.grammar.tokens import QUOTES
-from mercato.extraction.grammar.word_lists import name_words
+from mercato.extraction.grammar.word_lists import name_words, towns
 from mercato.extraction.mentions.names import ClubName, PersonName
 from mercato.extraction.mentions.sentences import Sentence
 from mercato.extraction.mentions.word_parts import WordParts
@@ -21,6 +21,7 @@ from mercato.register.titles import outlet_articles
 
 _GAP = 2  # characters between a name and its cue: a space and a quote
 _SHORTEST = 3  # letters of a strange name: "U21" is none
+_CLOSING = (",", ".", ":", ")")
 _Run = list[Item]
 _Found = tuple[_Run, Outlet | None]
 
@@ -91,19 +92,34 @@ class OutletNamer:
         for run in (run for run in capitalised if len(run) > 1):
             if sum(item.kind is ItemKind.OUTLET for item in run) != 1:
                 continue
-            first, last = run[0], run[-1]
-            opening, ending = (text[item.start : item.end].lower() for item in (first, last))
-            is_numbered = opening in words["outlet_kinds"] and len(run) == 2 and last.kind is ItemKind.NUMBER  # "TV2"
-            if is_numbered or opening in words["outlet_openings"]:
+            opening = text[run[0].start : run[0].end].lower()
+            is_numbered = opening in words["outlet_kinds"] and len(run) == 2 and run[1].kind is ItemKind.NUMBER  # "TV2"
+            is_pair = len(run) == 2 and text[run[0].end] == " "
+            if is_numbered or opening in words["outlet_openings"] or (is_pair and self._is_local(text, items, *run)):
                 yield run, None
-            elif len(run) == 2 and isinstance(last.value, Outlet) and ending in words["local_titles"]:
-                is_town = text[first.end] == " " and first.may_be_town
-                if (
-                    is_town
-                    and opening != last.value.city.lower()
-                    and self._parts.is_definite(items, items.index(first))
-                ):
-                    yield run, None
+
+    def _is_local(self, text: str, items: list[Item], first: Item, last: Item) -> bool:
+        """Whether a title and the word beside it are one name: "the Surrey Mirror", "secondo Sport Parma,"."""
+        words, at = name_words(), items.index(first)
+        opening, ending = (text[item.start : item.end].lower() for item in (first, last))
+        is_ended = text.startswith(_CLOSING, last.end)
+        if last.kind is ItemKind.OUTLET:
+            is_at_home = isinstance(last.value, Outlet) and opening == last.value.city.lower()
+            is_local = ending in words["local_titles"] and not is_at_home
+            return is_local and self._may_be_place(first) and (is_ended or self._parts.is_definite(items, at))
+        if opening.split()[-1] not in words["leading_titles"] or ending in words["outlet_kinds"] or not is_ended:
+            return False
+        if isinstance(name := last.value, PersonName):  # "ha detto alla Gazzetta Brenna."
+            is_told = at > 0 and self.language.preposition_roles.get(items[at - 1].key) == "goal"
+            return not (is_told or name.people or " " in name.name)
+        return not any(item.kind is ItemKind.CLUB for item in items[at + 3 : at + 4])  # "la Gazzetta Milan, Inter e"
+
+    def _may_be_place(self, item: Item) -> bool:
+        """A town, a club that is called after one, or a strange word."""
+        if isinstance(item.value, ClubName):
+            return not item.value.nickname
+        is_place = item.may_be_town or item.key.title() in towns(self.language.code)
+        return is_place or (item.kind is ItemKind.WORD and not self._parts.is_word(item.key))
 
     def _of_stations(self, text: str, capitalised: list[_Run]) -> Iterator[_Found]:
         """ "BBC Radio Stoke", "told BBC Leeds:": the place is no club. But "according to the BBC Leeds want him"."""
@@ -113,7 +129,7 @@ class OutletNamer:
             if not (isinstance(first.value, Outlet) and (last.may_be_town or last.kind is ItemKind.CLUB)):
                 continue
             before = text[first.start : last.start].lower().split()[-1]
-            is_ended = text.startswith((",", ".", ":", ")"), last.end)
+            is_ended = text.startswith(_CLOSING, last.end)
             if before in words["stations"] or (before in words["networks"] and is_ended):
                 yield run, first.value
 

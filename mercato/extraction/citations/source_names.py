@@ -216,13 +216,15 @@ def runs(text: str, items: list[Item], language: Language) -> Iterator[list[Item
     """Items with a capital side by side, with the particles between them and the figures that cling to them."""
     run: list[Item] = []
     particles, conjunctions = name_words()["particles"], language.words["conjunctions"]
+    joined = language.words.get("joined_articles", ())
     for item, following in zip_longest(items, items[1:]):
         numbered = item.kind is ItemKind.NUMBER and _CLINGS.match(text, item.end)  # "365Scores"
         capital = item.kind not in _NAMELESS and (text[item.start].isupper() or numbered)
         if not (run or capital):
             continue
         gap = item.start - run[-1].end if run else 2
-        particle = item.key in particles and item.key not in conjunctions
+        is_elided = item.key in joined and item.key.endswith("'") and language.preposition_roles.get(item.key) == "of"
+        particle = is_elided or (item.key in particles and item.key not in conjunctions)  # "Corriere dell'Irpinia"
         joint = particle and following is not None and text[following.start].isupper()
         if gap <= 1 and len(run) < _LONGEST and (capital or joint or (gap == 0 and item.kind is ItemKind.NUMBER)):
             run.append(item)

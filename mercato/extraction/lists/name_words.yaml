@@ -54,11 +54,13 @@ articles: [les, los, las, die, der, os, gli, il, la, le, el]
 # Names of outlets in which those of many others end.
 outlet_endings: [sport, times, mail, express, record, telegraph, star, guardian, standard, observer]
 # What one outlet is called for short, and many a local one behind its town,
-local_titles: [times, mail, express, record, telegraph, star, guardian, standard, observer, echo, herald, chronicle, independent, canal]
+local_titles: [times, mail, express, record, telegraph, star, guardian, standard, observer, echo, herald, chronicle, independent, sun, mirror, canal]
 # or before it.
 outlet_openings: [canal, folha]
 # or before "of" and a place.
 titles_of_places: [gazzetta, giornale, mattino]
+# or before a town or an adjective, where the clause ends there.
+leading_titles: [gazzetta, correo, sport]
 # With a town behind it, a local station,
 stations: [radio]
 # or so where the clause ends there.
@@ -75,6 +77,8 @@ platforms: [twitter, instagram, facebook, youtube, tiktok, twitch, telegram, wha
 site_endings: [com, net, org, london]
 # Words that open the credit of a picture.
 pictures: [photo, photos, picture, pictures, image, foto, fotos, fotografía, fotografia, imagen, imagem, immagine, beeld]
+# What an agency joins to a headline's first word with a hyphen.
+slugs: [Soccer, Football, Fútbol, Futebol]
 # In brackets behind a name, these point to a picture.
 pointers: [pictured, pictured above, pictured below, pictured left, pictured right, above, below, left, right, photo, foto, nella foto, in foto, a sinistra, a destra, en la foto, en la imagen, izquierda, derecha, im bild, links, rechts, l., r., li., re., notre photo, en photo, à gauche, à droite, na foto, à esquerda, à direita]
 # Beside a platform's name these name no outlet.

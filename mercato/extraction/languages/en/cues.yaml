@@ -16,7 +16,7 @@ attribution:
   # an outlet by its town: "the Roman newspaper"; the adjectives stand under `towns`
   outlet_nouns: ["newspaper", "paper", "daily", "outlet", "publication", "broadcaster", "sports daily", "sports newspaper", "based newspaper", "sport newspaper", "website", "site"]
   # between a journalist and his outlet, or before a name that the register does not have
-  reporter_nouns: ["journalist", "reporter", "correspondent", "writer", "columnist", "editor", "writes for"]
+  reporter_nouns: ["journalist", "reporter", "correspondent", "writer", "columnist", "editor", "writes for", "transfer expert", "transfer guru", "transfer insider", "club insider"]
   # nobody named
   unnamed: ["reportedly", "reports", "sources", "reports suggest|claim|say", "it is understood|believed|claimed|reported|said", "understood", "rumours", "rumors", "rumoured", "rumored", "is thought|said|believed|understood to", "are thought|said|believed|understood to", "media reports", "allegedly", "apparently", "sources close to"]
 towns:

@@ -8,7 +8,7 @@ attribution:
   back: ["c' est ce que rapporte|révèle|annonce|indique|affirme|écrit|explique|croit|dévoile|avance|assure|confirme", "c' est ce qu' annonce|affirme|indique|assure|avance|a", "une information de|du|d'", "l' information vient|émane de|du|d'", "c' est une information", "une information révélée|rapportée|confirmée|dévoilée|relayée par", "l' information a été", "voilà ce que rapporte|révèle", "l' information est de|du|signée"]
   same: ["le quotidien", "le journal", "le média", "la même source", "le quotidien sportif", "le site", "la radio", "la chaîne", "le journaliste", "l' hebdomadaire", "la publication", "le quotidien francilien", "le quotidien régional", "le tabloïd", "le média italien", "la station", "le même média", "le même journal", "le portail", "notre confrère", "nos confrères", "l' insider", "le spécialiste"]
   outlet_nouns: ["quotidien", "journal", "média", "site", "radio", "chaîne", "tabloïd", "hebdomadaire", "presse", "portail", "publication", "magazine"]
-  reporter_nouns: ["journaliste", "reporter", "correspondant", "chroniqueur", "éditorialiste", "insider"]
+  reporter_nouns: ["journaliste", "reporter", "correspondant", "chroniqueur", "éditorialiste", "insider", "spécialiste du mercato", "spécialiste mercato"]
   unnamed: ["selon nos informations", "d' après nos informations", "selon les dernières rumeurs", "la rumeur", "les rumeurs", "semble", "semblerait", "paraît-il", "il se murmure", "on murmure", "il se dit", "aurait", "auraient", "serait", "seraient", "dit-on", "selon toute vraisemblance", "de sources concordantes", "à en croire la rumeur", "selon plusieurs médias", "selon la presse"]
 towns:
   Paris: ["parisien", "francilien"]

@@ -8,7 +8,7 @@ attribution:
   back: ["dat meldt|schrijft|bericht|onthult|bevestigt", "dat melden|schrijven", "zo meldt|schrijft", "dat weet"]
   same: ["de krant", "het medium", "het dagblad", "de journalist", "de zender", "het nieuwsmedium", "volgens de krant", "volgens het medium", "de clubwatcher", "de transferexpert"]
   outlet_nouns: ["krant", "dagblad", "medium", "zender", "magazine", "weekblad", "website"]
-  reporter_nouns: ["journalist", "verslaggever", "clubwatcher", "columnist", "correspondent"]
+  reporter_nouns: ["journalist", "verslaggever", "clubwatcher", "columnist", "correspondent", "transferexpert", "transferspecialist"]
   unnamed: ["naar verluidt", "zou", "zouden", "geruchten", "volgens geruchten", "vermoedelijk", "zou zijn"]
 towns:
   Rotterdam: ["rotterdamse"]

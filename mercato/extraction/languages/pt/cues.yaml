@@ -8,7 +8,7 @@ attribution:
   back: ["a informação é|foi", "a notícia é|foi", "as informações são", "quem avança é", "quem o diz é", "a informação foi divulgada|publicada|avançada|dada|noticiada primeiro|primeiramente|inicialmente? pelo|pela|por"]
   same: ["o mesmo jornal", "o jornal", "a publicação", "o diário", "a mesma fonte", "o desportivo", "o portal", "a emissora", "o canal", "o jornalista", "a rádio", "a mesma publicação", "o periódico", "o site", "o diário desportivo", "aquela publicação", "o referido jornal", "o matutino"]
   outlet_nouns: ["jornal", "diário", "publicação", "canal", "rádio", "emissora", "portal", "imprensa", "site", "televisão", "revista", "tabloide"]
-  reporter_nouns: ["jornalista", "repórter", "colunista", "setorista", "correspondente", "comentarista", "comentador"]
+  reporter_nouns: ["jornalista", "repórter", "colunista", "setorista", "correspondente", "comentarista", "comentador", "especialista em transferências", "especialista em mercado", "especialista de mercado"]
   unnamed: ["ao que tudo indica", "alegadamente", "supostamente", "segundo fontes", "rumores", "fala-se", "diz-se", "consta", "terá", "teria", "estaria", "ao que parece", "nos bastidores", "a imprensa", "especula-se", "aparentemente"]
 towns:
   Lisbon: ["lisboeta"]

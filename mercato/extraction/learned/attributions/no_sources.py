@@ -11,6 +11,7 @@ from mercato.extraction.grammar.speech import Act
 from mercato.extraction.grammar.thesaurus import load_thesaurus
 from mercato.extraction.grammar.tokens import QUOTES
 from mercato.extraction.grammar.word_lists import any_of, is_persons_name, name_words
+from mercato.extraction.learned.attributions.voices import holds_a_post
 from mercato.extraction.learned.inputs.candidates import Candidates
 from mercato.extraction.learned.inputs.trace import Mention, Trace
 from mercato.extraction.mentions.beings import Being
@@ -31,7 +32,7 @@ def is_no_source(source: Mention, candidates: Candidates) -> bool:
         return True
     if not isinstance(link, Link) or link.id is not None:
         return False
-    if _holds_a_post(source, trace):
+    if holds_a_post(source, trace):
         return True
     if link.kind is not LinkKind.OUTLET:
         return False
@@ -73,16 +74,6 @@ def _is_common(written: str, trace: Trace) -> bool:
     """Whether all words are common ones of the language, and none is typical of an outlet's name."""
     words = written.lower().split()
     return common_words(trace.language.code).issuperset(words) and name_words()["outlet"].isdisjoint(words)
-
-
-def _holds_a_post(source: Mention, trace: Trace) -> bool:
-    """ "il presidente Rossi ha detto": a club's people and agents are voices, and no sources."""
-    start, words = max(source.start - _BEHIND, 0), trace.language.words
-    if any(noun in trace.text[start : source.end].lower() for noun in words["reporter_nouns"]):
-        return False
-    before = any_of(words["staff_nouns"]).finditer(trace.text, start, source.start)
-    is_somebody = any(isinstance(one.value, Being) for one in trace.among(source.start, source.end))
-    return is_somebody and any(post.end() + 1 == source.start for post in before)
 
 
 def _is_plain_nouns(source: Mention, trace: Trace) -> bool:
