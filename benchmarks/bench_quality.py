@@ -55,6 +55,8 @@ SETS = {
     "held_out/general": "corpus, general feeds",
     "held_out/arrivals": "corpus, arrivals",
     "held_out/sums": "corpus, sums",
+    "held_out/notices": "corpus, notices",
+    "held_out/cliches": "corpus, clichés",
 }
 FIGURES = {
     "move pairs": "person and destination, F1",
