@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Sequence
 import numpy as np
 
 from mercato.extraction.grammar.frames import STAYING
+from mercato.extraction.grammar.tokens import Offsets
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.grammar.wordings import Trait
 from mercato.extraction.learned.inputs.candidates import Candidate, Candidates
@@ -190,13 +191,19 @@ class Odds:
 
     def says_only(self, wordings: Sequence[Wording]) -> bool:
         """Whether the text is these words and no more, but for clubs, small words, and labels such as "Official"."""
-        text, language = self.trace.text, self.trace.language
+        text = self.trace.text
         known = [(m.start, m.hides) for m in self.trace.mentions if isinstance(m.value, ClubName)]
         known += [(one.start, one.end) for one in wordings]
         known += [label.span() for name in _LABELS for label in self._listed(name).finditer(text)]
+        return self.has_only(known, 0, len(text))
+
+    def has_only(self, known: Sequence[Offsets], start: int, end: int) -> bool:
+        """Whether all words between two characters are small ones, or stand in the `known` places."""
+        language = self.trace.language
         small = language.articles.union(language.preposition_roles, language.words["conjunctions"]) - language.negations
-        words = (word.start() for word in _WORD.finditer(text) if word[0].lower().replace("’", "'") not in small)
-        return all(any(start <= at < end for start, end in known) for at in words)
+        found = _WORD.finditer(self.trace.text, start, end)
+        words = (word.start() for word in found if word[0].lower().replace("’", "'") not in small)
+        return all(any(first <= at < beyond for first, beyond in known) for at in words)
 
     def repeat(self, original: int, step: int) -> None:
         """A step is told too, with the stage and the deal of another."""

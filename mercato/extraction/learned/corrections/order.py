@@ -11,6 +11,7 @@ from mercato.extraction.learned.corrections.forms import settle_forms
 from mercato.extraction.learned.corrections.free_loans import settle_free_loans
 from mercato.extraction.learned.corrections.headlines import settle_headlines
 from mercato.extraction.learned.corrections.landmarks import settle_landmarks
+from mercato.extraction.learned.corrections.notices import settle_notices
 from mercato.extraction.learned.corrections.odds import Odds
 from mercato.extraction.learned.corrections.offices import settle_offices
 from mercato.extraction.learned.corrections.oppositions import settle_oppositions
@@ -21,6 +22,7 @@ from mercato.extraction.learned.corrections.setbacks import settle_setbacks
 from mercato.extraction.learned.corrections.shareholders import settle_shareholders
 from mercato.extraction.learned.corrections.sidelines import settle_sidelines
 from mercato.extraction.learned.corrections.signings import settle_signing
+from mercato.extraction.learned.corrections.sport import settle_step_beside_sport
 from mercato.extraction.learned.corrections.successions import settle_successions
 from mercato.extraction.learned.corrections.tags import settle_tags
 from mercato.extraction.learned.corrections.tenures import settle_tenures
@@ -29,6 +31,7 @@ from mercato.extraction.learned.inputs.wordings import Wording
 
 def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     """In place. Those that repeat a step for another party need it put right first; terms need all steps."""
+    settle_step_beside_sport(odds)
     for settle in (settle_owners, settle_offices, settle_landmarks, settle_oppositions, settle_eves, settle_sidelines):
         settle(odds, wordings)
     settle_shareholders(odds, wordings)
@@ -46,3 +49,4 @@ def correct(odds: Odds, wordings: Sequence[Wording]) -> None:
     settle_successions(odds, wordings)
     settle_headlines(odds, wordings)
     settle_tenures(odds, wordings)
+    settle_notices(odds)

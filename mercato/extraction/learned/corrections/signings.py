@@ -6,6 +6,7 @@ In "Leeds sign X, who has given up the national team" the networks hear an end, 
 from itertools import dropwhile, takewhile
 
 from mercato.extraction.citations.quotations import quotations
+from mercato.extraction.grammar.notices import notice_words
 from mercato.extraction.grammar.word_lists import any_of
 from mercato.extraction.learned.corrections.odds import Odds
 from mercato.extraction.learned.inputs.factuality import Factuality
@@ -24,21 +25,22 @@ def settle_signing(odds: Odds) -> None:
     step = next(iter(trace.events), None)
     if step is None or not (is_signing(step) and len(step.people) == len(step.buyers) == 1):
         return
-    if not _is_told_outright(step, trace) or _may_be_undone(trace):
+    first = trace.sentences[0]
+    end = next((node.start for node in first.nodes if parts_clauses(node)), first.row.end)
+    is_in_clause = max(step.span[1], step.people[0][1][1], step.buyers[0].span[1]) <= end
+    if not (is_in_clause and is_told_outright(step, trace, end)) or _may_be_undone(trace):
         return
     if (at := odds.find(step.people[0][0], ClaimKind.MOVE, step.buyers[0].name)) is not None:
         odds.ruled_out.setdefault(at, ENDS)
 
 
-def _is_told_outright(step: Event, trace: Trace) -> bool:
-    """Whether the first clause has the step, its parties, its day and no more: "take X off the list" signs nobody."""
+def is_told_outright(step: Event, trace: Trace, end: int) -> bool:
+    """Whether up to `end` the text has the step, its parties and its day alone: "take X off the list" signs nobody."""
     first = trace.sentences[0]
-    end = next((node.start for node in first.nodes if parts_clauses(node)), first.row.end)
-    if end < max(step.span[1], step.people[0][1][1], step.buyers[0].span[1]):
-        return False
     plain = ((node.start, node.end) for node in first.nodes if node.end <= end and _is_plain(node, step))
-    days = any_of(trace.language.words.get("recent", frozenset())).finditer(trace.text, first.row.start, end)
-    known = {at for span in (*plain, *(day.span() for day in days)) for at in range(*span)}
+    lists = any_of(trace.language.words.get("recent", frozenset())), notice_words(trace.language.code).dealings
+    words = (found.span() for some in lists for found in some.finditer(trace.text, first.row.start, end))
+    known = {at for span in (*plain, *words) for at in range(*span)}
     says_more = any(trace.text[at].isalpha() and at not in known for at in range(first.row.start, end))
     return not says_more and Factuality(trace, first, *step.span).is_news()
 
