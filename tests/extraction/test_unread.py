@@ -32,6 +32,32 @@ def test_kind_and_stage(language: str, text: str, told: str) -> None:
     assert [f"{claim.kind} {claim.stage}" for claim in claims] == [told]
 
 
+@pytest.mark.parametrize(
+    ("language", "text", "told"),
+    [
+        ("en", "Fulham sack Hollbeck: full details", "exit done"),
+        ("en", "Could Hollbeck join Fulham? The details", "move interest"),
+        ("en", "Soccer-Hollbeck joins Fulham", "move done"),
+        ("it", "Hollbeck lascia il Parma: i dettagli", "exit done"),
+        ("it", "Hollbeck-Parma, mancano solo i dettagli", "move advanced"),
+        ("it", "Hollbeck-Parma, ai dettagli", "move advanced"),
+        ("it", "Hollbeck al Parma: la situazione", "move interest"),
+        ("es", "El Getafe quiere a Hollbeck: todos los detalles", "move interest"),
+        ("de", "Hollbeck wird Bochum den Rücken kehren (Video)", "exit advanced"),
+        ("fr", "Hollbeck quitte Lille, les supporters en colère", "exit done"),
+        ("pt", "Braga faz proposta por Hollbeck; veja detalhes", "move bid"),
+    ],
+)
+def test_what_a_headline_is_dressed_in_tells_no_step(language: str, text: str, told: str) -> None:
+    claims = steps(text, "2025-11-12", language)
+    assert [f"{claim.person.name} {claim.kind} {claim.stage}" for claim in claims] == [f"Hollbeck {told}"]
+
+
+def test_a_name_is_no_tail_though_it_is_a_word_of_one() -> None:
+    claims = steps("Gladbach verlängert mit Scally und Netz", language="de")
+    assert [claim.person.name for claim in claims] == ["Scally", "Netz"]
+
+
 NEWS = {
     "en": "Everton are interested in Fulham winger Tobias Hollbeck.",
     "it": "Il Torino segue Tobias Hollbeck, attaccante del Milan.",

@@ -7,6 +7,7 @@ club of the story and the writer its player. A known agency stays: it is a sourc
 import re
 from collections.abc import Sequence
 
+from mercato.extraction.grammar.word_lists import name_words
 from mercato.extraction.mentions.word_parts import WordParts
 from mercato.model import BlockKind, Document
 from mercato.register import NameKind
@@ -46,12 +47,15 @@ _SET_OFF = re.compile(
 )
 # "By Ana Prado, Lagos Leeds have ...": nothing tells where a name ends, so it has two words.
 _RUN_IN = re.compile(rf"(?P<label>\w{{2,4}}) (?P<name>{_WORD} {_WORD})(?:, {_WORD})?(?= ){_NEWS}")
+_SLUG = re.compile(r"(?:[A-Z]{4,9}(?: \d)?-)?(?P<sport>\w{6,8})-(?=[A-ZÀ-Þ])")  # "UPDATE 1-Soccer-"
 _UNLABELLED = re.compile(rf"{_WRITER}(?: ?/ ?(?P<town>{_NAME}?)(?:{_DASH}|\.)|\.-){_NEWS}")
 
 
 def without_lead_ins(document: Document, parts: WordParts) -> str:
     """The text with spaces for them."""
     text = document.text
+    if (slug := _SLUG.match(text)) and slug["sport"] in name_words()["slugs"]:
+        text = _blanked(text, *slug.span())
     below = [block for block in document.blocks if block.kind is not BlockKind.HEADLINE]
     for block in below[:_EARLY]:
         if (desk := _DESK.match(text, block.start)) and _is_desk(desk, parts):

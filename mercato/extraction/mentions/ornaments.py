@@ -1,7 +1,7 @@
 """What only adorns a name is left unread: "£325,000-a-week star", "Ballon d'Or winner", "(Tudela, 1998)".
 
 Read, the wage would be what a club wants, the prize a sign of a match report, and the year that of an old move.
-The words of a language's `unread.txt` are left out with them.
+The words of a language's `unread.txt` are left out with them, and so are the tails of a headline.
 """
 
 import re
@@ -14,6 +14,7 @@ from mercato.extraction.grammar.tokens import LINK, Offsets
 from mercato.extraction.grammar.unread import load_unread
 from mercato.extraction.grammar.word_lists import any_of, name_words
 from mercato.extraction.mentions.sentences import Sentence
+from mercato.extraction.mentions.tails import cut_tails
 
 _BIRTHS = range(1955, 2013)  # a later year behind a name is that of a move or of a contract's end
 _ONE_WORD = re.compile(r"(?:[ -]\w{1,20})? ")
@@ -39,6 +40,7 @@ def without_ornaments(text: str, rows: Sequence[Sentence], language: Language) -
             *load_unread(language.code).spans(text, row.start, row.end, row.items),
         )
     ]
+    spans += cut_tails(text, rows, language)
     if not spans:
         return text
     hidden = {at for start, end in spans for at in range(start, end)}
