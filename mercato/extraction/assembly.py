@@ -387,7 +387,7 @@ def _without_replaced(drafts: list[Draft]) -> list[Draft]:
     return [d for d in drafts if d not in replaced]
 
 
-READER_VERSION = ReaderVersion("rules", "0.74.0")
+READER_VERSION = ReaderVersion("rules", "0.75.0")
 
 
 def _is_player(being: Being) -> bool:

@@ -68,3 +68,7 @@ def test_a_small_outlet_may_be_the_source(language: str, text: str, source: str)
 
 def test_a_surname_before_a_headline_is_who_speaks() -> None:
     assert possible_sources("Zaccagni: Everton want Tom Harkin", "en") == []
+
+
+def test_a_strange_surname_behind_a_price_is_no_club() -> None:
+    assert list(candidates("Fulham close in on £8m-rated Korvaczyk").clubs) == list(candidates("Fulham win").clubs)

@@ -9,6 +9,7 @@ from mercato.extraction.mentions.names import PersonName
 from mercato.extraction.mentions.word_parts import WordParts
 
 _AGE = re.compile(r" \((?:1[5-9]|[23]\d)[),/]")
+_HYPHENED = re.compile(r"-\w+ ")
 _REACH = 25  # characters of the longest words for a post
 _SHORTEST = 3  # letters
 
@@ -79,6 +80,12 @@ def is_strange(text: str, item: Item, parts: WordParts) -> bool:
 def _may_open(items: list[Item], at: int) -> bool:
     """ "Truthfully, Kane is ...": the first word of a sentence needs a list of three, or an "and"."""
     return at > 0 or items[1].key != "," or (len(items) > 4 and items[4].kind is ItemKind.PERSON)
+
+
+def has_price(text: str, items: list[Item], at: int) -> bool:
+    """Whether a name stands behind a price, as only a player's does: "£8m-rated Harkin"."""
+    price = next((item for item in items[max(at - 3, 0) : at] if item.kind is ItemKind.MONEY), None)
+    return price is not None and _HYPHENED.fullmatch(text, price.end, items[at].start) is not None
 
 
 def is_of_somebody(text: str, items: list[Item], at: int, language: Language) -> bool:

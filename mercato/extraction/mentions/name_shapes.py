@@ -8,6 +8,7 @@ from mercato.extraction.grammar.word_lists import club_words, last_names, name_w
 from mercato.extraction.mentions.capitals import is_title_case
 from mercato.extraction.mentions.club_edges import club_end, opens_club
 from mercato.extraction.mentions.name_company import (
+    has_price,
     is_introduced,
     is_of_somebody,
     is_staff_or_agency,
@@ -94,7 +95,7 @@ class NameShapes:
         """Unknown names that nothing shows to be a person's ("joins Chorley", "o Leça"), for the learned step."""
         found = []
         for at, item in enumerate(items):
-            if item.is_anaphor or is_of_somebody(text, items, at, self.language):
+            if item.is_anaphor or is_of_somebody(text, items, at, self.language) or has_price(text, items, at):
                 continue
             if isinstance(item.value, PersonName) and not item.value.people:
                 first, *rest = item.value.name.split()

@@ -46,7 +46,6 @@ formulas:
     - "<club> backed|tipped|urged to complete|seal <money>? <person> signing|transfer|deal .|,|as|amid|after|despite"
     - "<person> backed|tipped|urged to complete|seal <money>? <club> move|transfer|switch .|,|as|amid|after|despite"
     - "<person> trying|pushing|ready to force <club> move|transfer|switch .|,|as|amid|after|despite"
-    - "<person> drops huge|major|big? <club> transfer hint .|,|as|amid|after|despite"
   in_doubt:
     - "<person> 's <money>? <club> move|transfer|switch in_doubt|on_hold .|,|as|amid|after|despite"
   come:

@@ -10,7 +10,11 @@ qualifiers:
   # A label that opens the text. "Rumour:" is none: hearsay keeps its stage.
   guesses:
     - "prediction :"
+  good_news:
+    - "<club> handed|given|get|receive a? huge|major|big|massive|fresh? <person> transfer? boost|lifeline|hope|answer|green_light .|,|as|after|amid|with|ahead"
   mooted:
+    - "given|handed|get the? green light to sign|complete|seal"
+    - "mull|mulling|ponder .. transfer|move for <person>"
     - "fans|supporters demand|want .. sacked|sacking|resignation"
 prospects:
   outings:

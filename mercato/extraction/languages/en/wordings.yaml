@@ -167,6 +167,8 @@ qualifiers:
     - "now it 's|is official [stop]"
     - "it 's|is now official [stop]"
     - "transfer|move|deal is now official|complete"
+    - "<club> name|names .. <person> as? their? new? manager|head_coach|boss .|,|on|until|after|following"
+    - "<person> comes|has_come out of retirement to join|sign_for <club>"
     - "and the transfer|move|deal is now done"
     - "<club> have|has made [who] [aged]? their first|second|third|fourth|fifth|latest summer|january? signing of|and|.|,"
   gone:

@@ -43,6 +43,7 @@ formulas:
   committed:
     - "<person> lega il suo|proprio futuro a|al|alla|all'|allo <club> ."
   in_doubt:
+    - "<club> ,|: proposto|offerto <person> .|,|:|del|dal|dalla|della|dell'|dall'"
     - "in bilico il passaggio|trasferimento di <person> a|al|alla|all'|allo <club> ."
     - "a rischio il passaggio|trasferimento di <person> a|al|alla|all'|allo <club> ."
   refusals:
