@@ -53,6 +53,14 @@ def test_what_a_headline_is_dressed_in_tells_no_step(language: str, text: str, t
     assert [f"{claim.person.name} {claim.kind} {claim.stage}" for claim in claims] == [f"Hollbeck {told}"]
 
 
+@pytest.mark.parametrize(
+    ("text", "is_asked"), [("Will Hollbeck join Fulham and why?", True), ("Hollbeck joins Fulham: why?", False)]
+)
+def test_a_question_mark_is_the_tails_own_only_where_that_is_set_off(text: str, is_asked: bool) -> None:
+    (claim,) = steps(text)
+    assert (claim.certainty == "asked") is is_asked
+
+
 def test_a_name_is_no_tail_though_it_is_a_word_of_one() -> None:
     claims = steps("Gladbach verlängert mit Scally und Netz", language="de")
     assert [claim.person.name for claim in claims] == ["Scally", "Netz"]

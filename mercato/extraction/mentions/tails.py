@@ -44,7 +44,9 @@ def cut_tails(text: str, rows: Sequence[Sentence], language: Language) -> list[O
         if start is not None and (is_first or start == row.start):
             kept = text[row.start : start].rstrip(_BEFORE)
             tails.append((row.start + len(kept), row.end))
-            row.end, row.is_question = row.start + len(kept) if kept else row.end, kept.endswith("?")
+            is_joined = text[start].isalpha() or text[start] == ","  # "Will he join, and why?" is one question
+            row.is_question = kept.endswith("?") or bool(kept and is_joined and row.is_question)
+            row.end = row.start + len(kept) if kept else row.end
     return tails
 
 

@@ -6,6 +6,7 @@ him. The words are in a language's `notices.yaml`.
 
 import re
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 
 from mercato.extraction.grammar.notices import notice_words
 from mercato.extraction.grammar.tokens import Offsets
@@ -83,21 +84,24 @@ class _Notice:
     def _is_beside_a_signing(self, found: Offsets) -> bool:
         """Whether somebody himself is announced, and the matter no part of that as in "confirm Harkin knee injury"."""
         nodes = self._sentence(found).nodes
-        for person in self._announced():
+        for person in self._announced:
             between = (node for node in nodes if person.end <= node.start < found[0])
             if person not in nodes or found[1] <= person.start or any(map(_parts_nouns, between)):
                 return True
         return False
 
-    def _announced(self) -> Iterator[Node]:
+    @cached_property
+    def _announced(self) -> list[Node]:
         """The people right behind a verb of announcing."""
-        for verb in self._verbs:
-            behind = (node for node in self._sentence(verb).nodes if node.start >= verb[1])
-            node = next((node for node in behind if node.people or parts_clauses(node)), None)
-            if node and node.people and node.role != "of" and self._odds.has_only((), verb[1], node.start):
-                yield node
+        return [person for verb in self._verbs if (person := self._object(verb))]
 
-    @property
+    def _object(self, verb: Offsets) -> Node | None:
+        behind = (node for node in self._sentence(verb).nodes if node.start >= verb[1])
+        node = next((node for node in behind if node.people or parts_clauses(node)), None)
+        is_next = node and node.people and node.role != "of" and self._odds.has_only((), verb[1], node.start)
+        return node if is_next else None
+
+    @cached_property
     def _people(self) -> list[Mention]:
         return [one for one in self._odds.trace.mentions if isinstance(one.value, Being)]
 
