@@ -38,3 +38,4 @@ Its words are under when/season_next, or tell as often when he is free:
 Not yet tried:
   denials: [qualifiers/gainsaid, qualifiers/step_denied]
   language: [amid]
+  prospects: [qualifiers/good_news]

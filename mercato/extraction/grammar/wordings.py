@@ -105,7 +105,6 @@ _FILES = (
     "sidelines",
     "shareholders",
     "headlines",
-    "cliches",
     "tenures",
     "successions",
     "announcements",

@@ -5,7 +5,7 @@ bygone: ["year ago", "years ago", "months ago", "seasons ago", "summers ago", "l
 # What leads back from there.
 now: ["now", "since", "today", "finally", "this time", "this week", "will"]
 # What follows is hoped for, refused, or only somebody's claim.
-unreal: ["hope", "hopes", "hoped", "hoping", "refuse to", "refuses to", "refused to", "refusing to", "declined to", "failed to",
+unreal: ["demand", "demands", "hope", "hopes", "hoped", "hoping", "refuse to", "refuses to", "refused to", "refusing to", "declined to", "failed to",
   "failing to", "rather than", "instead of", "whether to", "decided against", "request to", "pushed for", "dismissed claims",
   "denied that", "denied claims", "denied reports"]
 # A suitor without a name.
